@@ -13,9 +13,9 @@ pub fn mount(
     root: &ShadowRoot,
     text: &str,
     kit: Kit,
-    shown: Option<f64>,
+    preview_time_ms: Option<f64>,
 ) -> Result<Mounted, JsValue> {
-    monscope_page::mount(host, root, text, kit, shown)
+    monscope_page::mount(host, root, text, kit, preview_time_ms)
 }
 
 #[wasm_bindgen(js_name = createRun)]

@@ -132,25 +132,25 @@ pub(crate) fn run<T: Parser>(execute: impl FnOnce(T) -> Result<ExitCode>) -> Exi
 
 fn print_usage(mut command: clap::Command, error: &clap::Error) -> Result<ExitCode> {
     if !error.use_stderr() {
-        return output::check(error.print()).map(|()| ExitCode::SUCCESS);
+        return output::check_stdout_write(error.print()).map(|()| ExitCode::SUCCESS);
     }
     let args: Vec<String> = env::args_os().map(|arg| output::escape(&arg.to_string_lossy())).collect();
     if let Some(first) = args.get(1).filter(|first| command.has_subcommands() && !first.starts_with('-')) {
         // For compatibility, `help` succeeds even with an unknown topic.
         if first == "help" {
             output::warn(format!("no help topic named `{}`", args[2..].join(" ")));
-            return output::check(command.print_help()).map(|()| ExitCode::SUCCESS);
+            return output::check_stdout_write(command.print_help()).map(|()| ExitCode::SUCCESS);
         }
         // In `monscope rnu x --until 5s`, the mistake is `rnu` rather than `--until`.
         if error.kind() == ErrorKind::UnknownArgument && command.find_subcommand(first).is_none() {
-            require_known(Path::new(first))?;
+            require_known_input(Path::new(first))?;
             reject_subcommand_option(&command, error)?;
         }
     }
     // clap quotes arguments verbatim, so report the error that their escaped form produces.
     let error = command.try_get_matches_from(args).err().unwrap_or_else(|| clap::Error::new(error.kind()));
     let _ = error.print();
-    Ok(ExitCode::from(Error::STATUS))
+    Ok(ExitCode::from(Error::EXIT_STATUS))
 }
 
 /// Reports a subcommand's option that is used without the subcommand, as in `monscope leader-dies --until 5s`.
@@ -170,7 +170,7 @@ fn reject_subcommand_option(command: &clap::Command, error: &clap::Error) -> Res
 }
 
 /// Rejects a first argument that names no input, and so may be a misspelled command.
-pub(crate) fn require_known(name: &Path) -> Result<()> {
+pub(crate) fn require_known_input(name: &Path) -> Result<()> {
     if !input::is_missing(name) {
         return Ok(());
     }

@@ -24,7 +24,7 @@ pub(crate) struct Error {
 
 impl Error {
     /// As with grep, status 1 is a negative answer and 2 is an error.
-    pub const STATUS: u8 = 2;
+    pub const EXIT_STATUS: u8 = 2;
 
     pub fn new(message: impl Into<String>) -> Self {
         Self { messages: vec![(message.into(), Vec::new())], help: Vec::new() }
@@ -50,15 +50,15 @@ impl Error {
     }
 
     /// Shows another program's output below the message.
-    pub fn quoting<'a>(mut self, lines: impl Iterator<Item = &'a str>) -> Self {
+    pub fn with_output<'a>(mut self, lines: impl Iterator<Item = &'a str>) -> Self {
         self.messages[0].1.extend(lines.map(|line| format!("  {}", line.trim())));
         self
     }
 
     /// Suggests the closest candidate, if it is close enough for `input` to be a typo.
-    pub fn suggest<'a>(self, typed: &Path, candidates: impl Iterator<Item = &'a str>) -> Self {
-        let typed = typed.to_string_lossy().to_lowercase();
-        match candidates.map(|name| (strsim::osa_distance(&typed, name), name)).min() {
+    pub fn suggest<'a>(self, input: &Path, candidates: impl Iterator<Item = &'a str>) -> Self {
+        let input = input.to_string_lossy().to_lowercase();
+        match candidates.map(|name| (strsim::osa_distance(&input, name), name)).min() {
             Some((distance, name)) if distance <= name.len() / 3 => self.help(format!("did you mean `{name}`?")),
             _ => self,
         }
@@ -71,7 +71,7 @@ impl Error {
             excerpt.iter().for_each(output::detail);
         }
         self.help.iter().for_each(output::help);
-        ExitCode::from(Self::STATUS)
+        ExitCode::from(Self::EXIT_STATUS)
     }
 }
 

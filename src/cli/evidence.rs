@@ -12,14 +12,14 @@ use crate::progress::Progress;
 
 const CHUNK_BYTES: usize = 256 << 10;
 
-pub(crate) struct Loaded {
+pub(crate) struct LoadedEvidence {
     pub input: Reading,
     /// Errors for unreadable files. As with grep, the remaining files are still read.
     pub errors: Vec<Error>,
     pub files_read: usize,
 }
 
-pub(crate) fn load(inputs: &[PathBuf], zone: i64, window: Window) -> Loaded {
+pub(crate) fn load(inputs: &[PathBuf], zone: i64, window: Window) -> LoadedEvidence {
     let (mut paths, mut errors) = (Vec::new(), Vec::new());
     for path in inputs {
         paths.extend(input::expand_folder(path, &mut errors));
@@ -38,7 +38,7 @@ pub(crate) fn load(inputs: &[PathBuf], zone: i64, window: Window) -> Loaded {
             Err(error) => errors.push(Error::read(path, error)),
         }
     }
-    Loaded { input: finish_reading(reader), errors, files_read }
+    LoadedEvidence { input: finish_reading(reader), errors, files_read }
 }
 
 fn feed(reader: &mut Reader, path: &Path, name: &str, progress: &Progress) -> io::Result<()> {

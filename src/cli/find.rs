@@ -108,8 +108,8 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     let Some(run) = scan.hit else {
         let is_partial = scan.runs < args.runs;
         if is_partial {
-            let stopped = Phrase::CliFindInterrupted.with("done", u64::from(scan.runs));
-            output::warn(stopped.with("runs", u64::from(args.runs)).text(lang));
+            let message = Phrase::CliFindInterrupted.with("done", u64::from(scan.runs));
+            output::warn(message.with("runs", u64::from(args.runs)).text(lang));
         }
         output::note(search.not_found(scan, lang));
         return Ok(ExitCode::from(if is_partial { INTERRUPTED_STATUS } else { 1 }));
@@ -154,7 +154,7 @@ fn scan_batch(search: &Search, runs: Range<u32>) -> Scan {
 }
 
 fn summary(found: &Found, scan: Scan) -> Said {
-    let at = values::seconds(found.at);
+    let at = values::format_seconds(found.at);
     match found.faults.len() as u64 {
         0 => Phrase::CliFindNoFaults.with("at", at),
         faults => Phrase::CliFindFound.with("at", at).with("run", u64::from(scan.runs)).with("faults", faults),

@@ -69,12 +69,12 @@ pub(crate) fn load_document(path: &Path, lang: Lang) -> Result<(Document, Vec<u8
     }
     prompt(path, "a scenario");
     let bytes = read(path, lang)?;
-    let opened = parse(&bytes, &label(path), lang)?;
-    warn_about(&opened.scenario, &label(path), lang);
-    Ok((opened, bytes))
+    let document = parse(&bytes, &label(path), lang)?;
+    print_warnings(&document.scenario, &label(path), lang);
+    Ok((document, bytes))
 }
 
-pub(crate) fn warn_about(scenario: &Scenario, label: &str, lang: Lang) {
+pub(crate) fn print_warnings(scenario: &Scenario, label: &str, lang: Lang) {
     for remark in scenario.remarks() {
         output::warn(format!("{label}: {}", remark.text(lang)));
     }
@@ -125,9 +125,9 @@ pub(crate) fn expand_folder(path: &Path, errors: &mut Vec<Error>) -> Vec<PathBuf
     if is_stdin(path) || !path.is_dir() {
         return vec![path.to_owned()];
     }
-    let (mut files, known_errors) = (Vec::new(), errors.len());
+    let (mut files, errors_before) = (Vec::new(), errors.len());
     collect_files(path, &mut files, errors);
-    if files.is_empty() && errors.len() == known_errors {
+    if files.is_empty() && errors.len() == errors_before {
         errors.push(Error::new(format!("the folder `{}` contains no files", path.display())));
     }
     files

@@ -61,7 +61,7 @@ impl Report {
     }
 
     pub fn print(&self) -> Result<()> {
-        check(anstream::stdout().write_all(self.0.as_bytes()))
+        check_stdout_write(anstream::stdout().write_all(self.0.as_bytes()))
     }
 }
 
@@ -71,12 +71,12 @@ pub(crate) fn print_line(text: impl AsRef<str>) -> Result<()> {
 
 /// Prints bytes that are already escaped, or do not come from the input.
 pub(crate) fn print_raw(bytes: &[u8]) -> Result<()> {
-    check(io::stdout().write_all(bytes))
+    check_stdout_write(io::stdout().write_all(bytes))
 }
 
 /// Checks a write to standard output. A reader that stops early (`| head`) is not an error.
-pub(crate) fn check(written: io::Result<()>) -> Result<()> {
-    match written {
+pub(crate) fn check_stdout_write(result: io::Result<()>) -> Result<()> {
+    match result {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => {
             Err(Error::new(format!("cannot write to standard output: {error}")))
         }

@@ -27,10 +27,10 @@ impl Progress {
         }
         let done = Arc::new(AtomicU64::new(0));
         let counter = Arc::clone(&done);
-        let (stop, stopped) = mpsc::channel();
+        let (stop_tx, stop_rx) = mpsc::channel();
         let painter = thread::spawn(move || {
             let (mut elapsed, mut line) = (Duration::ZERO, String::new());
-            while stopped.recv_timeout(REDRAW_INTERVAL) == Err(RecvTimeoutError::Timeout) {
+            while stop_rx.recv_timeout(REDRAW_INTERVAL) == Err(RecvTimeoutError::Timeout) {
                 elapsed += REDRAW_INTERVAL;
                 let percent = counter.load(Ordering::Relaxed).saturating_mul(100).checked_div(total.unwrap_or(0));
                 let percent = percent.map(|percent| format!(" {}%", percent.min(100))).unwrap_or_default();
@@ -41,7 +41,7 @@ impl Progress {
                 let _ = write!(io::stderr(), "\r{}\r", " ".repeat(line.len()));
             }
         });
-        Self { done, painter: Some((stop, painter)) }
+        Self { done, painter: Some((stop_tx, painter)) }
     }
 
     pub fn set(&self, done: u64) {
@@ -51,8 +51,8 @@ impl Progress {
 
 impl Drop for Progress {
     fn drop(&mut self) {
-        if let Some((stop, painter)) = self.painter.take() {
-            drop(stop);
+        if let Some((stop_tx, painter)) = self.painter.take() {
+            drop(stop_tx);
             let _ = painter.join();
         }
     }

@@ -43,8 +43,8 @@ pub(crate) fn print_collection_script(install: &Install, lang: Lang) {
     let fill = |phrase| {
         columns.map_or_else(|| lang.say(phrase).to_owned(), |it| textwrap::fill(lang.say(phrase), wrap_options(it)))
     };
-    let before = fill(if install.method == Method::Rook { Strings::CliScriptOnce } else { Strings::CliScriptOnHosts });
-    let text = format!("{before}\n\n{}\n\n{}", collection_script(install).trim_end(), fill(Strings::CliScriptThen));
+    let intro = fill(if install.method == Method::Rook { Strings::CliScriptOnce } else { Strings::CliScriptOnHosts });
+    let text = format!("{intro}\n\n{}\n\n{}", collection_script(install).trim_end(), fill(Strings::CliScriptThen));
     text.lines().for_each(output::detail);
 }
 
@@ -66,12 +66,12 @@ fn lay_out(line: &ReportLine, columns: Option<usize>) -> (String, Vec<String>) {
 }
 
 fn wrap_options(columns: usize) -> Options<'static> {
-    let options = Options::new(columns).word_separator(WordSeparator::Custom(words));
+    let options = Options::new(columns).word_separator(WordSeparator::Custom(split_words));
     options.word_splitter(WordSplitter::NoHyphenation).break_words(false)
 }
 
 /// Allows a break after a space and between Chinese characters. Unicode's rules would also break paths and `commands`.
-fn words(text: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
+fn split_words(text: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
     let is_wide = |c: char| width(c.encode_utf8(&mut [0; 4])) > 1;
     let (mut words, mut start, mut is_code) = (Vec::new(), 0, false);
     for (previous, (index, next)) in text.chars().zip(text.char_indices().skip(1)) {
@@ -107,9 +107,9 @@ mod tests {
                     let text: String = report_lines(&report, lang).iter().map(|it| checked_text(it, columns)).collect();
                     let mut reader = Reader::default();
                     reader.feed(text.as_bytes());
-                    let read = finish_reading(reader);
-                    assert!(read.evidence.is_empty(), "{text}");
-                    assert!(file_warnings(&read.problems, Lang::En).concat().contains("monscope report"), "{text}");
+                    let reading = finish_reading(reader);
+                    assert!(reading.evidence.is_empty(), "{text}");
+                    assert!(file_warnings(&reading.problems, Lang::En).concat().contains("monscope report"), "{text}");
                 }
             }
         }
@@ -121,7 +121,7 @@ mod tests {
         match columns.filter(|_| !matches!(line.role, LineRole::Command | LineRole::Quote)) {
             Some(columns) => {
                 for (printed, row) in text.lines().zip(&rows) {
-                    assert!(width(printed) <= columns || words(row.trim()).count() == 1, "{text}");
+                    assert!(width(printed) <= columns || split_words(row.trim()).count() == 1, "{text}");
                     assert!(row.matches('`').count().is_multiple_of(2), "{text}");
                 }
                 assert_eq!(rows.concat().replace(' ', ""), line.text.replace(' ', ""));

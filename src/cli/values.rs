@@ -4,21 +4,22 @@ use monscope_core::mon::Time;
 use monscope_core::scenario::{self, limits};
 use monscope_core::text::Lang;
 
-type Parsed<T> = Result<T, &'static str>;
+type ParseResult<T> = Result<T, &'static str>;
 
 /// Parses a time in scenario syntax, or with larger units such as `2m` and `1h30m`.
-pub(crate) fn parse_time(text: &str) -> Parsed<Time> {
-    let micros = scenario_time(text).or_else(|| compound_time(text)).filter(|micros| *micros <= limits::TIME_MAX);
+pub(crate) fn parse_time(text: &str) -> ParseResult<Time> {
+    let micros =
+        parse_scenario_time(text).or_else(|| parse_compound_time(text)).filter(|micros| *micros <= limits::TIME_MAX);
     micros.map(Time).ok_or("expected a time such as `500ms`, `12s`, `2m` or `1h30m`, up to 10 days")
 }
 
 /// Parses a time to microseconds with the scenario parser, so that options accept exactly what documents do.
-fn scenario_time(text: &str) -> Option<u64> {
+fn parse_scenario_time(text: &str) -> Option<u64> {
     let scenario = scenario::read(&format!("monitors 1\nnote {text} \"\"")).ok()?;
     Some(scenario.notes.first()?.at.0)
 }
 
-fn compound_time(mut text: &str) -> Option<u64> {
+fn parse_compound_time(mut text: &str) -> Option<u64> {
     let mut total = 0_u64;
     loop {
         let (number, rest) = text.split_at(text.find(char::is_alphabetic)?);
@@ -29,7 +30,7 @@ fn compound_time(mut text: &str) -> Option<u64> {
             "d" => ("s", 86_400),
             _ => (unit, 1),
         };
-        total = total.checked_add(scenario_time(&format!("{number}{unit}"))?.checked_mul(factor)?)?;
+        total = total.checked_add(parse_scenario_time(&format!("{number}{unit}"))?.checked_mul(factor)?)?;
         if rest.is_empty() {
             return Some(total);
         }
@@ -38,18 +39,18 @@ fn compound_time(mut text: &str) -> Option<u64> {
 }
 
 /// Formats a time in seconds, without trailing zeros.
-pub(crate) fn seconds(time: Time) -> String {
+pub(crate) fn format_seconds(time: Time) -> String {
     let text = format!("{}.{:06}", time.0 / 1_000_000, time.0 % 1_000_000);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
-pub(crate) fn parse_millis(text: &str) -> Parsed<Time> {
+pub(crate) fn parse_millis(text: &str) -> ParseResult<Time> {
     let micros = text.parse::<u64>().ok().and_then(|millis| millis.checked_mul(1_000));
     micros.map(Time).ok_or("expected a whole number of milliseconds")
 }
 
 /// Parses a time zone to an offset in minutes east of UTC.
-pub(crate) fn parse_zone(text: &str) -> Parsed<i64> {
+pub(crate) fn parse_zone(text: &str) -> ParseResult<i64> {
     const EXPECTED: &str = "expected `UTC` or an offset from -23:59 to +23:59, such as `+02:00`";
     if ["Z", "UTC", "GMT"].iter().any(|name| text.eq_ignore_ascii_case(name)) {
         return Ok(0);
@@ -61,13 +62,13 @@ pub(crate) fn parse_zone(text: &str) -> Parsed<i64> {
     Ok(if text.starts_with('-') { -minutes } else { minutes })
 }
 
-pub(crate) fn parse_size(text: &str) -> Parsed<(u16, u16)> {
+pub(crate) fn parse_size(text: &str) -> ParseResult<(u16, u16)> {
     let size = text.split_once('x').and_then(|(width, height)| Some((width.parse().ok()?, height.parse().ok()?)));
     size.filter(|(width, height)| (160..=4096).contains(width) && (120..=4096).contains(height))
         .ok_or("expected a size in pixels from `160x120` to `4096x4096`")
 }
 
-pub(crate) fn parse_lang(tag: &str) -> Parsed<Lang> {
+pub(crate) fn parse_lang(tag: &str) -> ParseResult<Lang> {
     Lang::from_tag(tag).ok_or("expected `en` or `zh`")
 }
 
@@ -76,7 +77,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn times() {
+    fn parses_times() {
         for (text, millis) in [("12.5s", 12_500), ("20ms", 20), ("2m", 120_000), ("1.5min", 90_000)] {
             assert_eq!(parse_time(text), Ok(Time::from_ms(millis)), "{text}");
         }
@@ -87,7 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn zones() {
+    fn parses_zones() {
         for (text, minutes) in [("UTC", 0), ("utc", 0), ("Z", 0), ("+05:45", 345), ("-0330", -210)] {
             assert_eq!(parse_zone(text), Ok(minutes), "{text}");
         }

@@ -10,7 +10,7 @@ use monscope_core::internal::{Reading, Strings, file_warnings, full_reports, nam
 use monscope_core::text::Lang;
 
 use crate::error::{Error, Result};
-use crate::evidence::{self, Loaded};
+use crate::evidence::{self, LoadedEvidence};
 use crate::{output, report, values};
 
 const AFTER_HELP: &str = "\
@@ -77,17 +77,21 @@ enum Install {
 
 pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     let zone = args.zone.unwrap_or_default();
-    let window = window(args, zone)?;
+    let window = parse_window(args, zone)?;
     if args.inputs.is_empty() && !has_piped_input() {
         report::print_collection_script(&options(args, Options::default(), lang)?.install, lang);
-        return Ok(ExitCode::from(Error::STATUS));
+        return Ok(ExitCode::from(Error::EXIT_STATUS));
     }
     let stdin = [PathBuf::from("-")];
-    let Loaded { mut input, errors, files_read } =
+    let LoadedEvidence { mut input, errors, files_read } =
         evidence::load(if args.inputs.is_empty() { &stdin } else { &args.inputs }, zone, window);
     errors.iter().for_each(|error| _ = error.report());
     if input.evidence.is_empty() {
-        return if files_read == 0 { Ok(ExitCode::from(Error::STATUS)) } else { Err(unusable(&input, window, lang)) };
+        return if files_read == 0 {
+            Ok(ExitCode::from(Error::EXIT_STATUS))
+        } else {
+            Err(unusable_input_error(&input, window, lang))
+        };
     }
     let real_names = if args.anonymize { input.evidence.anonymize() } else { Vec::new() };
     let options = options(args, Options::new(&input.evidence, lang), lang)?;
@@ -107,7 +111,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
         output::note(Strings::RealNames.with("names", name_mapping(&real_names)).text(lang));
     }
     let has_quorum = report.quorum.state == QuorumState::Shown;
-    Ok(ExitCode::from(if errors.is_empty() { u8::from(!has_quorum) } else { Error::STATUS }))
+    Ok(ExitCode::from(if errors.is_empty() { u8::from(!has_quorum) } else { Error::EXIT_STATUS }))
 }
 
 /// Whether standard input is piped and not empty. Waits for the first byte without consuming it, and leaves any error
@@ -136,7 +140,7 @@ fn options(args: &Args, mut options: Options, lang: Lang) -> Result<Options> {
     Ok(options)
 }
 
-fn window(args: &Args, zone: i64) -> Result<Window> {
+fn parse_window(args: &Args, zone: i64) -> Result<Window> {
     const DAY_US: i64 = 86_400_000_000;
     let parse = |option: &str, text: &Option<String>| {
         let parse = |text: &String| {
@@ -157,7 +161,7 @@ fn window(args: &Args, zone: i64) -> Result<Window> {
     Ok(window)
 }
 
-fn unusable(input: &Reading, window: Window, lang: Lang) -> Error {
+fn unusable_input_error(input: &Reading, window: Window, lang: Lang) -> Error {
     let mut problems = file_warnings(&input.problems, lang).into_iter();
     let Some(last) = problems.next_back() else {
         let scope = if window == Window::default() { "" } else { " between `--since` and `--until`" };

@@ -46,12 +46,12 @@ impl Workers {
         let pool = ThreadPoolBuilder::new().num_threads(threads).build().map_err(|error| {
             Error::new(format!("cannot start {threads} threads: {error}")).help("use a lower value for `--jobs`")
         })?;
-        let handled = ctrlc::set_handler(|| {
+        let handler_result = ctrlc::set_handler(|| {
             if end_interruptible_work() {
                 process::exit(INTERRUPTED_STATUS.into());
             }
         });
-        if let Err(error) = handled {
+        if let Err(error) = handler_result {
             output::warn(format!("Ctrl-C will not print partial results: {error}"));
         }
         Ok(Self(pool))

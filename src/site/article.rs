@@ -9,7 +9,7 @@ use crate::files::{copy_file, list_files};
 use crate::{Profile, html, markdown};
 
 /// The folder of the figures' scenarios and images, in `docs/` and in the site.
-const FIGURES: &str = "primer";
+const FIGURES_DIR: &str = "primer";
 
 struct Translation {
     lang: &'static str,
@@ -40,9 +40,9 @@ pub(crate) fn write(docs: &Path, site: &Path, profile: Profile) -> Result<()> {
         let page = html::finish(&render_page(&markdown, translation)?, profile)?;
         fs::write(site.join(format!("{}.html", translation.stem)), page)?;
     }
-    for (name, path) in list_files(&docs.join(FIGURES))? {
+    for (name, path) in list_files(&docs.join(FIGURES_DIR))? {
         if name.ends_with(".txt") || name.ends_with(".svg") {
-            copy_file(&path, &site.join(FIGURES).join(name))?;
+            copy_file(&path, &site.join(FIGURES_DIR).join(name))?;
         }
     }
     Ok(())

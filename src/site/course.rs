@@ -36,19 +36,19 @@ pub fn localize_lesson(script: &str, tag: &str) -> Result<String> {
     let mut lines: Vec<Vec<&str>> = Vec::new();
     // Answers are renamed last, because the lines below a label still use the original name.
     let mut labels = Vec::new();
-    for line in script.lines().map(words).filter(|words| !words.is_empty()) {
+    for line in script.lines().map(split_words).filter(|words| !words.is_empty()) {
         match line[..] {
             ["in", language, text] if language == tag => {
-                let above = lines.last_mut().context("an `in` line has no text above it")?;
-                let index = match above[0] {
+                let previous = lines.last_mut().context("an `in` line has no text above it")?;
+                let index = match previous[0] {
                     "title" => {
-                        above.truncate(2);
+                        previous.truncate(2);
                         Some(1)
                     }
                     "because" => Some(2),
-                    _ => above.iter().position(|word| word.starts_with('"')),
+                    _ => previous.iter().position(|word| word.starts_with('"')),
                 };
-                *index.and_then(|index| above.get_mut(index)).context("an `in` line has no text above it")? = text;
+                *index.and_then(|index| previous.get_mut(index)).context("an `in` line has no text above it")? = text;
             }
             ["label", answer, "in", language, text] if language == tag => {
                 let ask = lines.iter().rposition(|line| line[0] == "ask").context("a `label` line has no question")?;
@@ -72,7 +72,7 @@ pub fn localize_lesson(script: &str, tag: &str) -> Result<String> {
         let rename = |(position, word): (usize, &&str)| {
             let name = word.trim_end_matches('*');
             let is_same = |answer: &str| answer.trim_matches('"') == name.trim_matches('"');
-            let label = labels.iter().find(|(of, answer, _)| Some(*of) == ask && is_same(answer));
+            let label = labels.iter().find(|(ask_index, answer, _)| Some(*ask_index) == ask && is_same(answer));
             match label.filter(|_| answers.contains(&position)) {
                 Some((.., label)) => [label, &word[name.len()..]].concat(),
                 None => (*word).to_owned(),
@@ -85,7 +85,7 @@ pub fn localize_lesson(script: &str, tag: &str) -> Result<String> {
 }
 
 /// Splits a line at spaces outside quotes, and drops its comment.
-fn words(line: &str) -> Vec<&str> {
+fn split_words(line: &str) -> Vec<&str> {
     let (mut is_quoted, mut is_escaped) = (false, false);
     let is_separator = |c: char| {
         is_quoted ^= c == '"' && !is_escaped;

@@ -9,10 +9,10 @@ const SECURITY_POLICY: &str = "default-src 'self'; script-src 'self' 'wasm-unsaf
 
 /// Removes Trunk's directives, which have lines of their own, and adds the security policy to a release.
 pub(crate) fn finish(html: &str, profile: Profile) -> Result<String> {
-    let mut continues = false;
+    let mut in_directive = false;
     let is_content = |line: &&str| {
-        let is_directive = continues || line.contains("<link data-trunk");
-        continues = is_directive && !line.contains('>');
+        let is_directive = in_directive || line.contains("<link data-trunk");
+        in_directive = is_directive && !line.contains('>');
         !is_directive && !line.trim().is_empty()
     };
     add_policy(html.split_inclusive('\n').filter(is_content).collect(), profile)

@@ -10,7 +10,7 @@ use crate::files::list_files;
 const ELEMENTS: [&str; 2] = ["monscope-element.js", "monscope-figure.js"];
 
 /// The elements' static imports. Bundling them saves a round trip before the first paint.
-const BUNDLED: [&str; 5] = ["loader.js", "paper.js", "poster.js", "room.js", "telling.js"];
+const BUNDLED_IMPORTS: [&str; 5] = ["loader.js", "paper.js", "poster.js", "room.js", "telling.js"];
 
 pub(crate) fn run(site: &Path) -> Result<()> {
     if Command::new("esbuild").arg("--version").output().is_err() {
@@ -20,7 +20,7 @@ pub(crate) fn run(site: &Path) -> Result<()> {
     let others: Vec<_> = names
         .filter(|name| !ELEMENTS.contains(&name.as_str()) && (name.ends_with(".js") || name.ends_with(".css")))
         .collect();
-    let external = others.iter().filter(|name| !BUNDLED.contains(&name.as_str()));
+    let external = others.iter().filter(|name| !BUNDLED_IMPORTS.contains(&name.as_str()));
     let external = external.map(|name| format!("--external:./{name}"));
     esbuild(site, ELEMENTS.into_iter().chain(["--bundle", "--format=esm"]).map(String::from).chain(external))?;
     esbuild(site, others)

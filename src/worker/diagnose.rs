@@ -54,7 +54,7 @@ fn session(lang: Lang) -> Session {
 
 /// Feeds a file to the session. Returns `false` if the job was canceled before the end of the file.
 async fn read(file: &File, session: &mut Session, bytes_total: u64, host: &Host) -> Result<bool, JsValue> {
-    let mut chunk = JsFuture::from(fetch(file, 0)?).await?;
+    let mut chunk = JsFuture::from(read_chunk(file, 0)?).await?;
     let reader = session.reader();
     reader.begin(&file.name());
     // Returns whether the rest of the file is needed.
@@ -68,7 +68,7 @@ async fn read(file: &File, session: &mut Session, bytes_total: u64, host: &Host)
     };
     for offset in (CHUNK_BYTES..size(file)).step_by(CHUNK_BYTES as usize) {
         // The browser reads the next chunk while this one is parsed.
-        let next = fetch(file, offset)?;
+        let next = read_chunk(file, offset)?;
         if !feed(&chunk) {
             return Ok(true);
         }
@@ -81,7 +81,7 @@ async fn read(file: &File, session: &mut Session, bytes_total: u64, host: &Host)
     Ok(true)
 }
 
-fn fetch(file: &File, offset: u64) -> Result<Promise, JsValue> {
+fn read_chunk(file: &File, offset: u64) -> Result<Promise, JsValue> {
     Ok(file.slice_with_f64_and_f64(offset as f64, (offset + CHUNK_BYTES) as f64)?.array_buffer())
 }
 

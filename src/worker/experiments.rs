@@ -21,13 +21,13 @@ extern "C" {
     fn now_ms() -> f64;
 }
 
-struct Slices<'a> {
+struct TimeSlicer<'a> {
     host: &'a Host,
     slice_end_ms: f64,
     next_report_ms: f64,
 }
 
-impl<'a> Slices<'a> {
+impl<'a> TimeSlicer<'a> {
     const fn new(host: &'a Host) -> Self {
         Self { host, slice_end_ms: 0.0, next_report_ms: 0.0 }
     }
@@ -54,11 +54,11 @@ pub async fn sweep(scenario: &str, spec: &SweepSpec, host: &Host, lang: Lang) ->
     let sweep = Sweep::new(&scenario, spec).map_err(|error| error.text(lang))?;
     let variants = sweep.variants().len();
     let mut unsent = vec![Tally::default(); variants];
-    let mut slices = Slices::new(host);
+    let mut slicer = TimeSlicer::new(host);
     // The variants take turns, so that partial results can be compared.
     for (run, variant) in (0..sweep.runs()).flat_map(|run| (0..variants).map(move |variant| (run, variant))) {
         unsent[variant].merge(&sweep.measure(variant, run..run + 1).map_err(|error| error.text(lang))?);
-        if !slices.proceed(|| Response::Swept(unsent.iter_mut().map(std::mem::take).collect())).await {
+        if !slicer.proceed(|| Response::Swept(unsent.iter_mut().map(std::mem::take).collect())).await {
             break;
         }
     }
@@ -68,10 +68,10 @@ pub async fn sweep(scenario: &str, spec: &SweepSpec, host: &Host, lang: Lang) ->
 pub async fn find(scenario: &str, spec: &SearchSpec, host: &Host, lang: Lang) -> Result<Response, String> {
     let scenario = scenario::read(scenario).map_err(|error| error.text(lang))?;
     let search = Search::new(&scenario, spec).map_err(|error| error.text(lang))?;
-    let (mut scan, mut slices) = (Scan::default(), Slices::new(host));
+    let (mut scan, mut slicer) = (Scan::default(), TimeSlicer::new(host));
     for run in 0..spec.runs {
         scan = scan.then(search.scan(run..run + 1));
-        if scan.hit.is_some() || !slices.proceed(|| Response::Scanned(scan.runs)).await {
+        if scan.hit.is_some() || !slicer.proceed(|| Response::Scanned(scan.runs)).await {
             break;
         }
     }
@@ -85,6 +85,6 @@ pub async fn find(scenario: &str, spec: &SearchSpec, host: &Host, lang: Lang) ->
 
 fn describe(Found { scenario, faults, at }: &Found, lang: Lang) -> FoundRun {
     let name = |mon: &MonId| scenario.monitors.get(mon.index()).map_or("?", |mon| mon.name.as_str());
-    let in_words = |fault: &Scripted| (fault.at, action(&fault.action, &name, Telling::Command, lang));
-    FoundRun { scenario: scenario.to_text(), faults: faults.iter().map(in_words).collect(), at: *at }
+    let describe_fault = |fault: &Scripted| (fault.at, action(&fault.action, &name, Telling::Command, lang));
+    FoundRun { scenario: scenario.to_text(), faults: faults.iter().map(describe_fault).collect(), at: *at }
 }

@@ -13,7 +13,7 @@ const GUIDES: &[(Lang, &str)] = &[
 /// The guide with this title, in English if it has no translation.
 pub fn text(title: Phrase, lang: Lang) -> Vec<Block> {
     let markdown = [lang, Lang::En].into_iter().find_map(|lang| {
-        let (_, guides) = GUIDES.iter().find(|(known, _)| *known == lang)?;
+        let (_, guides) = GUIDES.iter().find(|(guide_lang, _)| *guide_lang == lang)?;
         let mut sections = guides.split("\n## ").filter_map(|section| section.split_once('\n'));
         sections.find_map(|(heading, text)| (heading.trim() == lang.say(title)).then_some(text))
     });

@@ -51,14 +51,14 @@ pub async fn run(request: Vec<u8>, files: Vec<File>, host: Host) -> Result<Vec<u
     install_embedded_catalogs();
     let Request { lang, job } = postcard::from_bytes(&request)?;
     let lang = Lang::from_tag(&lang).unwrap_or_default();
-    let exported = |file: Result<Vec<u8>, String>| file.map_or_else(Response::Failed, Response::File);
+    let file_response = |file: Result<Vec<u8>, String>| file.map_or_else(Response::Failed, Response::File);
     let response = match job {
         Job::Diagnose { known_files } => Response::Diagnosed(diagnose::files(&files, known_files, &host, lang).await),
         Job::Example(symptom) => Response::Diagnosed(diagnose::example(symptom, lang)),
         Job::Manual(topic) => Response::Section(manual::section(topic, lang)),
-        Job::Animation { run, light, dark } => exported(pictures::animation(&run, light, dark, lang)),
+        Job::Animation { run, light, dark } => file_response(pictures::animation(&run, light, dark, lang)),
         Job::Slides { run, colours, name } => {
-            exported(pictures::slide_archive(&run, &colours, &name, &host, lang).await)
+            file_response(pictures::slide_archive(&run, &colours, &name, &host, lang).await)
         }
         Job::Sweep { scenario, spec } => {
             experiments::sweep(&scenario, &spec, &host, lang).await.unwrap_or_else(Response::Failed)

@@ -8,7 +8,7 @@ pub fn parse(markdown: &str) -> Vec<Block> {
     let (mut blocks, mut text, mut is_in_list) = (Vec::new(), String::new(), false);
     for event in Parser::new(markdown) {
         match event {
-            Event::Text(words) => text.push_str(&words),
+            Event::Text(fragment) => text.push_str(&fragment),
             Event::Code(code) => text.extend(["`", &code, "`"]),
             Event::SoftBreak | Event::HardBreak => text.push(' '),
             Event::End(TagEnd::Image) => text.clear(),

@@ -18,13 +18,13 @@ use zip::{CompressionMethod, ZipWriter};
 use crate::Host;
 
 /// The width of an animation in pixels, which suits a column of text.
-const WIDTH: f32 = 760.0;
+const ANIMATION_WIDTH: f32 = 760.0;
 
 /// Slide pixels per layout unit, which gives 1920 × 1080.
-const FINE: f32 = 2.4;
+const SLIDE_SCALE: f32 = 2.4;
 
 /// Parses the scenario, and chooses the part of its run to draw.
-fn read(run: &Drawing, lang: Lang) -> Result<(Scenario, Shot), String> {
+fn prepare_shot(run: &Drawing, lang: Lang) -> Result<(Scenario, Shot), String> {
     let scenario = scenario::read(&run.scenario).map_err(|error| error.text(lang))?;
     let (from, to) = whole_story(&scenario);
     let shot = Shot {
@@ -32,7 +32,7 @@ fn read(run: &Drawing, lang: Lang) -> Result<(Scenario, Shot), String> {
         to,
         notes: !scenario.notes.is_empty(),
         as_on_page: false,
-        width: WIDTH,
+        width: ANIMATION_WIDTH,
         height: None,
         text: run.text_scale,
         still: busiest(&scenario).clamp(from, to),
@@ -43,7 +43,7 @@ fn read(run: &Drawing, lang: Lang) -> Result<(Scenario, Shot), String> {
 
 /// Renders an animated SVG, with colors for light and dark pages.
 pub fn animation(run: &Drawing, light: Vec<String>, dark: Vec<String>, lang: Lang) -> Result<Vec<u8>, String> {
-    let (scenario, shot) = read(run, lang)?;
+    let (scenario, shot) = prepare_shot(run, lang)?;
     let [light, dark] = [light, dark].map(|colours| Palette { colours, font: run.font.clone() });
     Ok(svg(&film(&scenario, &shot), Colours::Own(&light, Some(&dark))).into_bytes())
 }
@@ -51,21 +51,21 @@ pub fn animation(run: &Drawing, light: Vec<String>, dark: Vec<String>, lang: Lan
 /// Renders a ZIP file with one PNG for each step of the run.
 pub async fn slide_archive(
     run: &Drawing,
-    colours: &[String],
+    colors: &[String],
     name: &str,
     host: &Host,
     lang: Lang,
 ) -> Result<Vec<u8>, String> {
-    let (scenario, shot) = read(run, lang)?;
+    let (scenario, shot) = prepare_shot(run, lang)?;
     let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
     // PNG files are already compressed.
-    let stored = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);
+    let zip_options = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);
     for (picture, number) in slides(&scenario, &shot).into_iter().zip(1..) {
-        let mut commands = Commands::new(picture.size, FINE, (0.0, picture.size.0));
+        let mut commands = Commands::new(picture.size, SLIDE_SCALE, (0.0, picture.size.0));
         commands.add(&picture.shapes);
-        let png = host.paint(Float32Array::from(&commands.numbers[..]), &commands.words, colours.to_vec(), &run.font);
+        let png = host.paint(Float32Array::from(&commands.numbers[..]), &commands.words, colors.to_vec(), &run.font);
         let png = JsFuture::from(png).await.map_err(|error| format!("{error:?}"))?;
-        archive.start_file(format!("{name}-{number:02}.png"), stored).map_err(|error| error.to_string())?;
+        archive.start_file(format!("{name}-{number:02}.png"), zip_options).map_err(|error| error.to_string())?;
         archive.write_all(&Uint8Array::new(&png).to_vec()).map_err(|error| error.to_string())?;
     }
     Ok(archive.finish().map_err(|error| error.to_string())?.into_inner())

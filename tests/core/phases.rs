@@ -23,7 +23,7 @@ fn kinds(text: &str, from: u64, until: u64) -> Vec<PhaseKind> {
     let mut player = player(text);
     player.seek(Time::from_ms(from * 1_000));
     let range = Time::from_ms(from * 1_000)..Time::from_ms(until * 1_000);
-    let phases = Phases::of(&player);
+    let phases = Phases::new(&player);
     phases.all().iter().filter(|it| range.contains(&it.start) && !it.kind.is_steady()).map(|it| it.kind).collect()
 }
 
@@ -50,12 +50,12 @@ fn a_failover_has_all_seven_phases() {
 fn the_phases_can_follow_the_minority() {
     let mut player = player("monitors 5\nat 12s partition a b | c d e");
     player.seek(Time::from_ms(40_000));
-    let mut phases = Phases::of(&player);
+    let mut phases = Phases::new(&player);
     assert_eq!(phases.focus(&player).phase, Some(PhaseKind::Quorum));
     phases.follow(Some(MonId(1)));
     assert!(phases.update(&player));
     assert_eq!(phases.focus(&player).side, [MonId(0), MonId(1)]);
-    assert!(matches!(Claim::of(&player, &phases), Claim::TooFewVotes { mon: MonId(0), votes: 2, needed: 3, .. }));
+    assert!(matches!(Claim::current(&player, &phases), Claim::TooFewVotes { mon: MonId(0), votes: 2, needed: 3, .. }));
 
     // The next partition starts with its largest side again.
     let (minority, majority) = (vec![MonId(1)], [0, 2, 3, 4].map(MonId).to_vec());
@@ -70,7 +70,7 @@ fn the_phases_can_follow_the_minority() {
 fn an_action_and_its_undo_change_the_phases() {
     let mut player = player("monitors 5");
     player.seek(Time::from_ms(12_000));
-    let mut phases = Phases::of(&player);
+    let mut phases = Phases::new(&player);
     player.apply(Action::Kill(vec![MonId(0)])).expect("a valid action");
     assert!(phases.update(&player));
     assert_eq!(phases.focus(&player).phase, Some(PhaseKind::Detect));
@@ -83,7 +83,7 @@ fn an_action_and_its_undo_change_the_phases() {
 fn seconds_to_victory(monitors: usize, seed: u64, action: &str) -> f64 {
     let mut player = player(&format!("monitors {monitors}\nseed {seed}\nat 12s {action}"));
     player.seek(Time::from_ms(12_000));
-    let (mut phases, mut clock, before) = (Phases::of(&player), PhaseClock::default(), player.world().victories());
+    let (mut phases, mut clock, before) = (Phases::new(&player), PhaseClock::default(), player.world().victories());
     let mut frames = 0;
     while player.world().victories() == before && frames < 5_000 {
         clock.play(FRAME_US, 1_000, (&mut player, &mut phases), None);
@@ -107,7 +107,7 @@ fn a_new_leader_is_crowned_after_about_eight_seconds() {
 fn slow_messages_play_in_real_time() {
     let mut player = player("monitors 3\nlatency 900ms..1100ms\nevery 400ms from 0s to 200s restart c");
     player.seek(Time::from_ms(20_000));
-    let mut phases = Phases::of(&player);
+    let mut phases = Phases::new(&player);
     assert_eq!(phases.focus(&player).phase, Some(PhaseKind::Probe));
     PhaseClock::default().play(1_000_000, 1_000, (&mut player, &mut phases), None);
     assert_eq!(player.now(), Time::from_ms(21_000));
@@ -117,7 +117,7 @@ fn slow_messages_play_in_real_time() {
 fn playback_shows_every_phase_even_without_latency() {
     for (latency, in_steps) in [("1ms..5ms", false), ("1ms..5ms", true), ("0ms..0ms", false), ("0ms..0ms", true)] {
         let mut player = player(&format!("monitors 3\nlatency {latency}\nat 12s kill a"));
-        let (mut phases, mut clock) = (Phases::of(&player), PhaseClock::default());
+        let (mut phases, mut clock) = (Phases::new(&player), PhaseClock::default());
         let mut seen = BTreeSet::from([0]);
         for _ in 0..4_000 {
             if in_steps {
@@ -135,8 +135,8 @@ fn playback_shows_every_phase_even_without_latency() {
 fn playback_stops_at_each_note_of_each_story_within_40_seconds() {
     for entry in gallery::GALLERY {
         let mut player = Player::new(entry.scenario());
-        let (mut phases, mut clock) = (Phases::of(&player), PhaseClock::default());
-        clock.hurries = true;
+        let (mut phases, mut clock) = (Phases::new(&player), PhaseClock::default());
+        clock.fast_forward = true;
         while let Some(note) = player.wait_at_next_note(Time::ZERO) {
             let stops = (0..400).any(|_| {
                 clock.play(100_000, 1_000, (&mut player, &mut phases), None);
@@ -153,7 +153,7 @@ fn the_bar_hides_the_phases_after_a_question() {
     let mut player = player("monitors 3\nat 12s kill 0\nask 12s \"Who leads next?\" 0 1*");
     player.ask_from(Time::ZERO);
     player.seek(Time::from_ms(12_000));
-    let last = |player: &Player| PhaseBar::of(player, &Phases::of(player)).segments.last().map(|it| it.kind);
+    let last = |player: &Player| PhaseBar::new(player, &Phases::new(player)).segments.last().map(|it| it.kind);
     assert_eq!(last(&player), Some(PhaseKind::Blocked), "Detect would foretell the timeout");
     player.ask_from(Time::from_ms(13_000));
     assert_eq!(last(&player), Some(PhaseKind::Quorum));
@@ -164,7 +164,7 @@ fn next_stops_at_a_question_before_the_next_phase() {
     let mut player = player("monitors 3\nask 11s \"Who leads next?\" 0 1*\nat 12s kill 0");
     player.ask_from(Time::ZERO);
     player.seek(Time::from_ms(5_000));
-    Phases::of(&player).seek_next(&mut player);
+    Phases::new(&player).seek_next(&mut player);
     assert_eq!(player.now(), Time::from_ms(11_000));
 }
 
@@ -172,13 +172,13 @@ fn next_stops_at_a_question_before_the_next_phase() {
 fn every_story_that_is_not_about_starting_up_opens_on_a_settled_cluster() {
     let mut startups = Vec::new();
     for entry in gallery::GALLERY {
-        let Some(LeadIn { start, first_step }) = LeadIn::of(&entry.scenario()) else {
+        let Some(LeadIn { start, first_step }) = LeadIn::for_scenario(&entry.scenario()) else {
             startups.push(entry.slug);
             continue;
         };
         let mut player = Player::new(entry.scenario());
         player.seek(start);
-        let bar = PhaseBar::of(&player, &Phases::of(&player));
+        let bar = PhaseBar::new(&player, &Phases::new(&player));
         assert!(bar.segments.iter().map(|it| it.kind).eq([PhaseKind::Quorum]), "{}: {bar:?}", entry.slug);
         assert!(first_step.since(start) <= Span::from_secs(3), "{}", entry.slug);
         player.seek(first_step);
@@ -208,10 +208,11 @@ fn check_claim(claim: &Claim, player: &Player, side: &[MonId]) -> bool {
         }
         Claim::NoneRunning { .. } => on_side().all(|it| it.down.is_some()),
         Claim::Blocked { .. } => on_side().all(|it| scene.leader != Some(it.id)),
-        Claim::Undetected { mon: id, timer, left } => {
-            let future = player.foresee(scene.now + *left);
+        Claim::Undetected { mon: id, timer, remaining } => {
+            let future = player.foresee(scene.now + *remaining);
             let is_timeout = |it: &monscope_core::sim::Event| {
-                (it.kind, it.mon, it.timer, it.at) == (EventKind::Timer, Some(*id), Some(*timer), scene.now + *left)
+                (it.kind, it.mon, it.timer, it.at)
+                    == (EventKind::Timer, Some(*id), Some(*timer), scene.now + *remaining)
             };
             mon(id).state.is_some_and(State::in_quorum) && future.iter().any(is_timeout)
         }
@@ -219,7 +220,7 @@ fn check_claim(claim: &Claim, player: &Player, side: &[MonId]) -> bool {
             is(id, State::Probing)
                 && on_side().filter(|it| is(&it.id, State::Probing) && it.participating).count() == *count
         }
-        Claim::ProbingAgain { mon: id, left } => is(id, State::Probing) && fires(id, Timer::Probe, left),
+        Claim::ProbingAgain { mon: id, remaining } => is(id, State::Probing) && fires(id, Timer::Probe, remaining),
         Claim::Synchronizing { mon: id } => is(id, State::Synchronizing),
         Claim::Nak { mon, peer } => {
             scene.flights.iter().any(|it| (it.kind, it.from, it.to) == (Kind::Nak, *mon, *peer))
@@ -232,18 +233,21 @@ fn check_claim(claim: &Claim, player: &Player, side: &[MonId]) -> bool {
                 && (mon(id).acked_me.len(), members(id)) == (*votes, *total)
                 && *needed == total / 2 + 1
         }
-        Claim::AwaitingVotes { mon: id, missing, left } => {
+        Claim::AwaitingVotes { mon: id, missing, remaining } => {
             let votes = mon(id).acked_me.len();
             is_candidate(id)
                 && votes > members(id) / 2
                 && votes + missing.len() == members(id)
-                && fires(id, Timer::Election, left)
+                && fires(id, Timer::Election, remaining)
         }
-        Claim::TooFewVotes { mon: id, votes, needed, left } => {
-            is_candidate(id) && mon(id).acked_me.len() == *votes && votes < needed && fires(id, Timer::Election, left)
+        Claim::TooFewVotes { mon: id, votes, needed, remaining } => {
+            is_candidate(id)
+                && mon(id).acked_me.len() == *votes
+                && votes < needed
+                && fires(id, Timer::Election, remaining)
         }
-        Claim::AwaitingVictory { mon: id, left } => {
-            is(id, State::Electing) && mon(id).leader_acked.is_some() && fires(id, Timer::Election, left)
+        Claim::AwaitingVictory { mon: id, remaining } => {
+            is(id, State::Electing) && mon(id).leader_acked.is_some() && fires(id, Timer::Election, remaining)
         }
         Claim::Won { mon: id, epoch } => is(id, State::Leader) && mon(id).epoch == Some(*epoch) && epoch % 2 == 0,
         Claim::TwoLeaders { mon: one, peer, epoch } => {
@@ -261,15 +265,15 @@ fn check_claim(claim: &Claim, player: &Player, side: &[MonId]) -> bool {
 /// Visits the start and the middle of every phase, and returns the kinds of claim that were made.
 fn check_run(name: &str, scenario: Scenario, until: Time) -> BTreeSet<String> {
     let mut player = Player::new(scenario);
-    let (mut phases, mut claims) = (Phases::of(&player), BTreeSet::new());
+    let (mut phases, mut claims) = (Phases::new(&player), BTreeSet::new());
     let mut check = |player: &Player, phases: &Phases| {
-        let claim = Claim::of(player, phases);
+        let claim = Claim::current(player, phases);
         assert!(check_claim(&claim, player, &phases.focus(player).side), "{name} at {}: {claim:?}", player.now());
         for lang in Lang::ALL {
             let text = claim.sentence(player, *lang).text();
             assert!(text.ends_with(['.', '。']) && !text.contains("  ") && !text.contains(" 0.0 s"), "{name}: {text}");
         }
-        let bar = PhaseBar::of(player, phases);
+        let bar = PhaseBar::new(player, phases);
         assert!(bar.segments.iter().any(|it| it.index == bar.current && (it.start..=it.end).contains(&player.now())));
         claims.insert(format!("{:?}", std::mem::discriminant(&claim)));
     };
@@ -315,7 +319,7 @@ fn previous_visits_every_phase_and_every_victory_has_one() {
     for entry in gallery::GALLERY {
         let mut player = Player::new(entry.scenario());
         player.seek(Time::from_ms(60_000));
-        let phases = Phases::of(&player);
+        let phases = Phases::new(&player);
         let all = &phases.all()[..=phases.current(&player)];
         let victories = all.iter().filter(|it| it.kind == PhaseKind::Victory).count();
         // A lone monitor wins without an election.

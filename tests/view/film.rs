@@ -134,7 +134,7 @@ fn on_the_page_it_keeps_the_time_of_the_page() {
     let scenario = gallery::first();
     let film = film(&scenario, &Shot { as_on_page: true, notes: false, ..shot(&scenario) });
     let mut player = Player::new(scenario);
-    let (mut phases, mut clock, mut frames) = (Phases::of(&player), PhaseClock::default(), vec![0.0]);
+    let (mut phases, mut clock, mut frames) = (Phases::new(&player), PhaseClock::default(), vec![0.0]);
     for (shown, [at, _]) in film.clock.0 {
         let frame = (shown / FRAME_MS) as usize;
         while frames.len() < frame + 2 {

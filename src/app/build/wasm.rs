@@ -63,7 +63,8 @@ pub fn build(sources: &Sources, site: &Path, out: &Path) -> Result<()> {
         .context("cannot run cargo")?;
     ensure!(status.success(), "cannot compile the page");
     let help = Command::new("wasm-opt").arg("--help").output();
-    let should_sort = !IS_QUICK && help.is_ok_and(|help| String::from_utf8_lossy(&help.stdout).contains(SORT_FUNCTIONS));
+    let should_sort =
+        !IS_QUICK && help.is_ok_and(|help| String::from_utf8_lossy(&help.stdout).contains(SORT_FUNCTIONS));
     for name in BINARIES {
         Bindgen::new()
             .input_path(target_dir.join(TARGET).join(PROFILE).join(name).with_extension("wasm"))

@@ -44,14 +44,14 @@ pub(super) struct Ceph {
 
 impl Ceph {
     pub fn find(folder: Option<&Path>) -> Result<Self> {
-        let (folders, place) = match folder {
+        let (folders, location) = match folder {
             Some(folder) => (vec![folder.to_owned(), folder.join("bin")], format!("`{}`", folder.display())),
             None => (env::var_os("PATH").iter().flat_map(env::split_paths).collect(), "PATH".to_owned()),
         };
         let find = |name: &str| {
             let found = folders.iter().filter_map(|it| path::absolute(it.join(name)).ok()).find(|it| it.is_file());
             found.ok_or_else(|| {
-                Error::new(format!("cannot find `{name}` in {place}"))
+                Error::new(format!("cannot find `{name}` in {location}"))
                     .help("install the packages ceph-mon and ceph-base; on Debian: `apt install ceph-mon ceph-base`")
                     .help("for your own build, pass the folder that has `ceph-mon` and `monmaptool` with `--ceph`")
             })

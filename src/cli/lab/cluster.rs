@@ -14,7 +14,7 @@ use monscope_core::scenario::Action;
 use super::ceph::{self, Ceph};
 use super::logs::{self, Clock};
 use super::plan::Plan;
-use super::process::{Folder, Process};
+use super::process::{Process, TempFolder};
 use super::relay::Relay;
 use crate::error::{Error, Result};
 use crate::site::open::random_token;
@@ -22,14 +22,14 @@ use crate::{output, workers};
 
 const POLL_INTERVAL: Span = Span::from_ms(50);
 pub(super) const STARTUP_TIMEOUT: Span = Span::from_secs(60);
-const QUOTED_LINES: usize = 4;
+const MAX_QUOTED_LINES: usize = 4;
 const MAX_VERSION_CHARS: usize = 64;
 
 /// A cluster of real monitors. Fields drop in order, so the monitors stop before their folder is removed.
 pub(super) struct Cluster<'a> {
     processes: BTreeMap<MonId, Process>,
     relay: Relay,
-    folder: Folder,
+    folder: TempFolder,
     ceph: &'a Ceph,
     plan: &'a Plan,
     fsid: String,
@@ -39,8 +39,8 @@ pub(super) struct Cluster<'a> {
     pub warnings: Vec<String>,
 }
 
-fn cannot(what: &str) -> impl Fn(io::Error) -> Error {
-    move |error| Error::new(format!("cannot {what}: {error}"))
+fn io_context(operation: &str) -> impl Fn(io::Error) -> Error {
+    move |error| Error::new(format!("cannot {operation}: {error}"))
 }
 
 impl<'a> Cluster<'a> {
@@ -48,8 +48,8 @@ impl<'a> Cluster<'a> {
     pub fn create(ceph: &'a Ceph, plan: &'a Plan) -> Result<Self> {
         let mut cluster = Self {
             processes: BTreeMap::new(),
-            relay: Relay::start(&plan.scenario.by_rank()).map_err(cannot("listen on the loopback interface"))?,
-            folder: Folder::create().map_err(cannot("create a temporary folder"))?,
+            relay: Relay::start(&plan.scenario.by_rank()).map_err(io_context("listen on the loopback interface"))?,
+            folder: TempFolder::create().map_err(io_context("create a temporary folder"))?,
             ceph,
             plan,
             fsid: ceph::fsid(&random_token()?),
@@ -73,8 +73,8 @@ impl<'a> Cluster<'a> {
     }
 
     fn read_version(&mut self) -> Result<String> {
-        let printed = self.run_tool(&self.ceph.mon, &["--version"])?;
-        let (_, rest) = printed.split_once("ceph version ").unwrap_or_default();
+        let output = self.run_tool(&self.ceph.mon, &["--version"])?;
+        let (_, rest) = output.split_once("ceph version ").unwrap_or_default();
         let version = rest.chars().take_while(|c| c.is_ascii_alphanumeric() || ".-+~_".contains(*c));
         Some(String::from_iter(version.take(MAX_VERSION_CHARS)))
             .filter(|version| !version.is_empty())
@@ -84,12 +84,12 @@ impl<'a> Cluster<'a> {
     /// Verifies that Ceph uses each option, because it silently ignores unknown options and invalid values.
     fn check_settings(&mut self) -> Result<()> {
         for (name, value) in ceph::settings(self.plan, self.plan.scenario.options) {
-            let refused = format!("Ceph {} does not accept `option {name} {value}`", self.applied.version);
-            let printed = self.run_tool(&self.ceph.mon, &["--show-config-value", name]);
-            let printed = printed.map_err(|error| Error::new(&refused).help(error.to_string()))?;
-            let used = printed.lines().last().unwrap_or_default();
-            if used != value && !used.parse::<f64>().is_ok_and(|used| value.parse() == Ok(used)) {
-                return Err(Error::new(format!("{refused}; it would use {used}")));
+            let message = format!("Ceph {} does not accept `option {name} {value}`", self.applied.version);
+            let output = self.run_tool(&self.ceph.mon, &["--show-config-value", name]);
+            let output = output.map_err(|error| Error::new(&message).help(error.to_string()))?;
+            let actual = output.lines().last().unwrap_or_default();
+            if actual != value && !actual.parse::<f64>().is_ok_and(|actual| value.parse() == Ok(actual)) {
+                return Err(Error::new(format!("{message}; it would use {actual}")));
             }
         }
         Ok(())
@@ -105,9 +105,11 @@ impl<'a> Cluster<'a> {
         for name in self.plan.scenario.monitors.iter().map(|mon| logs::file_name(&mon.name)) {
             let log = self.folder.path().join(&name);
             output::write_file(&log, "")?;
-            if let Some(kept) = out.map(|folder| folder.join(&name)) {
-                let created = File::create_new(&kept).and_then(|_| fs::remove_file(&log));
-                created.and_then(|()| symlink(path::absolute(&kept)?, &log)).map_err(|it| Error::write(&kept, it))?;
+            if let Some(out_path) = out.map(|folder| folder.join(&name)) {
+                let created = File::create_new(&out_path).and_then(|_| fs::remove_file(&log));
+                created
+                    .and_then(|()| symlink(path::absolute(&out_path)?, &log))
+                    .map_err(|it| Error::write(&out_path, it))?;
             }
         }
         self.clock = Clock::start();
@@ -119,7 +121,7 @@ impl<'a> Cluster<'a> {
         let spawned = File::create(self.folder.path().join(format!("{label}.out"))).and_then(|file| {
             Process::spawn(ceph::command(program, self.folder.path()).args(args).stdout(file.try_clone()?).stderr(file))
         });
-        spawned.map_err(cannot(&format!("start `{}`", program.display())))
+        spawned.map_err(io_context(&format!("start `{}`", program.display())))
     }
 
     fn output(&self, label: &str) -> String {
@@ -129,13 +131,13 @@ impl<'a> Cluster<'a> {
 
     /// Quotes the start of the output, which is where a crash report names the cause.
     fn failure(&self, message: String, label: &str) -> Error {
-        Error::new(message).quoting(self.output(label).lines().take(QUOTED_LINES))
+        Error::new(message).with_output(self.output(label).lines().take(MAX_QUOTED_LINES))
     }
 
     fn run_tool(&mut self, program: &Path, args: &[&str]) -> Result<String> {
         let (mut process, mut status) = (self.spawn(program, args, "tool")?, None);
         self.wait(self.clock.now() + STARTUP_TIMEOUT, |_| {
-            status = process.exit_status().map_err(cannot("wait for a child process"))?;
+            status = process.exit_status().map_err(io_context("wait for a child process"))?;
             Ok(status.is_some())
         })?;
         let reason = match status {
@@ -172,12 +174,12 @@ impl<'a> Cluster<'a> {
     }
 
     fn read_log(&self, name: &str) -> Result<Vec<u8>> {
-        fs::read(self.folder.path().join(logs::file_name(name))).map_err(cannot("read a monitor's log"))
+        fs::read(self.folder.path().join(logs::file_name(name))).map_err(io_context("read a monitor's log"))
     }
 
     /// Applies an action. As in the simulator, an action that does not fit the monitor's state has no effect.
     pub fn apply(&mut self, action: &Action) -> Result<()> {
-        let all = self.plan.scenario.by_rank();
+        let all_mons = self.plan.scenario.by_rank();
         match action {
             Action::Boot(mons) => mons.iter().try_for_each(|mon| self.start(*mon))?,
             Action::Kill(mons) => mons.iter().for_each(|mon| self.kill(*mon)),
@@ -194,7 +196,7 @@ impl<'a> Cluster<'a> {
                 (1..groups.len()).for_each(|index| self.set_links(&groups[..index].concat(), &groups[index], true));
             }
             Action::Heal(Some(link)) => self.set_links(&[link.from], &[link.to], false),
-            Action::Heal(None) => self.set_links(&all, &all, false),
+            Action::Heal(None) => self.set_links(&all_mons, &all_mons, false),
             _ => return Err(Error::new(format!("cannot apply `{}`", self.plan.scenario.action_words(action)))),
         }
         Ok(())
@@ -235,20 +237,20 @@ impl<'a> Cluster<'a> {
     fn set_paused(&mut self, mon: MonId, is_paused: bool) -> Result<()> {
         self.wait_for_start(mon)?;
         if let Some(process) = self.processes.get_mut(&mon).filter(|process| process.is_paused != is_paused) {
-            process.set_paused(is_paused).map_err(cannot("signal a monitor"))?;
+            process.set_paused(is_paused).map_err(io_context("signal a monitor"))?;
             self.record(mon, if is_paused { RealEvent::Pause } else { RealEvent::Resume });
         }
         Ok(())
     }
 
     fn send(&mut self, mon: MonId, command: &'static str, event: RealEvent) -> Result<()> {
-        let what = format!("send `{command}` to mon.{}", self.plan.name(mon));
+        let operation = format!("send `{command}` to mon.{}", self.plan.name(mon));
         if !self.wait_for_start(mon)? {
-            self.warnings.push(format!("did not {what}, because it was down or paused"));
+            self.warnings.push(format!("did not {operation}, because it was down or paused"));
             return Ok(());
         }
         self.record(mon, event);
-        ceph::admin_command(self.folder.path(), mon, command).map_err(cannot(&what))
+        ceph::admin_command(self.folder.path(), mon, command).map_err(io_context(&operation))
     }
 
     fn set_links(&mut self, side: &[MonId], other_side: &[MonId], is_cut: bool) {

@@ -103,7 +103,7 @@ pub(super) fn compare(plan: &Plan, trial: &Trial) -> Vec<StepComparison> {
 
 /// Converts the actions applied to the real monitors to a script. A monitor boots when its process has finished
 /// loading.
-fn applied_script(real: &RealRun, random: &mut Chance) -> Vec<Scripted> {
+fn applied_script(real: &RealRun, rng: &mut Chance) -> Vec<Scripted> {
     let mut loading = BTreeMap::new();
     let script = real.events.iter().filter_map(|&(mut at, mon, ref event)| {
         let action = match *event {
@@ -113,7 +113,7 @@ fn applied_script(real: &RealRun, random: &mut Chance) -> Vec<Scripted> {
             }
             RealEvent::Role { .. } => {
                 let max_lead = MAX_BOOT_LEAD.min(at.since(loading.remove(&mon)?));
-                at.0 -= random.span(Span::ZERO, max_lead).0;
+                at.0 -= rng.span(Span::ZERO, max_lead).0;
                 Action::Boot(vec![mon])
             }
             RealEvent::Victory { .. } => return None,
@@ -135,45 +135,45 @@ fn applied_script(real: &RealRun, random: &mut Chance) -> Vec<Scripted> {
 /// Returns the victories of one simulated run, and the delay of its post-boot steps relative to the real run.
 fn simulate(plan: &Plan, trial: &Trial, seed: u64) -> (Vec<Victory>, Span) {
     // No monitor has this id, so the stream differs from that of every link.
-    let mut random = Chance::of_link(seed, Purpose::Latency, MonId(u8::MAX), MonId(u8::MAX));
+    let mut rng = Chance::of_link(seed, Purpose::Latency, MonId(u8::MAX), MonId(u8::MAX));
     let mut cluster = plan.scenario.cluster();
     cluster.seed = seed;
-    cluster.network.latency.1 = random.span(LOOPBACK_LATENCY.1, MAX_LATENCY);
+    cluster.network.latency.1 = rng.span(LOOPBACK_LATENCY.1, MAX_LATENCY);
     // The relay heals a link as `lossless` does, but monitors reconnect as in `messenger`.
     cluster.network.session = if seed.is_multiple_of(2) { Session::Lossless } else { Session::Messenger };
 
-    let script = applied_script(&trial.real, &mut random);
+    let script = applied_script(&trial.real, &mut rng);
     let boot_end =
         trial.steps.iter().find(|step| step.due > plan.boot_time).map_or(trial.real.end, |step| step.started);
     let (initial, later) = script.split_at(script.partition_point(|it| it.at < boot_end));
     let (mut run, mut victories) = (Simulation::new(&cluster, initial.to_vec()), Vec::new());
     let mut now = boot_end;
-    record(&mut run, now, &mut victories);
+    record_victories(&mut run, now, &mut victories);
     if !plan.first_quorum.is_empty() {
         while full_quorum(&run.world).is_none() && now < Time::ZERO + quorum_timeout(plan) {
             now += SETTLE_TIME;
-            record(&mut run, now, &mut victories);
+            record_victories(&mut run, now, &mut victories);
         }
         // A fault can come at any point between two lease renewals.
-        now += random.span(Span::ZERO, cluster.options.mon_lease);
+        now += rng.span(Span::ZERO, cluster.options.mon_lease);
     }
     let offset = now.since(boot_end);
     let end = trial.real.end + offset;
     let mut script: Vec<_> = later.iter().map(|it| Scripted { at: it.at + offset, ..it.clone() }).collect();
-    let has_commits = random.below(2) == 0;
+    let has_commits = rng.below(2) == 0;
     while has_commits && now < end {
-        now += random.span(Span::ZERO, MAX_COMMIT_GAP);
+        now += rng.span(Span::ZERO, MAX_COMMIT_GAP);
         script.push(Scripted { at: now, action: Action::Commit { count: 1, mon: None }, by: By::Author });
     }
     script.sort_by_key(|scripted| scripted.at);
-    record(&mut run.with_script(script), end, &mut victories);
+    record_victories(&mut run.with_script(script), end, &mut victories);
     (victories, offset)
 }
 
 /// Advances a simulation, and appends its victories.
-pub(super) fn record(run: &mut Simulation, until: Time, victories: &mut Vec<Victory>) {
+pub(super) fn record_victories(run: &mut Simulation, until: Time, victories: &mut Vec<Victory>) {
     let mut count = run.world.victories();
-    while run.step_by(until) {
+    while run.step_if_due(until) {
         let world = &run.world;
         if std::mem::replace(&mut count, world.victories()) == count {
             continue;

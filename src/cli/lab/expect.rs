@@ -64,13 +64,13 @@ struct Context<'a> {
 }
 
 impl Context<'_> {
-    fn shifted(&self, at: Time) -> Time {
+    fn shift_time(&self, at: Time) -> Time {
         if at <= self.plan.boot_time { at } else { at + self.trial.shift }
     }
 
     /// Converts a scenario time to the real run's clock, placing it after any actions at the same time.
     fn real_time(&self, at: Time) -> Time {
-        let at = self.shifted(at);
+        let at = self.shift_time(at);
         self.trial.steps.iter().rfind(|step| step.due <= at).map_or(at, |step| step.finished.max(at))
     }
 
@@ -80,7 +80,7 @@ impl Context<'_> {
         let quorum = state.leader().map_or(&[][..], |leader| state.quorum_of(leader));
         let members = || self.plan.members().into_iter().chain(state.joined.iter().copied());
         let elections = |from, to| {
-            let period = self.shifted(from)..=self.shifted(to).min(at);
+            let period = self.shift_time(from)..=self.shift_time(to).min(at);
             real.events.iter().filter(|it| period.contains(&it.0) && matches!(it.2, RealEvent::Victory { .. })).count()
         };
         let longest_without = |leader: fn(&RealState) -> Option<MonId>| {
@@ -98,9 +98,9 @@ impl Context<'_> {
             Condition::Leaders(count) => state.leaders().count() >= count as usize,
             Condition::TwoLeaders => {
                 let epoch = |mon| state.monitor(mon).epoch;
-                state.leaders().any(|one| state.leaders().any(|other| one != other && epoch(one) == epoch(other)))
+                state.leaders().any(|a| state.leaders().any(|b| a != b && epoch(a) == epoch(b)))
             }
-            Condition::Serving => state.serving().is_some(),
+            Condition::Serving => state.serving_leader().is_some(),
             Condition::AllUp => members().all(|mon| state.is_running(mon)),
             Condition::LeftOut => {
                 !quorum.is_empty() && members().any(|it| state.is_running(it) && !quorum.contains(&it))
@@ -108,7 +108,7 @@ impl Context<'_> {
             Condition::Elections { count, from, to } => elections(from, to) == count as usize,
             Condition::ElectionsAtLeast { count, from, to } => elections(from, to) >= count as usize,
             Condition::Outage(limit) => longest_without(RealState::leader) <= limit,
-            Condition::Unwritable(limit) => longest_without(RealState::serving) <= limit,
+            Condition::Unwritable(limit) => longest_without(RealState::serving_leader) <= limit,
             _ => return None,
         })
     }

@@ -44,7 +44,7 @@ pub(super) fn merge(mut real: RealRun, plan: &Plan, logs: &[Vec<u8>], origin: In
     let run = finish_reading(reader).run;
     let time = |at: Instant| Time(at.since(origin).try_into().unwrap_or_default());
     let id = |index: usize| ids.clone().find(|mon| plan.name(*mon) == run.name(index));
-    let of_rank = |rank: Rank| run.monitors.iter().position(|mon| mon.rank == Some(rank.0)).and_then(id);
+    let id_of_rank = |rank: Rank| run.monitors.iter().position(|mon| mon.rank == Some(rank.0)).and_then(id);
     for (at, election) in run.elections.iter().filter_map(|election| Some((time(election.won_at?), election))) {
         let quorum = election.quorum.as_ref().and_then(|quorum| quorum.iter().copied().map(id).collect());
         match (election.won_by.and_then(id), election.epoch, quorum) {
@@ -58,7 +58,7 @@ pub(super) fn merge(mut real: RealRun, plan: &Plan, logs: &[Vec<u8>], origin: In
     }
     for (mon, log) in ids.clone().zip(logs) {
         for (at, LoggedRole { state, epoch, supports }) in logged_roles(log) {
-            real.events.push((time(at), mon, RealEvent::Role { state, epoch, supports: supports.and_then(of_rank) }));
+            real.events.push((time(at), mon, RealEvent::Role { state, epoch, leader: supports.and_then(id_of_rank) }));
         }
     }
     real.events.retain(|(at, ..)| *at <= real.end);

@@ -18,7 +18,7 @@ const MAX_END: Time = Time::from_ms(3_600_000);
 /// The latency range measured between idle monitors on one host.
 pub(super) const LOOPBACK_LATENCY: (Span, Span) = (Span(200), Span::from_ms(2));
 
-const SUPPORTED: &str = "the lab supports boot, kill, restart, pause, resume, quorum exit, quorum enter, and two-way \
+const SUPPORTED_HELP: &str = "the lab supports boot, kill, restart, pause, resume, quorum exit, quorum enter, and two-way \
     cut, partition and heal, on monitors with default settings; `monscope run` simulates any scenario";
 
 pub(super) struct Plan {
@@ -37,9 +37,11 @@ pub(super) struct Plan {
 impl Plan {
     /// Validates and reduces a scenario. `source` is its text, and `label` its name in errors.
     pub fn new(original: &Scenario, source: &[u8], label: &str, until: Option<Time>) -> Result<Self> {
-        if let Some((what, line)) = find_unsupported(original, syntax_tree(source).as_ref()) {
-            let place = line.map(|line| format!("line {line}: ")).unwrap_or_default();
-            return Err(Error::new(format!("{label}: {place}the lab does not support {what}")).help(SUPPORTED));
+        if let Some((feature, line)) = find_unsupported(original, syntax_tree(source).as_ref()) {
+            let location = line.map(|line| format!("line {line}: ")).unwrap_or_default();
+            return Err(
+                Error::new(format!("{label}: {location}the lab does not support {feature}")).help(SUPPORTED_HELP)
+            );
         }
         let count = original.monitors.len();
         if count > MAX_MONITORS {
@@ -109,26 +111,26 @@ fn find_unsupported(scenario: &Scenario, tree: Option<&Value>) -> Option<(String
             Action::Cut { both: false, .. } | Action::Heal(_) => "one-way action",
             _ => "action",
         };
-        let what = format!("the {kind} `{}`", scenario.action_words(&action));
-        return Some((what, tree.and_then(|tree| find_line(tree, &is_action))));
+        let feature = format!("the {kind} `{}`", scenario.action_words(&action));
+        return Some((feature, tree.and_then(|tree| find_line(tree, &is_action))));
     }
-    let any = |is_set: fn(&MonSpec) -> bool| scenario.monitors.iter().any(is_set);
+    let any_monitor = |is_set: fn(&MonSpec) -> bool| scenario.monitors.iter().any(is_set);
     let settings = [
         ("disallowed", !scenario.disallowed.is_empty()),
         ("tiebreaker", scenario.tiebreaker.is_some()),
         ("marked_down", !scenario.marked_down.is_empty()),
         ("loss", scenario.network.loss > Share::NONE),
         ("duplicate", scenario.network.duplicate > Share::NONE),
-        ("capable", any(|mon| !mon.capable)),
+        ("capable", any_monitor(|mon| !mon.capable)),
         ("release", scenario.monitors.windows(2).any(|pair| pair[0].release != pair[1].release)),
-        ("features", any(|mon| mon.features.is_some())),
-        ("required_features", any(|mon| mon.required_features.is_some())),
-        ("public_addr", any(|mon| mon.public_addr.is_some())),
-        ("monmap_epoch", any(|mon| mon.monmap_epoch.is_some())),
-        ("fsid", any(|mon| mon.fsid.is_some())),
-        ("seed_map", any(|mon| !mon.own_map.is_empty())),
-        ("joined", any(|mon| mon.joined.is_some())),
-        ("last_committed", any(|mon| mon.last_committed.is_some())),
+        ("features", any_monitor(|mon| mon.features.is_some())),
+        ("required_features", any_monitor(|mon| mon.required_features.is_some())),
+        ("public_addr", any_monitor(|mon| mon.public_addr.is_some())),
+        ("monmap_epoch", any_monitor(|mon| mon.monmap_epoch.is_some())),
+        ("fsid", any_monitor(|mon| mon.fsid.is_some())),
+        ("seed_map", any_monitor(|mon| !mon.own_map.is_empty())),
+        ("joined", any_monitor(|mon| mon.joined.is_some())),
+        ("last_committed", any_monitor(|mon| mon.last_committed.is_some())),
     ];
     let (name, _) = settings.into_iter().find(|(_, is_set)| *is_set)?;
     let line = tree.and_then(|tree| find_line(tree, &|_, field| field.name.starts_with(name)));
@@ -139,8 +141,8 @@ fn find_unsupported(scenario: &Scenario, tree: Option<&Value>) -> Option<(String
 fn find_line(value: &Value, is_wanted: &dyn Fn(&Value, &Field) -> bool) -> Option<u32> {
     let fields = value.fields().iter().filter(|field| !["compare", "expect"].contains(&field.name.as_str()));
     let mut children = fields.clone().map(|field| &field.value).chain(value.items());
-    let own = || fields.clone().find(|field| is_wanted(value, field)).map(|it| it.at.line.max(it.value.at.line));
-    children.find_map(|child| find_line(child, is_wanted)).or_else(own)
+    let own_line = || fields.clone().find(|field| is_wanted(value, field)).map(|it| it.at.line.max(it.value.at.line));
+    children.find_map(|child| find_line(child, is_wanted)).or_else(own_line)
 }
 
 fn reduce(original: &Scenario, end: Time) -> Scenario {
@@ -166,21 +168,21 @@ fn reduce(original: &Scenario, end: Time) -> Scenario {
 }
 
 fn notes(original: &Scenario) -> Vec<String> {
-    let any = |is_set: fn(&MonSpec) -> bool| original.monitors.iter().any(is_set);
-    let others = [
+    let any_monitor = |is_set: fn(&MonSpec) -> bool| original.monitors.iter().any(is_set);
+    let ignored = [
         ("`session`", original.network.session != Session::Lossless),
         ("`compare`", !original.compare.is_empty()),
         ("`fsid`", original.fsid.is_some()),
         ("`monmap_epoch`", original.monmap_epoch > 1),
         ("`min_mon_release`", original.min_release.is_some()),
-        ("`release`", any(|mon| mon.release.is_some())),
-        ("`epoch`", any(|mon| mon.epoch.is_some())),
-        ("`location`", any(|mon| mon.location.is_some())),
+        ("`release`", any_monitor(|mon| mon.release.is_some())),
+        ("`epoch`", any_monitor(|mon| mon.epoch.is_some())),
+        ("`location`", any_monitor(|mon| mon.location.is_some())),
     ];
-    let others: Vec<&str> = others.into_iter().filter_map(|(name, is_set)| is_set.then_some(name)).collect();
-    let always = "the lab ignores `edition`, `seed` and `latency`, and simulates `modern` at loopback latency";
-    let also = (!others.is_empty()).then(|| format!("the lab also ignores {}", others.join(", ")));
-    [always.to_owned()].into_iter().chain(also).collect()
+    let ignored: Vec<&str> = ignored.into_iter().filter_map(|(name, is_set)| is_set.then_some(name)).collect();
+    let general_note = "the lab ignores `edition`, `seed` and `latency`, and simulates `modern` at loopback latency";
+    let extra_note = (!ignored.is_empty()).then(|| format!("the lab also ignores {}", ignored.join(", ")));
+    [general_note.to_owned()].into_iter().chain(extra_note).collect()
 }
 
 /// The first boot after which the simulator can have all running monitors in quorum before the next action.

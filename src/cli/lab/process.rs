@@ -16,9 +16,9 @@ use tempfile::TempDir;
 
 /// The watchdog script that kills its process group. Ignores SIGHUP, which the kernel sends to a group with a paused
 /// member when its parent dies.
-const KILL_GROUP: &str = "trap '' HUP INT TERM; read _; kill -KILL 0";
+const KILL_GROUP_SCRIPT: &str = "trap '' HUP INT TERM; read _; kill -KILL 0";
 /// The watchdog script that removes a folder, after a delay that lets the monitors exit.
-const REMOVE_FOLDER: &str = r#"trap '' HUP INT TERM; read _; sleep 1; rm -rf -- "$1""#;
+const REMOVE_FOLDER_SCRIPT: &str = r#"trap '' HUP INT TERM; read _; sleep 1; rm -rf -- "$1""#;
 
 /// A shell that leads its own process group. Dropping it kills the group.
 struct Watchdog(Child);
@@ -51,7 +51,7 @@ pub(super) struct Process {
 
 impl Process {
     pub fn spawn(command: &mut Command) -> io::Result<Self> {
-        let watchdog = Watchdog::start(KILL_GROUP, None)?;
+        let watchdog = Watchdog::start(KILL_GROUP_SCRIPT, None)?;
         let child = command.stdin(Stdio::null()).process_group(watchdog.pid().as_raw_pid()).spawn()?;
         Ok(Self { child, watchdog, is_paused: false })
     }
@@ -77,16 +77,16 @@ impl Drop for Process {
 }
 
 /// A temporary folder that only this user can open.
-pub(super) struct Folder {
+pub(super) struct TempFolder {
     dir: TempDir,
     _watchdog: Watchdog,
 }
 
-impl Folder {
+impl TempFolder {
     pub fn create() -> io::Result<Self> {
         let dir =
             tempfile::Builder::new().prefix("monscope-lab-").permissions(Permissions::from_mode(0o700)).tempdir()?;
-        Ok(Self { _watchdog: Watchdog::start(REMOVE_FOLDER, Some(dir.path().as_os_str()))?, dir })
+        Ok(Self { _watchdog: Watchdog::start(REMOVE_FOLDER_SCRIPT, Some(dir.path().as_os_str()))?, dir })
     }
 
     pub fn path(&self) -> &Path {

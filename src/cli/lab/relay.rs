@@ -60,8 +60,8 @@ impl Relay {
     }
 
     /// Cuts or heals a link, and returns whether its state changed.
-    pub fn set_cut(&self, one: MonId, other: MonId, is_cut: bool) -> bool {
-        let link = Link::from([one, other]);
+    pub fn set_cut(&self, a: MonId, b: MonId, is_cut: bool) -> bool {
+        let link = Link::from([a, b]);
         self.cuts.send_if_modified(|cuts| if is_cut { cuts.insert(link) } else { cuts.remove(&link) })
     }
 }
@@ -87,22 +87,22 @@ fn reserve(address: SocketAddr) -> io::Result<TcpSocket> {
 
 /// Listens only while the monitor does. Ceph counts a connection that is accepted and closed as two attempts, and a
 /// higher count delays its reconnection after a restart.
-async fn serve(target: Endpoint, all: Vec<Endpoint>, cuts: watch::Receiver<BTreeSet<Link>>) {
+async fn serve(target: Endpoint, endpoints: Vec<Endpoint>, cuts: watch::Receiver<BTreeSet<Link>>) {
     loop {
         if reserve(target.private).is_err() {
             // An error here is temporary, such as a lack of file descriptors.
-            let _ = accept(target, &all, &cuts).await;
+            let _ = accept(target, &endpoints, &cuts).await;
         }
         sleep(POLL_INTERVAL).await;
     }
 }
 
-async fn accept(target: Endpoint, all: &[Endpoint], cuts: &watch::Receiver<BTreeSet<Link>>) -> io::Result<()> {
+async fn accept(target: Endpoint, endpoints: &[Endpoint], cuts: &watch::Receiver<BTreeSet<Link>>) -> io::Result<()> {
     let listener = TcpListener::bind(target.public).await?;
     while reserve(target.private).is_err() {
         let Ok(accepted) = timeout(POLL_INTERVAL, listener.accept()).await else { continue };
         let (client, address) = accepted?;
-        if let Some(source) = all.iter().find(|endpoint| endpoint.public.ip() == address.ip()) {
+        if let Some(source) = endpoints.iter().find(|endpoint| endpoint.public.ip() == address.ip()) {
             let gate = Gate { link: Link::from([source.mon, target.mon]), cuts: cuts.clone() };
             // An error closes the connection, which is how the monitor learns of it.
             tokio::spawn(connect(client, target.private, gate));
@@ -113,12 +113,12 @@ async fn accept(target: Endpoint, all: &[Endpoint], cuts: &watch::Receiver<BTree
 
 async fn connect(mut client: TcpStream, target: SocketAddr, mut gate: Gate) -> io::Result<()> {
     // Ceph abandons an attempt after 10 s. Reading detects that, so that attempts do not pile up during a long cut.
-    let mut early = Vec::new();
+    let mut early_data = Vec::new();
     loop {
         tokio::select! {
             biased;
             opened = gate.wait_until_open() => break opened?,
-            read = client.read_buf(&mut early), if early.len() < BUFFER_BYTES => if read? == 0 {
+            read = client.read_buf(&mut early_data), if early_data.len() < BUFFER_BYTES => if read? == 0 {
                 return Ok(());
             },
         }
@@ -126,7 +126,7 @@ async fn connect(mut client: TcpStream, target: SocketAddr, mut gate: Gate) -> i
     let mut server = TcpStream::connect(target).await?;
     client.set_nodelay(true)?;
     server.set_nodelay(true)?;
-    server.write_all(&early).await?;
+    server.write_all(&early_data).await?;
     let ((from_client, to_client), (from_server, to_server)) = (client.split(), server.split());
     tokio::try_join!(forward(from_client, to_server, gate.clone()), forward(from_server, to_client, gate)).map(drop)
 }

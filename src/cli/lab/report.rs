@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use monscope_core::internal::{RealRun, Simulation, named_action_words};
+use monscope_core::internal::{RealRun, Simulation, named_action_text};
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::scenario::{By, Change, ENGINE, Expect, Note, Scenario, Scripted, limits};
 use serde_json::{Value, json};
@@ -15,7 +15,7 @@ use super::runner::{Step, Trial};
 use crate::output::{BAD, BOLD, GOOD, PLAIN, Report, WARNING};
 
 /// The maximum number of simulated outcomes in the text report, starting with the one that matches the real run.
-const LISTED_OUTCOMES: usize = 3;
+const MAX_LISTED_OUTCOMES: usize = 3;
 
 pub(super) struct LabReport {
     plan: Plan,
@@ -50,7 +50,7 @@ impl LabReport {
         report.newline().line(BOLD, format!("Real victories: {}", victories.len()));
         for Victory { at, epoch, leader, quorum } in victories {
             let outcome = self.describe(&Some((leader, quorum)));
-            report.line(PLAIN, format!("{:>10} s  epoch {epoch}: {outcome}", precise(at)));
+            report.line(PLAIN, format!("{:>10} s  epoch {epoch}: {outcome}", precise_seconds(at)));
         }
         self.steps().for_each(|(step, comparison)| self.write_step(report.newline(), step, comparison));
         if !self.plan.expects.is_empty() {
@@ -63,10 +63,16 @@ impl LabReport {
             let detail = match (status, held) {
                 (Status::Undecidable, _) => "the logs cannot decide it".to_owned(),
                 (Status::NotMet, Some((from, to))) if !expect.never => {
-                    format!("the condition did hold at another time, from {} to {} s", precise(from), precise(to))
+                    format!(
+                        "the condition did hold at another time, from {} to {} s",
+                        precise_seconds(from),
+                        precise_seconds(to)
+                    )
                 }
-                (_, Some((from, to))) if from == to => format!("the condition held at {} s", precise(from)),
-                (_, Some((from, to))) => format!("the condition held from {} to {} s", precise(from), precise(to)),
+                (_, Some((from, to))) if from == to => format!("the condition held at {} s", precise_seconds(from)),
+                (_, Some((from, to))) => {
+                    format!("the condition held from {} to {} s", precise_seconds(from), precise_seconds(to))
+                }
                 (Status::NotDue, None) => "the run ended first".to_owned(),
                 (_, None) => "the condition did not hold".to_owned(),
             };
@@ -83,38 +89,38 @@ impl LabReport {
         report.span(BOLD, format!("After {}: ", self.step_name(step))).line(style, verdict);
         let mut outcomes: Vec<_> = simulated.outcomes.iter().collect();
         outcomes.sort_by_key(|(outcome, runs)| (!real.outcomes.contains_key(outcome), Reverse(**runs)));
-        let listed = outcomes.iter().take(LISTED_OUTCOMES).map(|(outcome, runs)| (self.describe(outcome), **runs));
-        let others: u64 = outcomes.iter().skip(LISTED_OUTCOMES).map(|(_, runs)| **runs).sum();
+        let listed = outcomes.iter().take(MAX_LISTED_OUTCOMES).map(|(outcome, runs)| (self.describe(outcome), **runs));
+        let others: u64 = outcomes.iter().skip(MAX_LISTED_OUTCOMES).map(|(_, runs)| **runs).sum();
         let listed = listed.chain((others > 0).then(|| ("other outcomes".to_owned(), others)));
         let simulated_rows = listed.map(|(outcome, runs)| format!("{outcome} ({runs} of {RUNS} runs)")).collect();
         let real_rows: Vec<String> = real.outcomes.keys().map(|outcome| self.describe(outcome)).collect();
         for (mut label, rows, summary) in [("real", real_rows, real), ("simulated", simulated_rows, simulated)] {
-            for row in rows.into_iter().chain(delays(summary)) {
+            for row in rows.into_iter().chain(format_delays(summary)) {
                 report.line(PLAIN, format!("  {:11}{row}", std::mem::take(&mut label)));
             }
         }
     }
 
     fn conclusion(&self) -> String {
-        let (all, outside) = (self.comparisons.len(), self.comparisons.iter().filter(|it| !it.agrees()).count());
+        let (total, disagreeing) = (self.comparisons.len(), self.comparisons.iter().filter(|it| !it.agrees()).count());
         let range = format!("the range of {RUNS} simulated runs (±{} s)", seconds(TOLERANCE.0));
         match &self.trial.failure {
             Some(failure) => format!("The real run did not finish: {failure}"),
-            None if outside == 0 => format!("The real run is within {range}. It is only one sample."),
-            None => format!("The real run is outside {range} in {outside} of {all} steps."),
+            None if disagreeing == 0 => format!("The real run is within {range}. It is only one sample."),
+            None => format!("The real run is outside {range} in {disagreeing} of {total} steps."),
         }
     }
 
     pub fn json(&self) -> Value {
         let Trial { real, shift, failure, .. } = &self.trial;
-        let victory = |it: Victory| {
-            let (leader, quorum) = (self.plan.name(it.leader), self.names(&it.quorum));
-            json!({ "at_ms": it.at.0 / 1_000, "epoch": it.epoch, "leader": leader, "quorum": quorum })
+        let victory = |victory: Victory| {
+            let (leader, quorum) = (self.plan.name(victory.leader), self.names(&victory.quorum));
+            json!({ "at_ms": victory.at.0 / 1_000, "epoch": victory.epoch, "leader": leader, "quorum": quorum })
         };
-        let step = |(step, it): (&Step, &StepComparison)| {
+        let step = |(step, result): (&Step, &StepComparison)| {
             json!({
-                "at_ms": step.started.0 / 1_000, "actions": self.action_names(step), "agrees": it.agrees(),
-                "real": self.summary_json(&it.real), "simulated": self.summary_json(&it.simulated),
+                "at_ms": step.started.0 / 1_000, "actions": self.action_names(step), "agrees": result.agrees(),
+                "real": self.summary_json(&result.real), "simulated": self.summary_json(&result.simulated),
             })
         };
         let check = |(_, line, Check { status, due, held }): (_, String, Check)| {
@@ -123,7 +129,7 @@ impl LabReport {
             json!({ "expect": line, "status": status, "due_ms": due.0 / 1_000, "held_ms": held })
         };
         let mut simulated = Vec::new();
-        compare::record(&mut Simulation::of(&self.replay()), real.end, &mut simulated);
+        compare::record_victories(&mut Simulation::from_scenario(&self.replay()), real.end, &mut simulated);
         json!({
             "agrees": self.agrees(), "warnings": self.trial.warnings,
             "real": {
@@ -155,7 +161,7 @@ impl LabReport {
             step.actions.iter().map(|action| Scripted { at: step.due, action: action.clone(), by: By::Author })
         });
         let mut scenario = Scenario { script: script.collect(), engine: Some(ENGINE), ..self.plan.scenario.clone() };
-        let recording = RealRun { scenario: RealRun::fingerprint(&scenario), ..real.clone() };
+        let recording = RealRun { scenario_hash: RealRun::fingerprint(&scenario), ..real.clone() };
         scenario.compare = vec![Change::Real(recording.to_string())];
         Scenario { notes: self.notes(), ..scenario }
     }
@@ -169,21 +175,24 @@ impl LabReport {
         let actions = steps.iter().filter(|step| step.due > Time::ZERO);
         let actions = actions.map(|step| (step.finished, format!("Scenario action: {}.", self.step_name(step))));
         let victories = compare::real_victories(real);
-        let serving = real.periods(|_, state| state.serving().is_some());
+        let serving = real.periods(|_, state| state.serving_leader().is_some());
         let victories = victories.iter().map(|Victory { at, epoch, leader, quorum }| {
             let (name, votes) = (self.plan.name(*leader), self.names(quorum).join(", "));
             let rival = victories.iter().find(|other| other.epoch == *epoch && other.at < *at);
             let rival = rival.map(|it| format!(" mon.{} had already won the same epoch.", self.plan.name(it.leader)));
-            let text = format!("In the real run, mon.{name} won epoch {epoch} at {} s (votes: {votes}).", precise(*at));
+            let text = format!(
+                "In the real run, mon.{name} won epoch {epoch} at {} s (votes: {votes}).",
+                precise_seconds(*at)
+            );
             // Wait for the peons to follow, unless that would miss the second leader.
             let settled = serving.iter().map(|(from, _)| *from).find(|from| (*at..*at + TOLERANCE).contains(from));
             let is_shown = |at: &Time| rival.is_none() && real.state_at(*at).monitor(*leader).epoch == *epoch;
             (settled.filter(is_shown).unwrap_or(*at), text + &rival.unwrap_or_default())
         });
-        let all = [(Time::ZERO, introduction.to_owned())].into_iter().chain(actions).chain(victories);
+        let notes = [(Time::ZERO, introduction.to_owned())].into_iter().chain(actions).chain(victories);
         // The recording has millisecond resolution. If several notes share a millisecond, keep the last.
-        let all = all.take(limits::LINES_MAX - 1).chain([(real.end, self.conclusion())]);
-        let by_time = BTreeMap::from_iter(all.map(|(at, text)| (Time::from_ms(at.0 / 1_000), text)));
+        let notes = notes.take(limits::LINES_MAX - 1).chain([(real.end, self.conclusion())]);
+        let by_time = BTreeMap::from_iter(notes.map(|(at, text)| (Time::from_ms(at.0 / 1_000), text)));
         by_time.into_iter().map(|(at, text)| Note { at, text: text.chars().take(limits::NOTE_MAX).collect() }).collect()
     }
 
@@ -203,7 +212,7 @@ impl LabReport {
     }
 
     fn action_names(&self, step: &Step) -> Vec<String> {
-        step.actions.iter().map(|action| named_action_words(&self.plan.scenario, action)).collect()
+        step.actions.iter().map(|action| named_action_text(&self.plan.scenario, action)).collect()
     }
 
     fn step_name(&self, step: &Step) -> String {
@@ -229,7 +238,7 @@ const fn status_name(status: Status) -> &'static str {
     }
 }
 
-fn delays(summary: &Summary) -> Option<String> {
+fn format_delays(summary: &Summary) -> Option<String> {
     let [first, last] = summary.delays?.map(|(min, max)| match (seconds(min.0), seconds(max.0)) {
         (min, max) if min == max => min,
         (min, max) => format!("{min} to {max}"),
@@ -245,6 +254,6 @@ fn seconds(micros: u64) -> String {
     format!("{:.1}", micros as f64 / 1e6)
 }
 
-fn precise(at: Time) -> String {
+fn precise_seconds(at: Time) -> String {
     format!("{:.3}", (at.0 / 1_000) as f64 / 1e3)
 }

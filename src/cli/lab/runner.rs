@@ -56,13 +56,13 @@ fn prepare<'a>(ceph: &'a Ceph, plan: &'a Plan) -> Result<Cluster<'a>> {
     if plan.scenario.is_new() {
         return Ok(cluster);
     }
-    let quick = Options {
+    let fast_options = Options {
         mon_election_timeout: Span::from_secs(1),
         mon_elector_ping_divisor: 8,
         mon_con_tracker_persist_interval: 1,
         ..Options::default()
     };
-    cluster.reset(quick, None)?;
+    cluster.reset(fast_options, None)?;
     cluster.apply(&Action::Boot(plan.members()))?;
     wait_for_quorum(&mut cluster, &plan.members(), STARTUP_TIMEOUT)?;
     if plan.scenario.strategy == Strategy::Connectivity {
@@ -76,7 +76,7 @@ fn prepare<'a>(ceph: &'a Ceph, plan: &'a Plan) -> Result<Cluster<'a>> {
 
 fn play(cluster: &mut Cluster<'_>, plan: &Plan, trial: &mut Trial) -> Result<()> {
     let progress = Progress::start("Running real monitors", Some(plan.end.0));
-    let groups = plan.scenario.script.chunk_by(|one, next| one.at == next.at);
+    let groups = plan.scenario.script.chunk_by(|a, b| a.at == b.at);
     let steps = groups.map(|group| (group[0].at, group.iter().map(|it| it.action.clone()).collect()));
     let mut awaits_quorum = !plan.first_quorum.is_empty();
     for (at, actions) in steps.chain([(plan.end, Vec::new())]) {
@@ -107,9 +107,9 @@ pub(super) fn quorum_timeout(plan: &Plan) -> Span {
 fn wait_for_quorum(cluster: &mut Cluster<'_>, members: &[MonId], timeout: Span) -> Result<()> {
     let has_settled = |cluster: &Cluster<'_>| {
         let real = cluster.observe()?;
-        let full =
-            real.periods(|_, state| state.serving().is_some_and(|it| state.quorum_of(it).len() == members.len()));
-        Ok(matches!(full.last(), Some((since, None)) if *since + SETTLE_TIME <= real.end))
+        let full_periods = real
+            .periods(|_, state| state.serving_leader().is_some_and(|it| state.quorum_of(it).len() == members.len()));
+        Ok(matches!(full_periods.last(), Some((since, None)) if *since + SETTLE_TIME <= real.end))
     };
     match cluster.wait(cluster.clock.now() + timeout, has_settled)? {
         true => Ok(()),

@@ -43,8 +43,8 @@ fn trial(plan: &Plan, real: RealRun) -> Trial {
 }
 
 #[test]
-fn a_refusal_names_the_cause_and_its_line() {
-    for (lines, refusal) in [
+fn unsupported_scenario_error_names_the_cause_and_line() {
+    for (lines, expected) in [
         ("at 5s clock 1 +8s", "line 2: the lab does not support the action `clock 1 +8s`"),
         ("at 1s kill 0\nat 2s kill 0 how host", "line 3: the lab does not support the action `kill 0 how host`"),
         ("at 1s cut 0 - 1\n\nat 2s heal 0 -> 1", "line 4: the lab does not support the one-way action `heal 0 -> 1`"),
@@ -61,16 +61,16 @@ fn a_refusal_names_the_cause_and_its_line() {
         ("at 3600s kill 0", "the run must end after 0 s and within one hour"),
     ] {
         let error = try_plan(&format!("monitors 3\n{lines}")).err().expect(lines);
-        assert!(error.contains(refusal), "{error}");
+        assert!(error.contains(expected), "{error}");
     }
     let json = "{\"monscope\": 1, \"monitors\": 3, \"script\": [\n{\"at_ms\": 1, \"do\": \"wipe\", \"mon\": 0}]}";
-    for (text, refusal) in [
+    for (text, expected) in [
         (json, "line 2"),
         ("monitors 10", "up to 9 monitors"),
         (r#"{"monscope": 1, "monitors": ["a", "--conf"]}"#, "named `--conf`"),
     ] {
         let error = try_plan(text).err().expect(text);
-        assert!(error.contains(refusal), "{error}");
+        assert!(error.contains(expected), "{error}");
     }
 }
 
@@ -128,8 +128,8 @@ fn receive(stream: &mut TcpStream) -> io::Result<u8> {
 fn the_relay_holds_the_data_of_a_cut_link_until_it_heals() -> io::Result<()> {
     let relay = Relay::start(&ids(&[0, 1, 2]))?;
     let [a, b, c] = relay.endpoints[..] else { panic!("three endpoints") };
-    let refusal = connect(b.public.ip(), a.public).expect_err("mon.a is down");
-    assert_eq!(refusal.kind(), ErrorKind::ConnectionRefused);
+    let error = connect(b.public.ip(), a.public).expect_err("mon.a is down");
+    assert_eq!(error.kind(), ErrorKind::ConnectionRefused);
 
     let listener = TcpListener::bind(a.private)?;
     let attempt = |_| connect(b.public.ip(), a.public).inspect_err(|_| thread::sleep(Duration::from_millis(10))).ok();
@@ -160,7 +160,7 @@ fn the_relay_holds_the_data_of_a_cut_link_until_it_heals() -> io::Result<()> {
 }
 
 /// The election lines of five 20.2.4 monitors, recorded by the lab.
-fn cut_link(expectations: &str) -> (Plan, Trial) {
+fn cut_link_trial(expectations: &str) -> (Plan, Trial) {
     let plan = plan(&format!("monitors 5\nat 10s cut 0 - 1\n{expectations}"));
     let applied = "v1 20.2.4 0 57350; 0 0 start; 0 1 start; 0 2 start; 0 3 start; 0 4 start; 10000 0 cut 1";
     let path = |name| format!("{}/tests/data/lab/{}", env!("CARGO_MANIFEST_DIR"), logs::file_name(name));
@@ -173,7 +173,7 @@ fn cut_link(expectations: &str) -> (Plan, Trial) {
 
 #[test]
 fn real_logs_show_two_leaders_in_one_epoch() {
-    let (plan, trial) = cut_link("");
+    let (plan, trial) = cut_link_trial("");
     let victories = compare::real_victories(&trial.real);
     let listed: Vec<_> = victories.iter().map(|it| (it.at.0 / 1_000_000, it.epoch, plan.name(it.leader))).collect();
     assert_eq!(listed[..4], [(0, 8, "a"), (23, 10, "b"), (26, 10, "a"), (31, 14, "a")]);
@@ -190,7 +190,7 @@ fn real_logs_show_two_leaders_in_one_epoch() {
 }
 
 #[test]
-fn expectations_say_whether_and_when_they_held() {
+fn expectation_checks_report_status_and_time() {
     for (line, status, from_second) in [
         ("by 30s two_leaders", Status::Met, Some(26)),
         ("at 27.35s two_leaders", Status::NotMet, Some(26)),
@@ -206,18 +206,18 @@ fn expectations_say_whether_and_when_they_held() {
         ("by 90s victories >= 8", Status::NotDue, None),
         ("at 5s leader 0 epoch 4", Status::Undecidable, None),
     ] {
-        let (plan, trial) = cut_link(&format!("expect {line}"));
+        let (plan, trial) = cut_link_trial(&format!("expect {line}"));
         let check = expect::check(&plan.expects[0], &plan, &trial);
         assert_eq!((check.status, check.held.map(|(from, _)| from.0 / 1_000_000)), (status, from_second), "{line}");
     }
-    let (plan, trial) = cut_link("expect at 20s leader 1");
+    let (plan, trial) = cut_link_trial("expect at 20s leader 1");
     let shifted = Trial { shift: Span::from_secs(4), ..trial };
     assert_eq!(expect::check(&plan.expects[0], &plan, &shifted).status, Status::Met);
 }
 
 #[test]
 fn a_recorded_storm_agrees_and_its_replay_opens() {
-    let (plan, trial) = cut_link("expect by 50s leader 4");
+    let (plan, trial) = cut_link_trial("expect by 50s leader 4");
     let mut report = LabReport::new(plan, trial);
     let json = report.json();
     assert_eq!((&json["agrees"], &json["expectations"][0]["status"]), (&json!(true), &json!("not_met")));

@@ -84,7 +84,7 @@ pub(super) enum Kind {
     Slides,
     Sequence,
     Sample,
-    Whole,
+    Full,
     Timeline,
     Cluster,
 }
@@ -96,7 +96,7 @@ impl Args {
             Self { steps: Some(_), .. } => Kind::Slides,
             Self { sequence: true, .. } => Kind::Sequence,
             _ if self.sample().is_some() => Kind::Sample,
-            Self { whole: true, .. } => Kind::Whole,
+            Self { whole: true, .. } => Kind::Full,
             Self { strip: true, .. } => Kind::Timeline,
             _ => Kind::Cluster,
         }
@@ -113,7 +113,7 @@ impl Args {
     /// Returns a warning for each option that does not apply. These are not errors, because earlier releases accepted
     /// any combination.
     pub(super) fn unused_options(&self) -> Vec<String> {
-        use Kind::{Animation, Cluster, Sample, Sequence, Slides, Timeline, Whole};
+        use Kind::{Animation, Cluster, Full, Sample, Sequence, Slides, Timeline};
         let kind = self.kind();
         let context = match kind {
             Animation if self.for_page => "with `--for-page`",
@@ -121,7 +121,7 @@ impl Args {
             Slides => "with `--steps`",
             Sequence => "with `--sequence`",
             Sample => "on a layout sample",
-            Whole => "with `--whole`",
+            Full => "with `--whole`",
             Timeline => "with `--strip`",
             Cluster => "on a static image",
         };
@@ -134,7 +134,7 @@ impl Args {
             ("--theme auto", self.theme == Some(Theme::Auto), kind == Animation),
             ("--dark", self.dark, !self.for_page),
             ("--notes", self.notes, matches!(kind, Animation | Slides | Cluster)),
-            ("--whole", self.whole, kind == Whole),
+            ("--whole", self.whole, kind == Full),
             ("--strip", self.strip, kind == Timeline),
             ("--steps", self.steps.is_some(), kind == Slides),
             ("--from", self.from.is_some(), matches!(kind, Animation | Slides | Sequence)),

@@ -82,11 +82,11 @@ impl<'a> Renderer<'a> {
         self.warnings.extend(limit_warning(&player, self.lang));
         player.advance_to(at);
         match self.args.kind() {
-            Kind::Whole => still::picture(&player, &frame),
+            Kind::Full => still::picture(&player, &frame),
             Kind::Timeline => draw_timeline(&player, &frame),
             _ if self.args.notes && player.note().is_some() => {
-                let film = self.record(&Shot { width, height: Some(height), ..self.shot(at, at, at) });
-                Picture::new(film.size, film.title, film.still)
+                let animation = self.record(&Shot { width, height: Some(height), ..self.shot(at, at, at) });
+                Picture::new(animation.size, animation.title, animation.still)
             }
             _ => {
                 if self.args.notes {
@@ -122,20 +122,21 @@ impl<'a> Renderer<'a> {
 
     fn animation(&mut self) -> Result<String> {
         let mut shot = self.requested_shot()?;
-        let lead_in = (self.args.for_page && self.args.from.is_none()).then(|| LeadIn::of(self.scenario)).flatten();
+        let lead_in =
+            (self.args.for_page && self.args.from.is_none()).then(|| LeadIn::for_scenario(self.scenario)).flatten();
         shot.from = lead_in.map_or(shot.from, |lead_in| lead_in.start.min(shot.from));
         if self.args.at.is_some_and(|at| at != shot.still) {
             self.warnings.push(format!("`--at` is outside the animation; using {} s", shot.still));
         }
         self.check_length(&shot)?;
         let (light, dark) = (theme::palette(false), theme::palette(true));
-        let colours = match self.args.theme {
+        let colors = match self.args.theme {
             _ if self.args.for_page => Colours::OfPage,
             _ if self.args.is_dark() => Colours::Own(&dark, None),
             Some(Theme::Light) => Colours::Own(&light, None),
             _ => Colours::Own(&light, Some(&dark)),
         };
-        let svg = draw::film::svg(&self.record(&shot), colours);
+        let svg = draw::film::svg(&self.record(&shot), colors);
         // The standalone page starts its preview where the story will open.
         Ok(match lead_in {
             Some(LeadIn { start, .. }) => svg.replacen('>', &format!(" data-lead-in=\"{}\">", start.0 / 1_000), 1),
@@ -144,11 +145,11 @@ impl<'a> Renderer<'a> {
     }
 
     fn record(&mut self, shot: &Shot) -> draw::film::Film {
-        let film = film::film(self.scenario, shot);
-        if self.args.size.is_some() && shot.height.is_some_and(|height| film.size.1 > height) {
-            self.warnings.push(format!("`--size` is too small; using a height of {} pixels", film.size.1));
+        let animation = film::film(self.scenario, shot);
+        if self.args.size.is_some() && shot.height.is_some_and(|height| animation.size.1 > height) {
+            self.warnings.push(format!("`--size` is too small; using a height of {} pixels", animation.size.1));
         }
-        film
+        animation
     }
 
     /// Simulating is far cheaper than recording, so an oversized animation is rejected before it uses any memory.
@@ -202,9 +203,9 @@ fn draw_timeline(player: &Player, frame: &Still) -> Picture {
     let mut facts = timeline::facts_of(player);
     facts.read(player);
     let width = frame.width - timeline::picture::GUTTER;
-    let room = timeline::Room { width, height: frame.height, text: frame.text, bare: false };
+    let bounds = timeline::Room { width, height: frame.height, text: frame.text, bare: false };
     let zoom = timeline::Scale::fitting(facts.folding(), true, width - 8.0, player.now() + Span::from_secs(1));
     let scale = timeline::Scale::new(facts.folding(), true, zoom, player.now());
-    let strip = timeline::Strip::new(player, &facts, scale, 0, room, frame.lang);
-    Picture::new((frame.width, frame.height), String::new(), strip.shapes("bg"))
+    let lanes = timeline::Strip::new(player, &facts, scale, 0, bounds, frame.lang);
+    Picture::new((frame.width, frame.height), String::new(), lanes.shapes("bg"))
 }

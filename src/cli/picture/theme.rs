@@ -4,27 +4,27 @@ use monscope_core::view::draw::{HUES, Palette};
 use monscope_page::THEME_CSS;
 
 /// The default value of a custom property.
-fn value(name: &str) -> &'static str {
-    let start = format!("--{name}: var(--monscope-{name},");
-    let declared = THEME_CSS.split_once(&start).and_then(|(_, rest)| rest.split_once(");"));
+fn default_value(name: &str) -> &'static str {
+    let prefix = format!("--{name}: var(--monscope-{name},");
+    let declared = THEME_CSS.split_once(&prefix).and_then(|(_, rest)| rest.split_once(");"));
     declared.unwrap_or_else(|| panic!("the style sheet does not define --{name}")).0.trim()
 }
 
 /// Returns the default value of a color property in the light or dark theme.
 pub fn colour(name: &str, dark: bool) -> &'static str {
-    let value = value(name);
+    let value = default_value(name);
     let Some(pair) = value.strip_prefix("light-dark(") else {
-        let other = value.trim_start_matches("var(--").trim_end_matches(')');
-        return colour(other, dark);
+        let alias = value.trim_start_matches("var(--").trim_end_matches(')');
+        return colour(alias, dark);
     };
-    let (light, other) = pair.split_once(',').expect("a colour for each theme");
-    if dark { other.trim_end_matches(')').trim() } else { light }
+    let (light, dark_value) = pair.split_once(',').expect("a colour for each theme");
+    if dark { dark_value.trim_end_matches(')').trim() } else { light }
 }
 
 /// Returns the colors and font of the light or dark theme.
 pub fn palette(dark: bool) -> Palette {
     Palette {
         colours: HUES.map(|hue| colour(hue, dark).to_owned()).to_vec(),
-        font: value("font").split_whitespace().collect::<Vec<_>>().join(" "),
+        font: default_value("font").split_whitespace().collect::<Vec<_>>().join(" "),
     }
 }

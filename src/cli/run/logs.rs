@@ -10,12 +10,12 @@ use monscope_core::text::Lang;
 
 use super::{Args, Format};
 use crate::error::{Error, Result};
-use crate::evidence::{self, Loaded};
+use crate::evidence::{self, LoadedEvidence};
 use crate::{output, report};
 
 pub(super) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     let zone = args.zone.unwrap_or_default();
-    let Loaded { input, errors, files_read } = evidence::load(&args.inputs, zone, Window::default());
+    let LoadedEvidence { input, errors, files_read } = evidence::load(&args.inputs, zone, Window::default());
     let status = errors.iter().fold(ExitCode::SUCCESS, |_, error| error.report());
     if files_read == 0 {
         return Ok(status);
@@ -36,7 +36,7 @@ fn print(input: &Reading, options: &Options, format: Format) -> Result<()> {
             let mut out = BufWriter::new(io::stdout().lock());
             let mut lines = log_lines(&report, &input.run, options);
             let written = lines.try_for_each(|line| out.write_all(output::escape_lines(&line).as_bytes()));
-            output::check(written.and_then(|()| out.flush()))
+            output::check_stdout_write(written.and_then(|()| out.flush()))
         }
         Format::Text => report::print(&report, options.lang),
     }

@@ -71,16 +71,16 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     let mut player = Player::new(scenario);
     let until = args.until.or(args.until_ms).unwrap_or_else(|| player.scenario().default_end());
     // A progress line would garble events that are streamed to the same terminal.
-    let streams = args.format == Format::Json && io::stdout().is_terminal();
-    let progress = if streams { Progress::hidden() } else { Progress::start("Simulating", Some(until.0)) };
+    let is_streaming = args.format == Format::Json && io::stdout().is_terminal();
+    let progress = if is_streaming { Progress::hidden() } else { Progress::start("Simulating", Some(until.0)) };
     let outcome = match args.format {
         Format::Json => {
-            let written =
+            let result =
                 json::write(&mut player, &evidence, until, lang, &progress, &mut BufWriter::new(io::stdout().lock()));
             drop(progress);
-            match written {
+            match result {
                 Ok(outcome) => outcome,
-                Err(error) => return output::check(Err(error)).map(|()| ExitCode::SUCCESS),
+                Err(error) => return output::check_stdout_write(Err(error)).map(|()| ExitCode::SUCCESS),
             }
         }
         Format::Text => {

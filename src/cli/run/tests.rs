@@ -11,20 +11,21 @@ use super::json;
 use crate::progress::Progress;
 
 /// A scenario whose repeated elections produce more events than the player retains.
-const LONG: &str = "monitors 5\nevery 10s from 1s to 30000s kill 0 then restart 0 after 4s\nexpect at 9s leader 1";
+const LONG_SCENARIO: &str =
+    "monitors 5\nevery 10s from 1s to 30000s kill 0 then restart 0 after 4s\nexpect at 9s leader 1";
 
 fn player() -> Player {
-    Player::new(scenario::read(LONG).expect("a scenario"))
+    Player::new(scenario::read(LONG_SCENARIO).expect("a scenario"))
 }
 
 /// A writer that accepts a fixed number of bytes, then fails with a broken pipe.
-struct Reader {
-    left: usize,
+struct LimitedPipe {
+    remaining: usize,
 }
 
-impl Write for Reader {
+impl Write for LimitedPipe {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        self.left = self.left.checked_sub(bytes.len()).ok_or(io::ErrorKind::BrokenPipe)?;
+        self.remaining = self.remaining.checked_sub(bytes.len()).ok_or(io::ErrorKind::BrokenPipe)?;
         Ok(bytes.len())
     }
 
@@ -34,24 +35,24 @@ impl Write for Reader {
 }
 
 #[test]
-fn a_run_is_printed_while_it_happens() {
+fn output_is_streamed_during_the_run() {
     let mut player = player();
     let until = Time::from_ms(30_000_000);
-    let printed = json::write(
+    let result = json::write(
         &mut player,
         &Default::default(),
         until,
         Lang::En,
         &Progress::hidden(),
-        &mut Reader { left: 100_000 },
+        &mut LimitedPipe { remaining: 100_000 },
     );
-    assert!(printed.is_err(), "it ends with its reader");
+    assert!(result.is_err(), "it ends with its reader");
     assert!(player.now() < Time::from_ms(100_000), "{}", player.now());
 }
 
 #[test]
 #[ignore = "slow; `make test-long` runs it"]
-fn every_event_has_its_line() {
+fn every_event_is_printed() {
     let (mut player, mut out) = (player(), Vec::new());
     let until = Time::from_ms(30_000_000);
     let outcome = json::write(&mut player, &Default::default(), until, Lang::En, &Progress::hidden(), &mut out)
@@ -69,7 +70,7 @@ fn every_event_has_its_line() {
     assert_eq!(rest.len(), 2, "what was expected, and the snapshot");
     assert_eq!(rest[0], r#"{"expect":"expect at 9s leader 1","met":false}"#);
     // The page's export produces the same lines.
-    let kept = player.lines().last().expect("the last piece");
-    let last = kept.lines().last().expect("the last event");
+    let last_chunk = player.lines().last().expect("the last piece");
+    let last = last_chunk.lines().last().expect("the last event");
     assert!(text.contains(last), "{last}");
 }

@@ -99,15 +99,15 @@ fn write_comparison(report: &mut Report, first: &Player, lang: Lang) -> Vec<Stri
     let Some(comparison) = Comparison::of(first) else { return Vec::new() };
     let end = if comparison.includes(first.now()) { first.now() } else { comparison.end() };
     let second = simulation::replay(comparison.second().clone(), end, lang);
-    let earlier =
+    let truncated_first =
         (second.now() < first.now()).then(|| simulation::replay(first.scenario().clone(), second.now(), lang));
-    let first = earlier.as_ref().unwrap_or(first);
+    let first = truncated_first.as_ref().unwrap_or(first);
     let Difference { sentence, rows } = match compared_real_run(&comparison) {
         Some(real) => real_difference(first, real, lang),
         None => Difference::of(first, &second, lang),
     };
     report.newline();
-    if earlier.is_some() {
+    if truncated_first.is_some() {
         report.line(PLAIN, Strings::CompareCliEnd.with("at", second.now().to_string()).text(lang));
     }
     report.line(BOLD, sentence);

@@ -31,7 +31,7 @@ pub(crate) struct Args {
 /// Serves the page with the given inputs. Without `lang`, the page follows the browser's language.
 pub(crate) fn execute(args: &Args, site: Site, lang: Option<Lang>) -> Result<ExitCode> {
     if let Some(first) = args.inputs.first() {
-        args::require_known(first)?;
+        args::require_known_input(first)?;
     }
     // Fail before waiting for standard input.
     site.files()?;
@@ -83,8 +83,8 @@ impl Server {
         // Browsers leave the fragment out of Referer headers.
         let fragment = if files.is_empty() { String::new() } else { format!("#open={token}") };
 
-        let failed = |error| Error::new(format!("cannot start the server: {error}"));
-        let url = format!("http://{}/{query}{fragment}", self.listener.local_addr().map_err(failed)?);
+        let start_error = |error| Error::new(format!("cannot start the server: {error}"));
+        let url = format!("http://{}/{query}{fragment}", self.listener.local_addr().map_err(start_error)?);
         announce(format!("Serving monscope at {url} (press Ctrl-C to stop)"))?;
         if !self.no_browser
             && let Err(error) = open::that_detached(&url)
@@ -93,7 +93,7 @@ impl Server {
             output::help("open the URL above in your browser");
         }
         let Err(error) = server::serve(self.listener, Routes { site: self.site, token, files });
-        Err(failed(error))
+        Err(start_error(error))
     }
 }
 
@@ -126,9 +126,9 @@ fn load(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
     }
     if let Some(first) = files.first().filter(|_| !finish_reading(reader).cluster.is_ok_and(|it| it.is_status())) {
         let label = input::label(&first.path);
-        let opened = input::parse(&contents(first)?, &label, lang)?;
-        if !opened.is_status() {
-            input::warn_about(&opened.scenario, &label, lang);
+        let document = input::parse(&contents(first)?, &label, lang)?;
+        if !document.is_status() {
+            input::print_warnings(&document.scenario, &label, lang);
         }
         if files.len() > 1 {
             output::warn(format!("opening only `{label}`: multiple inputs must be status output or logs"));

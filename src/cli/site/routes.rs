@@ -22,9 +22,9 @@ type Body = Either<Full<Bytes>, Channel<Bytes, io::Error>>;
 type Response = hyper::Response<Body>;
 
 const CHUNK_BYTES: usize = 256 << 10;
-const BINARY: &str = "application/octet-stream";
-const JSON: &str = "application/json";
-const TEXT: &str = "text/plain; charset=utf-8";
+const MIME_BINARY: &str = "application/octet-stream";
+const MIME_JSON: &str = "application/json";
+const MIME_TEXT: &str = "text/plain; charset=utf-8";
 
 /// An input named on the command line.
 pub(super) struct UserFile {
@@ -61,24 +61,24 @@ impl Routes {
 
     async fn site_file(&self, path: &str) -> Option<Response> {
         if let Some((_, contents)) = self.site.iter().find(|(name, _)| *name == path) {
-            return Some(success(content_type(path), full(*contents)));
+            return Some(success(content_type(path), full_body(*contents)));
         }
         let preview = Preview::all().find(|preview| preview.path() == path)?;
         Some(match tokio::task::spawn_blocking(move || preview.render()).await {
-            Ok(Ok(contents)) => success(content_type(path), full(contents)),
+            Ok(Ok(contents)) => success(content_type(path), full_body(contents)),
             _ => failure(StatusCode::INTERNAL_SERVER_ERROR, "cannot draw this preview"),
         })
     }
 
     async fn user_file(&self, index: &str) -> Option<Response> {
         let mut response = if index.is_empty() {
-            success(JSON, full(serde_json::Value::from(self.file_names()).to_string()))
+            success(MIME_JSON, full_body(serde_json::Value::from(self.file_names()).to_string()))
         } else {
             let file = self.files.get(index.parse::<usize>().ok()?)?;
             match &file.buffered {
-                Some(bytes) => success(BINARY, full(bytes.clone())),
+                Some(bytes) => success(MIME_BINARY, full_body(bytes.clone())),
                 None => match tokio::fs::File::open(&file.path).await {
-                    Ok(file) => success(BINARY, stream(file)),
+                    Ok(file) => success(MIME_BINARY, stream(file)),
                     Err(error) => failure(StatusCode::NOT_FOUND, &format!("{}: {error}", file.path.display())),
                 },
             }
@@ -107,15 +107,15 @@ fn content_type(path: &str) -> &'static str {
         Some("css") => "text/css; charset=utf-8",
         Some("html") => "text/html; charset=utf-8",
         Some("js") => "text/javascript; charset=utf-8",
-        Some("json") => JSON,
-        Some("md" | "txt") => TEXT,
+        Some("json") => MIME_JSON,
+        Some("md" | "txt") => MIME_TEXT,
         Some("svg") => "image/svg+xml",
         Some("wasm") => "application/wasm",
-        _ => BINARY,
+        _ => MIME_BINARY,
     }
 }
 
-fn full(contents: impl Into<Bytes>) -> Body {
+fn full_body(contents: impl Into<Bytes>) -> Body {
     Either::Left(Full::new(contents.into()))
 }
 
@@ -144,7 +144,7 @@ fn success(content_type: &'static str, body: Body) -> Response {
 }
 
 fn failure(status: StatusCode, message: &str) -> Response {
-    let mut response = success(TEXT, full(format!("{message}\n")));
+    let mut response = success(MIME_TEXT, full_body(format!("{message}\n")));
     *response.status_mut() = status;
     response
 }

@@ -177,7 +177,7 @@ impl Results<'_> {
     /// The lines below the title. The title of a comparison alone would suggest that both of its runs were measured.
     fn subtitles(&self, lang: Lang) -> Vec<String> {
         let phrase = if self.is_partial() { Phrase::CliSweepPartial } else { Phrase::CliSweepRuns };
-        let runs = self.with_counts(phrase).with("until", values::seconds(self.sweep.until())).text(lang);
+        let runs = self.with_counts(phrase).with("until", values::format_seconds(self.sweep.until())).text(lang);
         let scope = omits_second_run(self.sweep).then(|| lang.say(Strings::SweepFirstRunOnly).to_owned());
         [runs].into_iter().chain(scope).collect()
     }

@@ -38,7 +38,7 @@ const COLUMNS: [Column; 2] = [
     Column {
         measurement: |tally| &tally.unwritable_ms,
         label: Phrase::CliSweepBlockedAxis,
-        format_tick: |millis| values::seconds(Time::from_ms(millis)),
+        format_tick: |millis| values::format_seconds(Time::from_ms(millis)),
         format_value: rounded_seconds,
         hue: "fault",
         left: 84.0,
@@ -100,10 +100,10 @@ fn heading(variant: &Variant, tally: &Tally, lang: Lang) -> String {
 }
 
 fn shorten_title(title: &str) -> String {
-    let mut room = WIDTH - 3.0 * MARGIN;
+    let mut remaining_width = WIDTH - 3.0 * MARGIN;
     let overflow = title.char_indices().find(|(_, c)| {
-        room -= text_width(&c.to_string(), 17.0, true, 1.0);
-        room < 0.0
+        remaining_width -= text_width(&c.to_string(), 17.0, true, 1.0);
+        remaining_width < 0.0
     });
     overflow.map_or_else(|| title.to_owned(), |(end, _)| format!("{}…", &title[..end]))
 }
@@ -162,8 +162,8 @@ impl Plot {
                 let height = (BAR_HEIGHT * bin.count as f32 / peak as f32).max(if cut_off > 0 { 4.0 } else { 2.0 });
                 self.rect(column.hue, [x(bin.from) + 0.5, base - height, bar_width - 1.0, height]);
                 if cut_off > 0 {
-                    let hollow = (height * cut_off as f32 / bin.count as f32 - 2.0).max(1.0);
-                    self.rect("panel", [x(bin.from) + 1.5, base - height + 1.0, bar_width - 3.0, hollow]);
+                    let hollow_height = (height * cut_off as f32 / bin.count as f32 - 2.0).max(1.0);
+                    self.rect("panel", [x(bin.from) + 1.5, base - height + 1.0, bar_width - 3.0, hollow_height]);
                 }
             }
             self.rect("edge", [column.left - 1.0, top, 1.0, BAR_HEIGHT]);

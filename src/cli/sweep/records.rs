@@ -65,7 +65,7 @@ mod tests {
     use super::csv_text;
 
     #[test]
-    fn text_stays_text_in_a_spreadsheet() {
+    fn csv_fields_are_quoted_and_formulas_escaped() {
         assert_eq!(csv_text("2s"), "2s");
         assert_eq!(csv_text("-a=3"), "'-a=3");
         assert_eq!(csv_text("=SUM(1,\"2\")"), "\"'=SUM(1,\"\"2\"\")\"");

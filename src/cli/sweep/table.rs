@@ -38,7 +38,7 @@ pub(super) fn report(results: &Results<'_>, lang: Lang) -> Report {
     }
     report.newline();
     for line in 0..results.tallies.len() + 2 {
-        let cells: Vec<_> = sections.iter().map(|section| pad(&section[line], widest(section.iter()))).collect();
+        let cells: Vec<_> = sections.iter().map(|section| pad(&section[line], max_width(section.iter()))).collect();
         report.line(if line < 2 { BOLD } else { PLAIN }, cells.join("    ").trim_end());
     }
     report.newline().line(PLAIN, lang.say(Phrase::CliSweepLegend));
@@ -59,13 +59,14 @@ fn numeric_section<const N: usize>(
     rows: impl Iterator<Item = [String; N]>,
 ) -> Section {
     let rows: Vec<_> = [names.map(str::to_owned)].into_iter().chain(rows).collect();
-    let align =
-        |(column, cell): (usize, &String)| " ".repeat(widest(rows.iter().map(|row| &row[column])) - width(cell)) + cell;
+    let align = |(column, cell): (usize, &String)| {
+        " ".repeat(max_width(rows.iter().map(|row| &row[column])) - width(cell)) + cell
+    };
     let lines = rows.iter().map(|row| row.iter().enumerate().map(align).collect::<Vec<_>>().join("  "));
     [heading.to_owned()].into_iter().chain(lines).collect()
 }
 
-fn widest<'a>(cells: impl Iterator<Item = &'a String>) -> usize {
+fn max_width<'a>(cells: impl Iterator<Item = &'a String>) -> usize {
     cells.map(|cell| width(cell)).max().unwrap_or_default()
 }
 

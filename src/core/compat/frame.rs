@@ -35,12 +35,12 @@ pub mod gather {
 pub mod geometry {
     pub use crate::view::draw::encloses;
 
-    pub fn sine(turn: f32) -> f32 {
-        (turn * std::f32::consts::TAU).sin()
+    pub fn sine(turns: f32) -> f32 {
+        (turns * std::f32::consts::TAU).sin()
     }
 
-    pub fn hand(turn: f32) -> (f32, f32) {
-        (sine(turn), -sine(turn + 0.25))
+    pub fn hand(turns: f32) -> (f32, f32) {
+        (sine(turns), -sine(turns + 0.25))
     }
 
     pub fn length(x: f32, y: f32) -> f32 {
@@ -104,8 +104,8 @@ pub mod still {
     use crate::view::still::picture;
     pub use crate::view::still::{Still, Window, facts, file_name, overlays, title, width};
 
-    pub fn svg(player: &Player, still: &Still) -> String {
-        super::svg::render(&picture(player, still))
+    pub fn svg(player: &Player, options: &Still) -> String {
+        super::svg::render(&picture(player, options))
     }
 }
 
@@ -147,8 +147,8 @@ pub mod strip {
                 Self(timeline::Facts::new((0..monitors).map(default_name).collect(), folding))
             }
 
-            pub fn read(&mut self, known: &[Event], marks: &[Event]) {
-                self.0.read_events(known, marks, None);
+            pub fn read(&mut self, events: &[Event], marks: &[Event]) {
+                self.0.read_events(events, marks, None);
             }
         }
 
@@ -161,7 +161,7 @@ pub mod strip {
         }
 
         pub const fn opens(kind: Kind) -> bool {
-            timeline::facts::opens(kind)
+            timeline::facts::expands_scale(kind)
         }
     }
 
@@ -179,9 +179,9 @@ pub mod strip {
         use crate::view::timeline::Strip;
         use crate::view::timeline::picture::GUTTER;
 
-        pub fn svg(strip: &Strip<'_>) -> String {
-            let size = (strip.room.width + GUTTER, strip.room.height);
-            super::super::svg::render(&Picture::new(size, String::new(), strip.shapes("bg")))
+        pub fn svg(timeline: &Strip<'_>) -> String {
+            let size = (timeline.viewport.width + GUTTER, timeline.viewport.height);
+            super::super::svg::render(&Picture::new(size, String::new(), timeline.shapes("bg")))
         }
     }
 
@@ -194,8 +194,10 @@ pub mod svg {
     use crate::view::draw::{HUES, Palette, svg};
     use crate::view::{Rect, Verdict, still};
 
-    pub fn room_of(verdict: &Verdict, text: f32) -> Vec<Rect> {
-        still::words_of(verdict, f32::MAX, text).map(|words| still::room_of(&words, text)).collect()
+    pub fn room_of(verdict: &Verdict, text_scale: f32) -> Vec<Rect> {
+        still::verdict_shapes(verdict, f32::MAX, text_scale)
+            .map(|label| still::text_bounds(&label, text_scale))
+            .collect()
     }
 
     /// Renders SVG as that release did, with the colors that the page's style sheet defines on the class `monscope`.

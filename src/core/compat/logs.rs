@@ -14,7 +14,7 @@ pub mod json_lines {
     use crate::text::Lang;
 
     #[derive(serde::Serialize)]
-    struct Line<'a> {
+    struct FindingLine<'a> {
         kind: &'static str,
         monitors: Vec<&'a str>,
         text: String,
@@ -24,12 +24,12 @@ pub mod json_lines {
 
     /// Returns newline-terminated lines for the elections, outages and findings, then the summary.
     pub fn lines(run: &Run, lang: Lang) -> impl Iterator<Item = String> {
-        let lines = run.findings.iter().map(move |found| Line {
-            kind: found.kind.name(),
-            monitors: found.monitors.iter().map(|monitor| run.name(*monitor)).collect(),
-            text: found.text.text(lang),
-            from: found.when.from.to_string(),
-            to: found.when.to.to_string(),
+        let lines = run.findings.iter().map(move |item| FindingLine {
+            kind: item.kind.name(),
+            monitors: item.monitors.iter().map(|monitor| run.name(*monitor)).collect(),
+            text: item.text.text(lang),
+            from: item.when.from.to_string(),
+            to: item.when.to.to_string(),
         });
         with_findings(run, lines.map(|line| finding(&line)))
     }
@@ -40,16 +40,16 @@ pub mod json_lines {
 pub struct Reader(input::Reader);
 
 impl Reader {
-    pub fn new(assumed: Assumed) -> Self {
-        Self(input::Reader::new(assumed, input::Window::default()))
+    pub fn new(assumptions: Assumed) -> Self {
+        Self(input::Reader::new(assumptions, input::Window::default()))
     }
 
     pub fn begin(&mut self, name: &str) {
         self.0.begin(name);
     }
 
-    pub fn feed(&mut self, piece: &[u8]) {
-        self.0.feed(piece);
+    pub fn feed(&mut self, chunk: &[u8]) {
+        self.0.feed(chunk);
     }
 
     pub fn end(&mut self) {

@@ -46,9 +46,9 @@ mod tests {
     use super::tour::{STOPS, decision, player};
 
     #[test]
-    fn every_stop_of_the_tour_still_has_its_run() {
-        for (place, stop) in STOPS.iter().enumerate() {
-            assert_eq!(player(place).map(|player| player.now()), Some(stop.section.0));
+    fn every_tour_stop_has_a_player() {
+        for (index, stop) in STOPS.iter().enumerate() {
+            assert_eq!(player(index).map(|player| player.now()), Some(stop.section.0));
         }
         assert!(player(STOPS.len()).is_none());
         assert!(player(6).as_ref().and_then(decision).is_some());

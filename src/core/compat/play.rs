@@ -66,7 +66,7 @@ pub mod timeline {
 
         #[deprecated]
         pub const fn done(&self) -> usize {
-            self.done
+            self.applied_count
         }
     }
 }

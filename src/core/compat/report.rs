@@ -8,17 +8,17 @@ use crate::shell::Target;
 use crate::text::Phrase;
 
 pub(super) fn timeline_findings(run: &Run) -> Vec<Finding> {
-    run.grouped_episodes().into_iter().map(|episode| finding(run, episode)).collect()
+    run.grouped_episodes().into_iter().map(|episode| episode_finding(run, episode)).collect()
 }
 
 impl Run {
     /// Returns the entry of [`Run::incidents`] at `index` as a finding with a description.
-    pub fn incident(&self, place: usize) -> Option<Finding> {
-        self.episode(place).map(|episode| finding(self, episode))
+    pub fn incident(&self, index: usize) -> Option<Finding> {
+        self.episode(index).map(|episode| episode_finding(self, episode))
     }
 }
 
-fn finding(run: &Run, episode: Episode) -> Finding {
+fn episode_finding(run: &Run, episode: Episode) -> Finding {
     let text = describe(run, &episode);
     let Episode { kind, monitors, when, certainty, lines, occurrences, count, .. } = episode;
     let count = if occurrences > 1 { occurrences } else { count };

@@ -44,12 +44,12 @@ impl ToCluster for Scenario {
 impl Trace {
     #[deprecated]
     pub const fn before(&self) -> u32 {
-        self.before
+        self.window_offset
     }
 
     #[deprecated]
     pub const fn last(&self) -> u32 {
-        self.last
+        self.last_id
     }
 
     #[deprecated(note = "use `Player::known_marks`")]
@@ -67,7 +67,7 @@ impl World {
 
     #[deprecated(note = "use `unwritable`, which includes the time until a failure is detected")]
     pub fn leaderless(&self) -> Span {
-        self.leaderless.all(self.now())
+        self.leaderless.total(self.now())
     }
 }
 

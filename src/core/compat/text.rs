@@ -9,7 +9,7 @@ use crate::player::Player;
 use crate::sim::EventId;
 use crate::text::{Lang, PHRASES, Phrase, Said, parse_catalog};
 use crate::view::why::{Why, explain_with};
-use crate::view::wording::branches::{ENGLISH, Entry};
+use crate::view::wording::branches::{ENGLISH_CATALOG, Entry};
 use crate::view::wording::template::styled;
 use crate::view::wording::{Line, Tone, hundredths, tenths, thousandths};
 
@@ -28,16 +28,16 @@ pub mod translation {
     /// the first non-empty table takes effect.
     #[doc(hidden)]
     #[deprecated(note = "pass a `Lang`, such as `Lang::Zh`")]
-    pub fn learn(words: String) {
-        if words.contains('\t') {
+    pub fn learn(table: String) {
+        if table.contains('\t') {
             super::OVERRIDES.with(|overrides| {
-                overrides.get_or_init(|| words.leak().split('\n').filter_map(|line| line.split_once('\t')).collect());
+                overrides.get_or_init(|| table.leak().split('\n').filter_map(|line| line.split_once('\t')).collect());
             });
         }
     }
 }
 
-const fn english<const N: usize>(phrases: &[Phrase]) -> [&'static str; N] {
+const fn english_templates<const N: usize>(phrases: &[Phrase]) -> [&'static str; N] {
     let mut texts = [""; N];
     let mut index = 0;
     while index < N {
@@ -49,7 +49,7 @@ const fn english<const N: usize>(phrases: &[Phrase]) -> [&'static str; N] {
 
 macro_rules! tables {
     ($($index:literal)+) => {
-        &[$((PHRASES[$index].0, &english::<{ PHRASES[$index].1.len() }>(PHRASES[$index].1))),+]
+        &[$((PHRASES[$index].0, &english_templates::<{ PHRASES[$index].1.len() }>(PHRASES[$index].1))),+]
     };
 }
 
@@ -128,7 +128,7 @@ impl Lang {
 
 #[doc(hidden)]
 #[deprecated(note = "use `Lang::branch`")]
-pub const EN: &str = ENGLISH;
+pub const EN: &str = ENGLISH_CATALOG;
 
 /// Reads branch texts as `(branch id, suffix, text)`, from a catalog or from lines in the released format:
 /// `ID Sentence. | HEADING // TEST → EFFECT | Story.`

@@ -38,18 +38,24 @@ pub struct TourStep {
     pub speed_milli: u32,
 }
 
-const fn stop(says: Phrase, part: Part, pace: Pace, (from, still, to): (u64, u64, u64), speed_milli: u32) -> TourStep {
+const fn stop(
+    caption: Phrase,
+    part: Part,
+    pace: Pace,
+    (from, preview, to): (u64, u64, u64),
+    speed_milli: u32,
+) -> TourStep {
     TourStep {
-        says,
+        says: caption,
         part,
         pace,
         section: (Time::from_ms(from), Time::from_ms(to)),
-        still: Time::from_ms(still),
+        still: Time::from_ms(preview),
         speed_milli,
     }
 }
 
-const DEATH: Time = Time::from_ms(12_000);
+const LEADER_KILL_TIME: Time = Time::from_ms(12_000);
 
 pub const LEADER: MonId = MonId(0);
 
@@ -76,16 +82,16 @@ fn scenario() -> Scenario {
 
 /// Returns a player at the start of the stop at `index`, with that stop's events already simulated. Returns `None`
 /// after the last stop.
-pub fn player(place: usize) -> Option<Player> {
-    let stop = STOPS.get(place)?;
+pub fn player(index: usize) -> Option<Player> {
+    let stop = STOPS.get(index)?;
     let mut player = Player::new(scenario());
-    if STOPS[..place].iter().any(|stop| stop.pace == Pace::Waits) {
-        player.advance_to(DEATH);
+    if STOPS[..index].iter().any(|stop| stop.pace == Pace::Waits) {
+        player.advance_to(LEADER_KILL_TIME);
         // Cannot fail, because the leader exists in this scenario.
         player.apply(Action::Kill(vec![LEADER])).ok()?;
     }
-    let known = if stop.pace == Pace::Waits { DEATH } else { stop.section.1 };
-    player.advance_to(known);
+    let simulate_until = if stop.pace == Pace::Waits { LEADER_KILL_TIME } else { stop.section.1 };
+    player.advance_to(simulate_until);
     player.seek(stop.section.0);
     Some(player)
 }

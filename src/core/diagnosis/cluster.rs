@@ -16,7 +16,7 @@ const MAX_MONITORS: usize = 64;
 const MAX_LOG_AGE_US: i64 = 24 * 3_600 * 1_000_000;
 
 pub(super) struct Cluster<'a> {
-    pub all: &'a [Observation],
+    pub observations: &'a [Observation],
     pub monmap: Option<&'a Monmap>,
     /// All known monitors, with the members of the monmap first.
     pub monitors: Vec<Monitor<'a>>,
@@ -27,41 +27,44 @@ pub(super) struct Cluster<'a> {
 }
 
 impl<'a> Cluster<'a> {
-    pub fn new(all: &'a [Observation]) -> Self {
-        let monmap = choose_monmap(all);
+    pub fn new(observations: &'a [Observation]) -> Self {
+        let monmap = choose_monmap(observations);
         let mut names: Vec<&str> = Vec::new();
         let members = monmap.iter().flat_map(|monmap| &monmap.members).map(|member| &member.name);
-        let (foreign, own): (Vec<_>, Vec<_>) = all.iter().partition(|it| is_unrelated(it, monmap));
-        let others: BTreeSet<&String> = own.iter().flat_map(|observation| &observation.monitors).collect();
+        let (foreign, related): (Vec<_>, Vec<_>) = observations.iter().partition(|it| is_unrelated(it, monmap));
+        let mentioned: BTreeSet<&String> = related.iter().flat_map(|observation| &observation.monitors).collect();
         let foreign: BTreeSet<&String> = foreign.iter().flat_map(|observation| &observation.monitors).collect();
-        let unrelated = foreign.difference(&others).take(MAX_MONITORS).map(|name| (*name).clone()).collect();
-        for name in members.chain(others) {
+        let unrelated = foreign.difference(&mentioned).take(MAX_MONITORS).map(|name| (*name).clone()).collect();
+        for name in members.chain(mentioned) {
             if !names.contains(&name.as_str()) && names.len() < MAX_MONITORS {
                 names.push(name);
             }
         }
-        let mut monitors: Vec<Monitor<'a>> = names.into_iter().map(|name| Monitor::new(name, all)).collect();
-        let of_monitors = monitors.iter().filter_map(conflict::of_monitor);
-        let conflicts: Vec<Conflict<'a>> = other_cluster(all, monmap).into_iter().chain(of_monitors).collect();
-        conflict::set_aside(&conflicts, &mut monitors);
-        let logs_end = all.iter().filter(|it| !it.is(Message::ClientTimeout)).filter_map(Observation::at).max();
+        let mut monitors: Vec<Monitor<'a>> = names.into_iter().map(|name| Monitor::new(name, observations)).collect();
+        let monitor_conflicts = monitors.iter().filter_map(conflict::find_for_monitor);
+        let conflicts: Vec<Conflict<'a>> =
+            cluster_conflict(observations, monmap).into_iter().chain(monitor_conflicts).collect();
+        conflict::discard_disputed_replies(&conflicts, &mut monitors);
+        let logs_end =
+            observations.iter().filter(|it| !it.is(Message::ClientTimeout)).filter_map(Observation::at).max();
         let names = monitors.iter().map(|monitor| monitor.name);
-        let strays = names.filter(|name| !quorum::own_cluster_evidence(name, all).is_empty()).collect();
-        let verdict = quorum::decide(&Inputs { all, monitors: &monitors, monmap, logs_end, strays }, conflicts);
-        conflict::set_aside(&verdict.conflicts, &mut monitors);
-        let claim = verdict.last.as_ref().filter(|claim| verdict.is_current && !claim.members.is_empty());
+        let standalone = names.filter(|name| !quorum::own_cluster_evidence(name, observations).is_empty()).collect();
+        let verdict =
+            quorum::decide(&Inputs { observations, monitors: &monitors, monmap, logs_end, standalone }, conflicts);
+        conflict::discard_disputed_replies(&verdict.conflicts, &mut monitors);
+        let claim = verdict.last_quorum.as_ref().filter(|claim| verdict.is_current && !claim.members.is_empty());
         for monitor in &mut monitors {
             monitor.in_quorum = match claim {
                 Some(claim) if !monitor.name.is_empty() => Some(claim.contains(monitor.name)),
-                _ => own_membership(monitor, all),
+                _ => own_membership(monitor, observations),
             };
         }
-        Self { all, monmap, monitors, unrelated, verdict, logs_end }
+        Self { observations, monmap, monitors, unrelated, verdict, logs_end }
     }
 
     /// Returns the current quorum, if its members are known.
     pub fn quorum(&self) -> Option<&Claim<'a>> {
-        self.verdict.last.as_ref().filter(|claim| self.verdict.is_current && !claim.members.is_empty())
+        self.verdict.last_quorum.as_ref().filter(|claim| self.verdict.is_current && !claim.members.is_empty())
     }
 
     pub fn has_quorum(&self) -> bool {
@@ -69,7 +72,11 @@ impl<'a> Cluster<'a> {
     }
 
     pub fn size(&self) -> Option<usize> {
-        self.verdict.last.as_ref().and_then(|claim| claim.size).or(self.monmap.map(|monmap| monmap.members.len()))
+        self.verdict
+            .last_quorum
+            .as_ref()
+            .and_then(|claim| claim.size)
+            .or(self.monmap.map(|monmap| monmap.members.len()))
     }
 
     /// Whether a monitor is in the monmap. `None` if the monmap or the monitor's name is unknown.
@@ -80,28 +87,30 @@ impl<'a> Cluster<'a> {
     /// False if the monmap comes only from monitors that are out of quorum, and so may have missed a change.
     pub fn is_monmap_current(&self) -> bool {
         let epoch = self.monmap.map(|monmap| monmap.epoch);
-        let mut sources = self.all.iter().filter(|it| it.monmap().is_some_and(|monmap| Some(monmap.epoch) == epoch));
+        let mut sources =
+            self.observations.iter().filter(|it| it.monmap().is_some_and(|monmap| Some(monmap.epoch) == epoch));
         sources.any(|it| !matches!(&it.fact, Fact::Answer(answer) if !answer.state.in_quorum()))
     }
 
     pub fn address(&self, name: &str) -> Option<&'a str> {
-        let ours =
-            |monmap: &&Monmap| self.monmap.is_some_and(|ours| ours.epoch.is_none() || ours.epoch == monmap.epoch);
-        let mut monmaps = self.monmap.into_iter().chain(self.all.iter().filter_map(Observation::monmap).filter(ours));
+        let is_current =
+            |monmap: &&Monmap| self.monmap.is_some_and(|chosen| chosen.epoch.is_none() || chosen.epoch == monmap.epoch);
+        let mut monmaps =
+            self.monmap.into_iter().chain(self.observations.iter().filter_map(Observation::monmap).filter(is_current));
         monmaps.find_map(|monmap| monmap.member(name)?.address.as_deref())
     }
 
     /// Returns the disallowed leaders and the output that lists them. Only output with the current monmap is
     /// considered.
     pub fn barred_leaders(&self) -> Option<(&'a Observation, &'a [String])> {
-        let ours = self.monmap?;
+        let chosen = self.monmap?;
         let barred = |observation: &'a Observation| {
             let monmap = observation.monmap()?;
-            let is_current = (ours.epoch.is_none() || monmap.epoch == ours.epoch)
-                && monmap.members.iter().all(|member| ours.member(&member.name).is_some());
+            let is_current = (chosen.epoch.is_none() || monmap.epoch == chosen.epoch)
+                && monmap.members.iter().all(|member| chosen.member(&member.name).is_some());
             Some((monmap.epoch, (observation, monmap.barred_leaders.as_deref().filter(|_| is_current)?)))
         };
-        self.all.iter().filter_map(barred).max_by_key(|(epoch, _)| *epoch).map(|(_, barred)| barred)
+        self.observations.iter().filter_map(barred).max_by_key(|(epoch, _)| *epoch).map(|(_, barred)| barred)
     }
 
     /// The members of a quorum that are not known to be barred from leading, by rank.
@@ -112,22 +121,22 @@ impl<'a> Cluster<'a> {
 
     /// Whether the input shows stretch mode, in which connection scores decide the leader.
     pub fn is_stretched(&self) -> bool {
-        self.all.iter().any(|it| it.fact == Fact::StretchMode || it.is(Message::NoLocation))
+        self.observations.iter().any(|it| it.fact == Fact::StretchMode || it.is(Message::NoLocation))
     }
 
     pub fn fsid(&self) -> Option<&'a str> {
-        let logged = || latest(self.all.iter().filter(|it| it.is(Message::Fsid)))?.value();
-        self.monmap.and_then(|monmap| monmap.fsid.as_deref()).or_else(logged)
+        let logged_fsid = || latest(self.observations.iter().filter(|it| it.is(Message::Fsid)))?.value();
+        self.monmap.and_then(|monmap| monmap.fsid.as_deref()).or_else(logged_fsid)
     }
 
     /// The lines of status output that give the overall health, such as `HEALTH_WARN`.
     pub fn health_lines(&self) -> impl Iterator<Item = &'a Observation> {
-        self.all.iter().filter(|it| matches!(it.fact, Fact::Quorum(_)) && it.source.summary == "HEALTH_")
+        self.observations.iter().filter(|it| matches!(it.fact, Fact::Quorum(_)) && it.source.summary == "HEALTH_")
     }
 
     pub fn has_outdated_log(&self, monitor: &Monitor<'_>) -> bool {
         let is_outdated =
-            |own| self.monitors.iter().filter_map(Monitor::log_end).any(|end| end.since(own) > MAX_LOG_AGE_US);
+            |log_end| self.monitors.iter().filter_map(Monitor::log_end).any(|end| end.since(log_end) > MAX_LOG_AGE_US);
         monitor.log_end().is_some_and(is_outdated)
     }
 
@@ -138,29 +147,36 @@ impl<'a> Cluster<'a> {
 }
 
 /// Returns a conflict if the input describes two clusters, since it is unclear which one to diagnose.
-fn other_cluster<'a>(all: &'a [Observation], ours: Option<&'a Monmap>) -> Option<Conflict<'a>> {
-    let own = all.iter().find(|it| it.monmap().zip(ours).is_some_and(|(its, ours)| std::ptr::eq(its, ours)))?;
-    let is_other_quorum = |it: &Observation| {
-        let fsids = it.monmap().and_then(|monmap| monmap.fsid.as_ref()).zip(ours.and_then(|it| it.fsid.as_ref()));
-        matches!(it.fact, Fact::Quorum(_)) && it.monitors.len() > 1 && fsids.is_some_and(|(its, ours)| its != ours)
+fn cluster_conflict<'a>(observations: &'a [Observation], chosen: Option<&'a Monmap>) -> Option<Conflict<'a>> {
+    let source = observations
+        .iter()
+        .find(|it| it.monmap().zip(chosen).is_some_and(|(other, chosen)| std::ptr::eq(other, chosen)))?;
+    let is_other_quorum = |obs: &Observation| {
+        let fsids = obs.monmap().and_then(|monmap| monmap.fsid.as_ref()).zip(chosen.and_then(|it| it.fsid.as_ref()));
+        matches!(obs.fact, Fact::Quorum(_))
+            && obs.monitors.len() > 1
+            && fsids.is_some_and(|(other, chosen)| other != chosen)
     };
-    let mut others = all.iter().filter(|it| is_unrelated(it, ours) || is_other_quorum(it));
-    others.find_map(|other| Conflict::of_clusters(own, other))
+    let mut others = observations.iter().filter(|it| is_unrelated(it, chosen) || is_other_quorum(it));
+    others.find_map(|other| Conflict::between_clusters(source, other))
 }
 
 /// Whether a monitor is in quorum according to its own evidence. Used if no quorum lists its members.
-fn own_membership(monitor: &Monitor<'_>, all: &[Observation]) -> Option<bool> {
-    if monitor.is_stopped() || monitor.outside_state().is_some() {
+fn own_membership(monitor: &Monitor<'_>, observations: &[Observation]) -> Option<bool> {
+    if monitor.is_stopped() || monitor.out_of_quorum_state().is_some() {
         return Some(false);
     }
-    let mark = latest(monitor.messages(&[Message::OutOfQuorum, Message::BackInQuorum]).into_iter());
-    let is_over = |mark: &Observation| {
-        is_cleared(all, mark, "MON_DOWN") || monitor.last_joined.is_some_and(|election| election.is_after(mark))
+    let notice = latest(monitor.messages(&[Message::OutOfQuorum, Message::BackInQuorum]).into_iter());
+    let is_superseded = |notice: &Observation| {
+        is_cleared(observations, notice, "MON_DOWN")
+            || monitor.last_joined.is_some_and(|election| election.is_after(notice))
     };
     // The log of a killed monitor simply ends, with the monitor still in quorum.
     let losses = monitor.observations.iter().filter(|it| matches!(it.fact, Fact::Incident(Kind::Stop | Kind::Lost)));
-    match monitor.state().filter(|(seen, _)| !losses.clone().any(|loss| loss.is_after(seen))) {
-        Some((seen, state)) if state.in_quorum() && mark.is_none_or(|mark| !mark.is_after(seen)) => Some(true),
-        _ => mark.filter(|mark| !is_over(mark)).map(|mark| mark.is(Message::BackInQuorum)),
+    match monitor.state().filter(|(state_obs, _)| !losses.clone().any(|loss| loss.is_after(state_obs))) {
+        Some((state_obs, state)) if state.in_quorum() && notice.is_none_or(|notice| !notice.is_after(state_obs)) => {
+            Some(true)
+        }
+        _ => notice.filter(|notice| !is_superseded(notice)).map(|notice| notice.is(Message::BackInQuorum)),
     }
 }

@@ -25,8 +25,8 @@ impl<'a> Conflict<'a> {
     }
 
     /// Creates a conflict between status output from two different clusters.
-    pub fn of_clusters(ours: &'a Observation, other: &'a Observation) -> Option<Self> {
-        Self::new(Strings::ConflictClusters, "", [ours, other])
+    pub fn between_clusters(chosen: &'a Observation, other: &'a Observation) -> Option<Self> {
+        Self::new(Strings::ConflictClusters, "", [chosen, other])
     }
 
     /// Whether the failure may only mean that the command ran in the wrong place.
@@ -41,7 +41,7 @@ impl<'a> Conflict<'a> {
 
     /// Creates a conflict between a stable quorum and the last election of a storm that continues to the end of the
     /// logs.
-    pub fn of_storm(stable: &'a Observation, election: &'a Observation) -> Option<Self> {
+    pub fn with_storm(stable: &'a Observation, election: &'a Observation) -> Option<Self> {
         Self::new(Strings::ConflictStorm, "", [stable, election])
     }
 
@@ -52,7 +52,7 @@ impl<'a> Conflict<'a> {
 }
 
 /// Removes the replies of disputed monitors, so that no finding rests on either side of a conflict.
-pub(super) fn set_aside(conflicts: &[Conflict<'_>], monitors: &mut [Monitor<'_>]) {
+pub(super) fn discard_disputed_replies(conflicts: &[Conflict<'_>], monitors: &mut [Monitor<'_>]) {
     for monitor in monitors.iter_mut().filter(|monitor| conflicts.iter().any(|it| it.disputed == Some(monitor.name))) {
         monitor.observations.retain(|it| !is_reply(it));
     }
@@ -88,13 +88,17 @@ fn answer(observation: &Observation) -> Option<&Answer> {
 
 /// Returns a conflict if a monitor answers in one file and fails in another, or is both in and out of quorum in one
 /// epoch.
-pub(super) fn of_monitor<'a>(monitor: &Monitor<'a>) -> Option<Conflict<'a>> {
+pub(super) fn find_for_monitor<'a>(monitor: &Monitor<'a>) -> Option<Conflict<'a>> {
     let replies = last_replies(monitor);
     let conflict = |first: &'a Observation, second: &'a Observation| {
-        let own = answer(first)?;
+        let first_answer = answer(first)?;
         let text = match answer(second) {
             None => Strings::ConflictFailed,
-            Some(other) if own.state.in_quorum() && !other.state.in_quorum() && own.epoch == other.epoch => {
+            Some(second_answer)
+                if first_answer.state.in_quorum()
+                    && !second_answer.state.in_quorum()
+                    && first_answer.epoch == second_answer.epoch =>
+            {
                 Strings::ConflictLeft
             }
             Some(_) => return None,
@@ -105,28 +109,28 @@ pub(super) fn of_monitor<'a>(monitor: &Monitor<'a>) -> Option<Conflict<'a>> {
 }
 
 /// Returns the conflicts with `quorum`, the newest of the `claims` in status output.
-pub(super) fn of_quorum<'a>(
+pub(super) fn find_for_quorum<'a>(
     quorum: &Claim<'a>,
     claims: &[Claim<'a>],
     monitors: &[Monitor<'a>],
-    all: &'a [Observation],
+    observations: &'a [Observation],
 ) -> Vec<Conflict<'a>> {
     let reported = quorum.observation;
-    let is_last_in_file = |it: &Observation| !claims.iter().any(|claim| supersedes(claim.observation, it));
+    let is_last_in_file = |obs: &Observation| !claims.iter().any(|claim| supersedes(claim.observation, obs));
     let is_unordered = |epoch: Option<u64>| epoch.zip(quorum.epoch).is_none();
     let failures = monitors.iter().filter(|it| last_replies(it).into_iter().any(is_negative)).count();
     let is_member = |monitor: &&Monitor<'a>| match quorum.size {
         // Output that lists no members implies all of them only if it is healthy.
-        _ if quorum.members.is_empty() => is_healthy(quorum, all) || 2 * failures >= monitors.len(),
+        _ if quorum.members.is_empty() => is_healthy(quorum, observations) || 2 * failures >= monitors.len(),
         size if monitor.name.is_empty() => size == Some(quorum.members.len()),
         _ => quorum.contains(monitor.name),
     };
     let members: Vec<&Monitor<'a>> = monitors.iter().filter(is_member).collect();
-    let of_members = members.iter().filter_map(|monitor| {
+    let member_conflicts = members.iter().filter_map(|monitor| {
         last_replies(monitor).into_iter().filter(|it| is_last_in_file(it)).find_map(|reply| {
             let text = match answer(reply) {
                 None => Strings::ConflictMemberFailed,
-                Some(own) if !own.state.in_quorum() && is_unordered(own.epoch) => Strings::ConflictLeft,
+                Some(status) if !status.state.in_quorum() && is_unordered(status.epoch) => Strings::ConflictLeft,
                 Some(_) => return None,
             };
             let disputed = is_failure(reply).then_some(monitor.name);
@@ -141,22 +145,26 @@ pub(super) fn of_quorum<'a>(
     });
     let rival = rivals.find_map(|other| Conflict::new(Strings::ConflictQuorums, "", [reported, other.observation]));
     // The `ceph` command puts a timestamp on its own error. Other timeouts with a timestamp are past entries of a log.
-    let is_timeout = |it: &&Observation| {
-        let is_error = it.is(Message::ClientTimeout) && (it.period.is_none() || it.source.summary == "timed out");
-        (is_error || it.fact == Fact::NoAnswer && it.monitors.is_empty()) && is_last_in_file(it)
+    let is_timeout = |obs: &&Observation| {
+        let is_error = obs.is(Message::ClientTimeout) && (obs.period.is_none() || obs.source.summary == "timed out");
+        (is_error || obs.fact == Fact::NoAnswer && obs.monitors.is_empty()) && is_last_in_file(obs)
     };
-    let timeout =
-        all.iter().filter(is_timeout).find_map(|it| Conflict::new(Strings::ConflictTimeout, "", [reported, it]));
-    of_members.chain(rival).chain(timeout).chain(of_logs(quorum, &members, all)).collect()
+    let timeout = observations
+        .iter()
+        .filter(is_timeout)
+        .find_map(|it| Conflict::new(Strings::ConflictTimeout, "", [reported, it]));
+    member_conflicts.chain(rival).chain(timeout).chain(find_in_logs(quorum, &members, observations)).collect()
 }
 
 fn is_negative(reply: &Observation) -> bool {
     answer(reply).is_none_or(|answer| !answer.state.in_quorum())
 }
 
-fn is_healthy(quorum: &Claim<'_>, all: &[Observation]) -> bool {
+fn is_healthy(quorum: &Claim<'_>, observations: &[Observation]) -> bool {
     let file = quorum.observation.source.file;
-    all.iter().any(|it| it.source.file == file && it.is_health_output() && it.source.text.contains("HEALTH_OK"))
+    observations
+        .iter()
+        .any(|it| it.source.file == file && it.is_health_output() && it.source.text.contains("HEALTH_OK"))
 }
 
 fn leader<'a>(claim: &Claim<'a>) -> Option<&'a str> {
@@ -166,22 +174,27 @@ fn leader<'a>(claim: &Claim<'a>) -> Option<&'a str> {
 
 /// Returns a conflict if the logs contradict the quorum in status output. Status output is normally assumed to be
 /// newer, but that is false if the logs show its quorum ending, and unsafe if they end without a quorum.
-fn of_logs<'a>(quorum: &Claim<'a>, members: &[&Monitor<'a>], all: &'a [Observation]) -> Option<Conflict<'a>> {
-    let mut elections = all.iter().filter(|it| it.period.is_some()).filter_map(Claim::of);
-    let last = elections.rfind(|it| matches!(it.observation.fact, Fact::Election(_)));
-    let epochs = quorum.epoch.zip(last.as_ref().and_then(|election| election.epoch));
+fn find_in_logs<'a>(
+    quorum: &Claim<'a>,
+    members: &[&Monitor<'a>],
+    observations: &'a [Observation],
+) -> Option<Conflict<'a>> {
+    let mut elections = observations.iter().filter(|it| it.period.is_some()).filter_map(Claim::from_observation);
+    let last_election = elections.rfind(|it| matches!(it.observation.fact, Fact::Election(_)));
+    let epochs = quorum.epoch.zip(last_election.as_ref().and_then(|election| election.epoch));
     if epochs.is_some_and(|(status, logged)| status > logged) {
         return None;
     }
     let departure = |monitor: &&Monitor<'a>| {
         let logged = monitor.as_logged();
-        let stuck = logged.stuck_state().map(|(seen, _)| seen);
-        let left = logged.stop_evidence().first().copied().or(stuck)?;
-        let is_last = last.as_ref().is_none_or(|election| left.is_after(election.observation));
-        is_last.then_some((monitor.name, left, stuck.is_some()))
+        let stuck_evidence = logged.stuck_state().map(|(state_obs, _)| state_obs);
+        let evidence = logged.stop_evidence().first().copied().or(stuck_evidence)?;
+        let is_after_election = last_election.as_ref().is_none_or(|election| evidence.is_after(election.observation));
+        is_after_election.then_some((monitor.name, evidence, stuck_evidence.is_some()))
     };
     let departures: Vec<_> = members.iter().filter_map(departure).collect();
     let lacks_majority = 2 * departures.len() >= quorum.members.len().max(members.len()).max(2);
-    let (name, left, _) = departures.iter().find(|(.., is_stuck)| epochs.is_some() || lacks_majority || *is_stuck)?;
-    Conflict::new(Strings::ConflictLog, name, [quorum.observation, left])
+    let (name, evidence, _) =
+        departures.iter().find(|(.., is_stuck)| epochs.is_some() || lacks_majority || *is_stuck)?;
+    Conflict::new(Strings::ConflictLog, name, [quorum.observation, evidence])
 }

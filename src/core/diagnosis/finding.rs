@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::Cause;
 use super::cluster::Cluster;
 use super::report::Options;
-use super::rules::{Applies, Confidence, Detection, Match, Role, Scope, Severity, Step};
+use super::rules::{Condition, Confidence, Detection, Match, Role, Scope, Severity, Step};
 use super::wording::{duration, names};
 use crate::input::logs::{Kind, When};
 use crate::input::observation::{Fact, Message, Observation, Period, StepResult};
@@ -122,13 +122,13 @@ pub struct NextStep {
 }
 
 /// Renders the results of the rules as text.
-pub(super) struct Writer<'a> {
+pub(super) struct FindingWriter<'a> {
     pub cluster: &'a Cluster<'a>,
     pub files: &'a [String],
     pub options: &'a Options,
 }
 
-impl Writer<'_> {
+impl FindingWriter<'_> {
     pub fn finding(&self, (rule, detection): &Match<'_>) -> Finding {
         let plural = rule.plural.filter(|_| detection.monitors.len() > 1);
         let render = |phrase: Phrase| {
@@ -171,14 +171,15 @@ impl Writer<'_> {
         for observation in evidence {
             let quote = self.quote(observation);
             // The cluster log repeats the leader's log.
-            let is_copy = |known: &Quote| {
-                known.text == quote.text
+            let is_duplicate = |existing: &Quote| {
+                existing.text == quote.text
                     && observation.period.is_some()
                     && matches!(observation.fact, Fact::Message(..))
-                    || (&known.file, known.line) == (&quote.file, quote.line)
-                        && (quote.line.is_some() && !observation.is(Message::ClusterCheck) || known.text == quote.text)
+                    || (&existing.file, existing.line) == (&quote.file, quote.line)
+                        && (quote.line.is_some() && !observation.is(Message::ClusterCheck)
+                            || existing.text == quote.text)
             };
-            if !quotes.iter().any(is_copy) {
+            if !quotes.iter().any(is_duplicate) {
                 quotes.push(quote);
             }
         }
@@ -209,16 +210,16 @@ impl Writer<'_> {
     /// The period of the strongest evidence that has a timestamp, and of other evidence of its kind.
     fn occurrence(&self, detection: &Detection<'_>) -> Option<Occurrence> {
         let first = detection.evidence.iter().find(|it| it.period.is_some())?;
-        let is_alike = |other: &&&Observation| match (&first.fact, &other.fact) {
-            (Fact::Message(own, _), Fact::Message(its, _)) => own == its,
-            (own, its) => discriminant(own) == discriminant(its),
+        let is_same_kind = |other: &&&Observation| match (&first.fact, &other.fact) {
+            (Fact::Message(a, _), Fact::Message(b, _)) => a == b,
+            (a, b) => discriminant(a) == discriminant(b),
         };
-        let alike = || detection.evidence.iter().filter(is_alike);
-        let period = alike().filter_map(|it| it.period).reduce(Period::union)?;
+        let same_kind = || detection.evidence.iter().filter(is_same_kind);
+        let period = same_kind().filter_map(|it| it.period).reduce(Period::union)?;
         // A single election is dated by its end.
-        let is_one_election = matches!(first.fact, Fact::Election(_)) && alike().count() == 1;
+        let is_one_election = matches!(first.fact, Fact::Election(_)) && same_kind().count() == 1;
         let period = if is_one_election { Period::at(period.last) } else { period };
-        let counts = alike().map(|it| it.count);
+        let counts = same_kind().map(|it| it.count);
         let count = if matches!(first.fact, Fact::Incident(_)) { counts.sum() } else { counts.max()? };
         let mean_us = (count > 2).then(|| period.micros() / i64::from(count - 1)).filter(|mean| *mean >= 1_000_000);
         let [from, to] = [period.first, period.last].map(|at| at.in_zone(self.options.zone));
@@ -245,21 +246,21 @@ impl Writer<'_> {
             && self.cluster.quorum().is_some_and(|quorum| !quorum.is_logged())
             && !self.cluster.monitors.iter().any(|monitor| monitor.in_quorum == Some(true) && monitor.is_stopped());
         let address = |name: &str| self.cluster.address(name);
-        let write = |step: &Step| {
+        let render = |step: &Step| {
             let mut step = *step;
             let [mut monitors, mut peers] = [monitors, peers].map(<[&str]>::to_vec);
-            let applies = match step.applies {
-                Applies::Always => true,
-                Applies::WithQuorum => has_quorum,
-                Applies::WithoutQuorum => !has_quorum,
-                Applies::ShortenedIfKnown(text) => {
+            let applies = match step.condition {
+                Condition::Always => true,
+                Condition::WithQuorum => has_quorum,
+                Condition::WithoutQuorum => !has_quorum,
+                Condition::ShortenedIfKnown(text) => {
                     let is_known = |name: &&str| step.commands.iter().all(|command| self.has_result(*command, name));
                     if !monitors.is_empty() && monitors.iter().all(is_known) {
                         (step.text, step.commands) = (text, &[]);
                     }
                     true
                 }
-                Applies::UnlessKnown => {
+                Condition::UnlessKnown => {
                     let targets =
                         if monitors.is_empty() || step.scope == Scope::Peers { &mut peers } else { &mut monitors };
                     let is_general = targets.is_empty();
@@ -269,25 +270,28 @@ impl Writer<'_> {
             };
             applies.then(|| next_step(&step, &monitors, &peers, self.cluster.fsid(), &address, self.options))
         };
-        steps.iter().filter_map(write).collect()
+        steps.iter().filter_map(render).collect()
     }
 
     /// Whether the input already has the output of a command for this monitor.
     fn has_result(&self, command: Command, name: &str) -> bool {
-        self.cluster.all.iter().any(|it| match (command, &it.fact) {
-            (Command::MonStatus, Fact::Answer(_)) | (Command::ServiceStatus, Fact::Process { .. }) => it.is_about(name),
+        self.cluster.observations.iter().any(|obs| match (command, &obs.fact) {
+            (Command::MonStatus, Fact::Answer(_)) | (Command::ServiceStatus, Fact::Process { .. }) => {
+                obs.is_about(name)
+            }
             // A single line is a quotation from the log, not the log.
-            (Command::ReadLog, Fact::Log) => it.is_about(name) && it.period.is_some_and(|period| period.micros() > 0),
-            (Command::DiskSpace, Fact::StepResult(StepResult::DiskSpace)) => it.is_about(name),
+            (Command::ReadLog, Fact::Log) => obs.is_about(name) && obs.period.is_some_and(|period| period.micros() > 0),
+            (Command::DiskSpace, Fact::StepResult(StepResult::DiskSpace)) => obs.is_about(name),
             (Command::PlacementGroups, Fact::StepResult(StepResult::CleanPlacementGroups)) => true,
             // The command may have been pasted without its output.
-            (Command::Journal, Fact::StepResult(StepResult::Journal)) if it.is_about(name) => {
-                let logged = self.cluster.all.iter().filter(|line| line.is_about(name) && line.period.is_some());
-                logged.map(|line| &line.source).any(|line| line.file == it.source.file && line.line > it.source.line)
+            (Command::Journal, Fact::StepResult(StepResult::Journal)) if obs.is_about(name) => {
+                let logged =
+                    self.cluster.observations.iter().filter(|line| line.is_about(name) && line.period.is_some());
+                logged.map(|line| &line.source).any(|line| line.file == obs.source.file && line.line > obs.source.line)
             }
             (Command::ConnectionScores, Fact::Ping { .. }) => true,
             (Command::HealthDetail, Fact::Message(Message::OtherCheck, Some(code))) => {
-                it.period.is_none() && it.source.text.starts_with(code)
+                obs.period.is_none() && obs.source.text.starts_with(code)
             }
             _ => false,
         })

@@ -15,7 +15,7 @@ const MAX_STARTUP_US: i64 = 2 * SECOND_US;
 const MAX_LAST_ERRORS: usize = 3;
 
 /// The process ends after these messages.
-pub(super) const FATAL: &[Message] = &[
+pub(super) const FATAL_MESSAGES: &[Message] = &[
     Message::Terminated,
     Message::Crashed,
     Message::OutOfMemory,
@@ -53,17 +53,17 @@ pub(super) struct Monitor<'a> {
 }
 
 impl<'a> Monitor<'a> {
-    pub fn new(name: &'a str, all: &'a [Observation]) -> Self {
-        let is_subject = |it: &&Observation| match it.fact {
+    pub fn new(name: &'a str, all_observations: &'a [Observation]) -> Self {
+        let is_subject = |obs: &&Observation| match obs.fact {
             // In these messages, the second monitor is only the sender.
-            Fact::Message(Message::LeaseExpired | Message::FutureStamp, _) => it.monitors[0] == name,
+            Fact::Message(Message::LeaseExpired | Message::FutureStamp, _) => obs.monitors[0] == name,
             Fact::Election(_) | Fact::Quorum(_) => false,
-            _ => it.is_about(name),
+            _ => obs.is_about(name),
         };
-        let joined = all.iter().filter(|it| matches!(it.fact, Fact::Election(_)) && it.is_about(name));
+        let joined = all_observations.iter().filter(|it| matches!(it.fact, Fact::Election(_)) && it.is_about(name));
         Self {
             name,
-            observations: all.iter().filter(is_subject).collect(),
+            observations: all_observations.iter().filter(is_subject).collect(),
             last_joined: latest(joined),
             in_quorum: None,
         }
@@ -86,8 +86,8 @@ impl<'a> Monitor<'a> {
 
     /// Returns the monitor's newest `mon_status` output.
     pub fn answer(&self) -> Option<(&'a Observation, &'a Answer)> {
-        let answers = self.observations.iter().filter_map(|it| match &it.fact {
-            Fact::Answer(answer) => Some((*it, answer)),
+        let answers = self.observations.iter().filter_map(|obs| match &obs.fact {
+            Fact::Answer(answer) => Some((*obs, answer)),
             _ => None,
         });
         answers.reduce(|best, next| {
@@ -100,7 +100,7 @@ impl<'a> Monitor<'a> {
     pub fn logged_state(&self) -> Option<(&'a Observation, State)> {
         let start = self.find(|fact| matches!(fact, Fact::Message(Message::Started, _)));
         let observation = self.find(|fact| matches!(fact, Fact::State(_)));
-        let observation = observation.filter(|seen| start.is_none_or(|start| !start.is_after(seen)))?;
+        let observation = observation.filter(|state_obs| start.is_none_or(|start| !start.is_after(state_obs)))?;
         let Fact::State(state) = observation.fact else { return None };
         Some((observation, state))
     }
@@ -128,22 +128,22 @@ impl<'a> Monitor<'a> {
     }
 
     /// Returns the occurrences of these messages that newer evidence has not superseded.
-    pub fn current(&self, kinds: &[Message]) -> Vec<&'a Observation> {
-        let mut found = self.messages(kinds);
-        found.retain(|message| self.in_quorum != Some(true) && !self.is_overtaken(message));
-        found.sort_by_key(|message| (message.source.file, message.source.line));
-        found
+    pub fn current_messages(&self, kinds: &[Message]) -> Vec<&'a Observation> {
+        let mut messages = self.messages(kinds);
+        messages.retain(|message| self.in_quorum != Some(true) && !self.is_superseded(message));
+        messages.sort_by_key(|message| (message.source.file, message.source.line));
+        messages
     }
 
     /// Returns the monitor's last unrecognized errors, which may explain its exit.
     pub fn last_errors(&self) -> Vec<&'a Observation> {
-        let mut errors = self.current(&[Message::Unrecognized]);
+        let mut errors = self.current_messages(&[Message::Unrecognized]);
         errors.split_off(errors.len().saturating_sub(MAX_LAST_ERRORS))
     }
 
-    fn is_overtaken(&self, message: &Observation) -> bool {
+    fn is_superseded(&self, message: &Observation) -> bool {
         let is_later = |other: &Observation, margin_us: i64| match other.at().zip(message.at()) {
-            Some((other, own)) => other.since(own) > margin_us,
+            Some((other, logged_at)) => other.since(logged_at) > margin_us,
             None => other.is_after(message),
         };
         if self.last_joined.is_some_and(|election| is_later(election, 0)) {
@@ -151,23 +151,23 @@ impl<'a> Monitor<'a> {
         }
         let start = latest(self.messages(&[Message::Started, Message::Loopback]).into_iter());
         let state = self.logged_state();
-        if !FATAL.iter().any(|kind| message.is(*kind)) {
+        if !FATAL_MESSAGES.iter().any(|kind| message.is(*kind)) {
             return start.is_some_and(|start| is_later(start, MAX_STARTUP_US))
-                || state.is_some_and(|(seen, state)| state.in_quorum() && is_later(seen, 0));
+                || state.is_some_and(|(state_obs, state)| state.in_quorum() && is_later(state_obs, 0));
         }
         if message.is(Message::Terminated) && start.is_some_and(|start| start.is_after(message)) {
             return true;
         }
         // Status output has no timestamp, and counts as newer than the logs unless the same file says otherwise.
-        let running = self.find(|fact| matches!(fact, Fact::Answer(_)));
+        let answer = self.find(|fact| matches!(fact, Fact::Answer(_)));
         let has_restarted = start.filter(|start| start.is_after(message)).is_some_and(|start| {
-            state.is_some_and(|(seen, _)| seen.is_after(start))
-                || self.messages(FATAL).iter().any(|it| it.is_after(start))
+            state.is_some_and(|(state_obs, _)| state_obs.is_after(start))
+                || self.messages(FATAL_MESSAGES).iter().any(|it| it.is_after(start))
         });
-        running.is_some_and(|running| !message.is_after(running) || message.at().is_some())
+        answer.is_some_and(|running| !message.is_after(running) || message.at().is_some())
             || has_restarted
             || self.has_service_recovered(message)
-            || state.is_some_and(|(seen, _)| seen.at().is_some() && is_later(seen, MAX_EXIT_US))
+            || state.is_some_and(|(state_obs, _)| state_obs.at().is_some() && is_later(state_obs, MAX_EXIT_US))
     }
 
     /// Whether the service started successfully after `failure`. The journal records every exit, but often nothing
@@ -175,9 +175,10 @@ impl<'a> Monitor<'a> {
     fn has_service_recovered(&self, failure: &Observation) -> bool {
         let Some(start) = latest(self.messages(&[Message::ServiceStarted]).into_iter()) else { return false };
         // The journal's timestamps and Ceph's may be in different zones.
-        let precedes = |it: &Observation| it.source.file == start.source.file && it.source.line < start.source.line;
+        let precedes_start =
+            |obs: &Observation| obs.source.file == start.source.file && obs.source.line < start.source.line;
         start.is_after(failure)
-            && self.messages(FATAL).into_iter().all(precedes)
+            && self.messages(FATAL_MESSAGES).into_iter().all(precedes_start)
             && self.find(|fact| *fact == Fact::Process { is_running: false }).is_none()
     }
 
@@ -190,8 +191,11 @@ impl<'a> Monitor<'a> {
         evidence.retain(|it| answer.is_none_or(|answer| it.is_after(answer)));
         if process.is_none_or(|it| it.fact != Fact::Process { is_running: true }) {
             // A second process that finds the store or the port taken leaves the first one running.
-            let is_second = |it: &&Observation| it.is(Message::StoreLocked) || it.is(Message::AddressInUse);
-            let fatal = self.messages(FATAL).into_iter().filter(|it| !is_second(it) && !self.is_overtaken(it));
+            let is_second_process = |obs: &&Observation| obs.is(Message::StoreLocked) || obs.is(Message::AddressInUse);
+            let fatal = self
+                .messages(FATAL_MESSAGES)
+                .into_iter()
+                .filter(|it| !is_second_process(it) && !self.is_superseded(it));
             evidence.extend(fatal);
         }
         evidence
@@ -202,7 +206,7 @@ impl<'a> Monitor<'a> {
     }
 
     /// Returns the state of a monitor that is running but out of quorum, unless it may just be in a brief election.
-    pub fn outside_state(&self) -> Option<(&'a Observation, State)> {
+    pub fn out_of_quorum_state(&self) -> Option<(&'a Observation, State)> {
         let state = match self.answer() {
             Some((observation, answer)) => Some((observation, answer.state)),
             None => self.stuck_state(),
@@ -216,6 +220,8 @@ pub(super) fn latest<'a>(observations: impl Iterator<Item = &'a Observation>) ->
 }
 
 /// Whether a later log line says that the health check `code` has cleared.
-pub(super) fn is_cleared(all: &[Observation], check: &Observation, code: &str) -> bool {
-    all.iter().any(|it| it.is(Message::Cleared) && it.value().is_none_or(|it| it == code) && it.is_after(check))
+pub(super) fn is_cleared(observations: &[Observation], check: &Observation, code: &str) -> bool {
+    observations
+        .iter()
+        .any(|it| it.is(Message::Cleared) && it.value().is_none_or(|it| it == code) && it.is_after(check))
 }

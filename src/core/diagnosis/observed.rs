@@ -1,7 +1,7 @@
 //! The last known state of each monitor, from which the report's monitor list and the cluster view are derived.
 
 use super::cluster::Cluster;
-use super::finding::{Finding, Writer};
+use super::finding::{Finding, FindingWriter};
 use super::monitor::Monitor;
 use super::wording::name;
 use super::{Cause, Confidence, MonitorStatus};
@@ -51,12 +51,12 @@ fn is_disputed(monitor: &Monitor<'_>, cluster: &Cluster<'_>) -> bool {
 
 /// The last logged state, unless newer evidence may have superseded it.
 fn current_logged_state(monitor: &Monitor<'_>, cluster: &Cluster<'_>) -> Option<State> {
-    let (seen, state) = monitor.logged_state()?;
-    let lag = cluster.logs_end.zip(monitor.log_end().or(seen.at())).map_or(0, |(end, own)| end.since(own));
+    let (state_obs, state) = monitor.logged_state()?;
+    let lag = cluster.logs_end.zip(monitor.log_end().or(state_obs.at())).map_or(0, |(end, log_end)| end.since(log_end));
     let is_current = lag <= MAX_LOG_LAG_US
-        && !cluster.all.iter().any(|it| it.is_status() || it.fact == Fact::NoAnswer)
+        && !cluster.observations.iter().any(|it| it.is_status() || it.fact == Fact::NoAnswer)
         && monitor.in_quorum.is_none_or(|is_in| is_in == state.in_quorum());
-    (is_current || monitor.outside_state().is_some() && !cluster.has_outdated_log(monitor)).then_some(state)
+    (is_current || monitor.out_of_quorum_state().is_some() && !cluster.has_outdated_log(monitor)).then_some(state)
 }
 
 /// Whether the finding's text says that its monitors are running.
@@ -78,11 +78,11 @@ fn observe(monitor: &Monitor<'_>, cluster: &Cluster<'_>, findings: &[Finding]) -
         }
         (Some(quorum), _) => {
             // If the leader is not named, assume the lowest rank, as the report's notes state.
-            let leads = quorum.leader.unwrap_or(&quorum.members[0]) == monitor.name;
-            let state = if leads { State::Leader } else { State::Peon };
-            let is_named = quorum.leader.is_some() && (leads || !quorum.is_logged());
-            let own = if quorum.is_logged() { monitor.state().map(|it| it.1) } else { answer.map(|it| it.state) };
-            let is_reported = is_named || own == Some(state);
+            let is_leader = quorum.leader.unwrap_or(&quorum.members[0]) == monitor.name;
+            let state = if is_leader { State::Leader } else { State::Peon };
+            let is_named = quorum.leader.is_some() && (is_leader || !quorum.is_logged());
+            let own_state = if quorum.is_logged() { monitor.state().map(|it| it.1) } else { answer.map(|it| it.state) };
+            let is_reported = is_named || own_state == Some(state);
             (Some(state), !is_reported, quorum.epoch)
         }
         _ if monitor.is_stopped() => (Some(State::Down), false, None),
@@ -115,7 +115,7 @@ fn observe(monitor: &Monitor<'_>, cluster: &Cluster<'_>, findings: &[Finding]) -
 }
 
 /// The monitor's row in the report.
-pub(super) fn status(monitor: &Monitor<'_>, writer: &Writer<'_>, findings: &[Finding]) -> MonitorStatus {
+pub(super) fn status(monitor: &Monitor<'_>, writer: &FindingWriter<'_>, findings: &[Finding]) -> MonitorStatus {
     let lang = writer.options.lang;
     let (text, source) = describe(&observe(monitor, writer.cluster, findings), monitor, writer);
     MonitorStatus {
@@ -131,7 +131,7 @@ pub(super) fn status(monitor: &Monitor<'_>, writer: &Writer<'_>, findings: &[Fin
 fn describe<'a>(
     observed: &ObservedMonitor,
     monitor: &Monitor<'a>,
-    writer: &Writer<'a>,
+    writer: &FindingWriter<'a>,
 ) -> (Said, Option<&'a Observation>) {
     let (quorum, zone) = (writer.cluster.quorum(), writer.options.zone);
     if is_disputed(monitor, writer.cluster) {
@@ -141,16 +141,16 @@ fn describe<'a>(
         return (Phrase::StatusStopped.into(), monitor.stop_evidence().first().copied());
     }
     let is_in_status = observed.in_quorum == Some(true) && quorum.is_some_and(|quorum| !quorum.is_logged());
-    let own = monitor.state().filter(|_| observed.has_answered || !is_in_status);
-    if let Some((seen, state)) = own.filter(|(_, state)| observed.state == Some(*state)) {
-        let text = match seen.period.filter(|_| !observed.has_answered) {
+    let own_state = monitor.state().filter(|_| observed.has_answered || !is_in_status);
+    if let Some((state_obs, state)) = own_state.filter(|(_, state)| observed.state == Some(*state)) {
+        let text = match state_obs.period.filter(|_| !observed.has_answered) {
             Some(period) if monitor.stuck_state().is_some() => {
                 Phrase::StatusSince.with("time", period.first.in_zone(zone))
             }
             Some(period) => Phrase::StatusLogged.with("time", period.last.in_zone(zone)),
             None => Phrase::verbatim("{state}").into(),
         };
-        return (text.with("state", state.name()), Some(seen));
+        return (text.with("state", state.name()), Some(state_obs));
     }
     if let Some(silence) = monitor.find(|fact| *fact == Fact::NoAnswer).filter(|_| observed.state.is_none()) {
         return (Phrase::StatusSilent.into(), Some(silence));
@@ -162,11 +162,11 @@ fn describe<'a>(
         None if observed.is_running => Phrase::StatusRunning,
         None => Phrase::StatusUnknown,
     };
-    if let Some((seen, state)) = own.filter(|_| observed.state.is_none())
-        && let Some(at) = seen.at()
+    if let Some((state_obs, state)) = own_state.filter(|_| observed.state.is_none())
+        && let Some(at) = state_obs.at()
     {
         let text = Strings::StatusWas.with("status", phrase).with("state", state.name());
-        return (text.with("time", at.in_zone(zone)), Some(seen));
+        return (text.with("time", at.in_zone(zone)), Some(state_obs));
     }
     let process = monitor.find(|fact| *fact == Fact::Process { is_running: true });
     (phrase.into(), quorum.map(|quorum| quorum.observation).or(process))

@@ -14,7 +14,7 @@ use crate::text::{Lang, Phrase, Said};
 /// How long a restarted daemon is down. `PredictedRestart` and `DiagnosisRestart` state this.
 const RESTART_DOWNTIME: Span = Span::from_secs(5);
 /// The start offsets to simulate. An outage's length depends on where in the 3 s lease cycle it begins.
-const PHASES: [Span; 3] = [Span::ZERO, Span::from_secs(1), Span::from_secs(2)];
+const LEASE_PHASES: [Span; 3] = [Span::ZERO, Span::from_secs(1), Span::from_secs(2)];
 /// Larger clusters are slow to simulate, so only one phase is tried.
 const MAX_SWEPT_MONITORS: usize = 9;
 
@@ -76,13 +76,14 @@ impl<'a> Simulator<'a> {
     /// Simulates the outage that `actions` cause. Returns `None` if the cluster ends without a quorum.
     pub fn outage(&self, actions: &[(Span, Action)]) -> Option<Outage> {
         let run = |phase: &Span| {
-            let delayed: Actions = actions.iter().map(|(after, action)| (*after + *phase, action.clone())).collect();
+            let delayed: Actions = actions.iter().map(|(offset, action)| (*offset + *phase, action.clone())).collect();
             let Recovery { leads, outage, .. } = self.baseline.simulate(&delayed);
             // Without a quorum, the delay itself would count as part of the outage.
             let delay = if self.baseline.leader().is_some() { 0 } else { phase.0 };
             Some((leads?, outage.0.saturating_sub(delay) / 1_000))
         };
-        let phases = if self.scenario.monitors.len() <= MAX_SWEPT_MONITORS { &PHASES[..] } else { &PHASES[..1] };
+        let phases =
+            if self.scenario.monitors.len() <= MAX_SWEPT_MONITORS { &LEASE_PHASES[..] } else { &LEASE_PHASES[..1] };
         let runs: Vec<(MonId, u64)> = phases.iter().map(run).collect::<Option<_>>()?;
         let times = || runs.iter().map(|(_, ms)| *ms);
         let range_ms = [times().min()? / 1_000 * 1_000, (times().max()? / 1_000 + 1) * 1_000];
@@ -92,10 +93,10 @@ impl<'a> Simulator<'a> {
     pub fn describe_start(&self, monitors: &[MonId], outage: Option<&Outage>) -> Said {
         let started = names(&monitors.iter().map(|monitor| self.name(*monitor)).collect::<Vec<_>>());
         match outage {
-            Some(it) => Phrase::DiagnosisCure
+            Some(outage) => Phrase::DiagnosisCure
                 .with("mons", started)
-                .with("range", it.range())
-                .with("mon", name(self.name(it.leader))),
+                .with("range", outage.range())
+                .with("mon", name(self.name(outage.leader))),
             None => Phrase::DiagnosisNoCure.with("mons", started),
         }
     }
@@ -132,15 +133,15 @@ pub(crate) fn shared_locations(scenario: &Scenario, members: &[String]) -> Vec<S
     let hosts = quorum().filter_map(|it| Some((Phrase::DiagnosisOneHost, it.addr.rsplit_once(':')?.0, &it.name)));
     let sites = quorum().filter_map(|it| Some((Phrase::DiagnosisOneSite, it.location.as_deref()?, &it.name)));
     let mut groups: Vec<(Phrase, &str, Vec<&String>)> = Vec::new();
-    for (phrase, place, monitor) in hosts.chain(sites) {
-        match groups.iter_mut().find(|(kind, known, _)| (*kind, *known) == (phrase, place)) {
+    for (phrase, location, monitor) in hosts.chain(sites) {
+        match groups.iter_mut().find(|(kind, known, _)| (*kind, *known) == (phrase, location)) {
             Some((.., monitors)) => monitors.push(monitor),
-            None => groups.push((phrase, place, vec![monitor])),
+            None => groups.push((phrase, location, vec![monitor])),
         }
     }
     groups.retain(|(.., monitors)| monitors.len() > spare.max(1));
     groups
         .into_iter()
-        .map(|(phrase, place, monitors)| phrase.with("mons", names(&monitors)).with("place", place))
+        .map(|(phrase, location, monitors)| phrase.with("mons", names(&monitors)).with("place", location))
         .collect()
 }

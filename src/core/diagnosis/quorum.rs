@@ -41,7 +41,7 @@ pub enum QuorumState {
 pub(super) struct Verdict<'a> {
     pub state: QuorumState,
     /// The newest quorum. It may have ended.
-    pub last: Option<Claim<'a>>,
+    pub last_quorum: Option<Claim<'a>>,
     /// Whether `last_quorum` still describes the current membership.
     pub is_current: bool,
     /// The elections of a storm that lasts until the logs end.
@@ -57,12 +57,12 @@ pub(super) struct Verdict<'a> {
 }
 
 pub(super) struct Inputs<'a, 'b> {
-    pub all: &'a [Observation],
+    pub observations: &'a [Observation],
     pub monitors: &'b [Monitor<'a>],
     pub monmap: Option<&'a Monmap>,
     pub logs_end: Option<Instant>,
     /// Monitors that lead a one-member cluster of their own.
-    pub strays: Vec<&'a str>,
+    pub standalone: Vec<&'a str>,
 }
 
 /// Determines the quorum state. `conflicts` holds the conflicts found so far.
@@ -76,23 +76,23 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a
     if let Some(stable) = status.as_ref().filter(|status| status.age_secs >= Some(MIN_STABLE_SECS)) {
         // Without an epoch, the stable quorum could predate the storm.
         let election = storm.last().filter(|_| stable.epoch.is_none());
-        conflicts.extend(election.and_then(|election| Conflict::of_storm(stable.observation, election)));
+        conflicts.extend(election.and_then(|election| Conflict::with_storm(stable.observation, election)));
         storm.clear();
     }
     // Outputs differ during a storm because the quorum keeps changing.
     if let Some(status) = status.as_ref().filter(|_| storm.is_empty()) {
         let claims: Vec<Claim<'a>> = inputs.status().iter().collect();
-        conflicts.extend(conflict::of_quorum(status, &claims, inputs.monitors, inputs.all));
+        conflicts.extend(conflict::find_for_quorum(status, &claims, inputs.monitors, inputs.observations));
     }
-    let mut last = status.filter(|status| !status.members.is_empty() || logged.is_none() || !storm.is_empty());
-    let has_status = inputs.status().newest().is_some_and(|status| inputs.holds(&status));
-    last = last.or(logged).map(|claim| inputs.status().complete(claim));
-    let size = last.as_ref().and_then(|claim| claim.size).or(inputs.monmap.map(|monmap| monmap.members.len()));
+    let mut last_quorum = status.filter(|status| !status.members.is_empty() || logged.is_none() || !storm.is_empty());
+    let has_status = inputs.status().newest().is_some_and(|status| inputs.is_still_valid(&status));
+    last_quorum = last_quorum.or(logged).map(|claim| inputs.status().complete(claim));
+    let size = last_quorum.as_ref().and_then(|claim| claim.size).or(inputs.monmap.map(|monmap| monmap.members.len()));
 
-    let is_current = conflicts.is_empty() && last.as_ref().is_some_and(|claim| inputs.holds(claim));
+    let is_current = conflicts.is_empty() && last_quorum.as_ref().is_some_and(|claim| inputs.is_still_valid(claim));
     let is_member = |monitor: &&Monitor<'_>| inputs.monmap.is_none_or(|monmap| monmap.member(monitor.name).is_some());
     let is_out = |monitor: &&Monitor<'_>| {
-        monitor.is_stopped() || monitor.outside_state().is_some() || inputs.logged_outage(monitor).is_some()
+        monitor.is_stopped() || monitor.out_of_quorum_state().is_some() || inputs.logged_outage(monitor).is_some()
     };
     let lost: Vec<&str> = inputs
         .monitors
@@ -105,8 +105,8 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a
     let lacks_majority =
         |claim: &Claim<'_>| !claim.members.is_empty() && size.is_some_and(|size| claim.members.len() <= size / 2);
 
-    let witness = inputs.witness().filter(|_| last.is_none());
-    let state = match &last {
+    let witness = inputs.witness().filter(|_| last_quorum.is_none());
+    let state = match &last_quorum {
         _ if !conflicts.is_empty() => QuorumState::Unknown,
         _ if !storm.is_empty() => QuorumState::Unstable,
         Some(claim) if lacks_majority(claim) => QuorumState::Lost,
@@ -114,12 +114,12 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a
             QuorumState::Shown
         }
         _ if size.is_some_and(|size| lost.len() >= size.div_ceil(2)) => QuorumState::Lost,
-        None if witness.is_some_and(|(seen, _)| inputs.is_recent(seen.at())) => QuorumState::Shown,
+        None if witness.is_some_and(|(state_obs, _)| inputs.is_recent(state_obs.at())) => QuorumState::Shown,
         _ => QuorumState::Unknown,
     };
     let is_current = match state {
-        QuorumState::Unstable => last.is_some(),
-        QuorumState::Lost => last.as_ref().is_some_and(lacks_majority),
+        QuorumState::Unstable => last_quorum.is_some(),
+        QuorumState::Lost => last_quorum.as_ref().is_some_and(lacks_majority),
         _ => is_current,
     };
     let outages = inputs.monitors.iter().filter_map(|it| Some((it.name, inputs.logged_outage(it)?.first)));
@@ -129,7 +129,7 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a
         outage,
         witness,
         state,
-        last: last.map(|claim| Claim { size, ..claim }),
+        last_quorum: last_quorum.map(|claim| Claim { size, ..claim }),
         is_current,
         storm,
         lost,
@@ -138,38 +138,46 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a
 }
 
 /// The output or log line in which this monitor leads its own one-member cluster.
-pub(super) fn own_cluster_evidence<'a>(name: &str, all: &'a [Observation]) -> Vec<&'a Observation> {
+pub(super) fn own_cluster_evidence<'a>(name: &str, observations: &'a [Observation]) -> Vec<&'a Observation> {
     let is_evidence = |observation: &&Observation| {
-        let Some(own) = observation.monmap().filter(|own| own.member(name).is_some() && is_own_cluster(own, all))
+        let Some(monmap) =
+            observation.monmap().filter(|monmap| monmap.member(name).is_some() && is_own_cluster(monmap, observations))
         else {
             return false;
         };
         // Every cluster that grew from one monitor has such a monmap in its past.
-        let is_larger = |it: &&Observation| it.monmap().is_some_and(|it| it.members.len() > 1 && it.epoch >= own.epoch);
+        let is_larger =
+            |it: &&Observation| it.monmap().is_some_and(|it| it.members.len() > 1 && it.epoch >= monmap.epoch);
         match observation.period {
-            Some(_) => {
-                all.iter().filter(is_larger).any(|larger| larger.period.is_some() && observation.is_after(larger))
-            }
+            Some(_) => observations
+                .iter()
+                .filter(is_larger)
+                .any(|larger| larger.period.is_some() && observation.is_after(larger)),
             None => observation.monitors == [name],
         }
     };
-    all.iter().filter(is_evidence).collect()
+    observations.iter().filter(is_evidence).collect()
 }
 
 impl<'a> Inputs<'a, '_> {
     fn status(&self) -> StatusClaims<'a> {
-        StatusClaims { all: self.all, monmap: self.monmap }
+        StatusClaims { observations: self.observations, monmap: self.monmap }
     }
 
     fn elections(&self) -> impl DoubleEndedIterator<Item = &'a Observation> {
-        let is_stray = |it: &Observation| matches!(&it.monitors[..], [only] if self.strays.contains(&only.as_str()));
-        self.all.iter().filter(move |it| matches!(it.fact, Fact::Election(_)) && !is_stray(it))
+        let is_standalone =
+            |obs: &Observation| matches!(&obs.monitors[..], [member] if self.standalone.contains(&member.as_str()));
+        self.observations.iter().filter(move |it| matches!(it.fact, Fact::Election(_)) && !is_standalone(it))
     }
 
     fn logged_claim(&self) -> Option<Claim<'a>> {
-        let election = self.elections().filter(|it| !it.monitors.is_empty()).filter_map(Claim::of).next_back();
-        let health = latest(self.all.iter().filter(|it| it.period.is_some() && matches!(it.fact, Fact::Quorum(_))));
-        let health = health.filter(|health| !is_cleared(self.all, health, "MON_DOWN")).and_then(Claim::of);
+        let election =
+            self.elections().filter(|it| !it.monitors.is_empty()).filter_map(Claim::from_observation).next_back();
+        let health =
+            latest(self.observations.iter().filter(|it| it.period.is_some() && matches!(it.fact, Fact::Quorum(_))));
+        let health = health
+            .filter(|health| !is_cleared(self.observations, health, "MON_DOWN"))
+            .and_then(Claim::from_observation);
         match (election, health) {
             (Some(election), Some(health)) => {
                 let lag = health.observation.at()?.since(election.observation.at()?);
@@ -184,12 +192,12 @@ impl<'a> Inputs<'a, '_> {
     }
 
     /// Whether nothing newer contradicts the claim.
-    fn holds(&self, claim: &Claim<'_>) -> bool {
+    fn is_still_valid(&self, claim: &Claim<'_>) -> bool {
         let reported = claim.observation;
         let members = || self.monitors.iter().filter(|monitor| claim.contains(monitor.name));
         let has_left =
             |monitor: &Monitor<'_>| monitor.answer().is_some_and(|(observation, _)| claim.is_ended_by(observation));
-        let mut timeouts = self.all.iter().filter(|it| it.is(Message::ClientTimeout));
+        let mut timeouts = self.observations.iter().filter(|it| it.is(Message::ClientTimeout));
         let has_timed_out = timeouts.any(|it| it.is_after(reported) || claim.is_logged() && it.period.is_none());
         if members().any(has_left) || has_timed_out && reported.reporter.as_ref().is_none_or(|_| claim.is_logged()) {
             return false;
@@ -202,12 +210,12 @@ impl<'a> Inputs<'a, '_> {
         let is_dead = |monitor: &&Monitor<'_>| {
             monitor.stop_evidence().iter().any(|stop| stop.period.is_none() && !reported.is_after(stop))
         };
-        let answered_out = self.monitors.iter().filter(|it| it.answer().is_some_and(|(_, it)| !it.state.in_quorum()));
+        let out_of_quorum = self.monitors.iter().filter(|it| it.answer().is_some_and(|(_, it)| !it.state.in_quorum()));
         let size = claim.size.or(self.monmap.map(|monmap| monmap.members.len())).unwrap_or(claim.members.len());
         // A log pasted after the status may still be older, but then it is unlikely to show every member failing.
         let has_failed = |monitor: &Monitor<'_>| monitor.stop_evidence().iter().any(|stop| stop.is_after(reported));
         match members().filter(is_dead).count() {
-            _ if claim.members.is_empty() => size == 0 || answered_out.count() < size.div_ceil(2),
+            _ if claim.members.is_empty() => size == 0 || out_of_quorum.count() < size.div_ceil(2),
             _ if members().all(has_failed) => false,
             0 => true,
             dead => claim.members.len() - dead > size / 2,
@@ -218,7 +226,7 @@ impl<'a> Inputs<'a, '_> {
     /// effect.
     fn is_rival(&self, election: &Observation, claim: &Claim<'_>) -> bool {
         let is_in_quorum = |monitor: &Monitor<'_>| {
-            monitor.logged_state().is_some_and(|(seen, state)| state.in_quorum() && seen.at() > election.at())
+            monitor.logged_state().is_some_and(|(state_obs, state)| state.in_quorum() && state_obs.at() > election.at())
         };
         !self.monitors.iter().any(|monitor| claim.contains(monitor.name) && is_in_quorum(monitor))
             || !election.monitors.is_empty()
@@ -228,8 +236,8 @@ impl<'a> Inputs<'a, '_> {
     /// monitor's own log can show that it has ended.
     fn has_own_log(&self, claim: &Claim<'_>) -> bool {
         // The timeline adds microseconds to order events that have the same timestamp.
-        let formed = claim.observation.at().map(|at| at.plus(-SECOND_US / 1_000));
-        self.monitors.iter().any(|it| claim.contains(it.name) && it.log_end() >= formed)
+        let formed_at = claim.observation.at().map(|at| at.plus(-SECOND_US / 1_000));
+        self.monitors.iter().any(|it| claim.contains(it.name) && it.log_end() >= formed_at)
     }
 
     fn is_recent(&self, at: Option<Instant>) -> bool {
@@ -241,48 +249,51 @@ impl<'a> Inputs<'a, '_> {
         let outage = monitor.find(|fact| *fact == Fact::Change(Change::NoQuorum));
         let outage = outage.filter(|it| it.period.is_some_and(|period| period.micros() >= MIN_OUTAGE_US));
         let period = outage.or_else(|| Some(monitor.stuck_state()?.0))?.period?;
-        let has_rejoined = monitor.state().is_some_and(|(seen, state)| {
-            state.in_quorum() && seen.at().is_none_or(|at| at.since(period.first) > SECOND_US)
+        let has_rejoined = monitor.state().is_some_and(|(state_obs, state)| {
+            state.in_quorum() && state_obs.at().is_none_or(|at| at.since(period.first) > SECOND_US)
         });
         (self.is_recent(monitor.log_end()) && !has_rejoined && !monitor.is_stopped()).then_some(period)
     }
 
     /// The newest line that shows a monitor in a quorum, unless that quorum may have ended since.
     fn witness(&self) -> Option<(&'a Observation, State)> {
-        let is_candidate = |it: &&Monitor<'a>| {
-            it.log_end().is_some()
-                && !it.is_stopped()
-                && it.find(|fact| matches!(fact, Fact::Answer(_) | Fact::NoAnswer)).is_none()
+        let is_candidate = |monitor: &&Monitor<'a>| {
+            monitor.log_end().is_some()
+                && !monitor.is_stopped()
+                && monitor.find(|fact| matches!(fact, Fact::Answer(_) | Fact::NoAnswer)).is_none()
         };
         let states = self.monitors.iter().filter(is_candidate).filter_map(Monitor::logged_state);
-        let (seen, state) = states.filter(|(_, state)| state.in_quorum()).max_by_key(|(seen, _)| seen.at())?;
+        let (state_obs, state) =
+            states.filter(|(_, state)| state.in_quorum()).max_by_key(|(state_obs, _)| state_obs.at())?;
         // The log of a monitor that was killed or hangs also ends in a quorum.
-        let is_later_failure = |it: &Observation| {
-            let is_out = matches!(it.fact, Fact::State(state) if !state.in_quorum());
-            is_out && it.period.map(|period| period.first) > seen.at().map(|at| at.plus(SECOND_US))
+        let is_later_failure = |obs: &Observation| {
+            let is_out = matches!(obs.fact, Fact::State(state) if !state.in_quorum());
+            is_out && obs.period.map(|period| period.first) > state_obs.at().map(|at| at.plus(SECOND_US))
         };
         let has_ended = self
-            .all
+            .observations
             .iter()
-            .any(|it| it.is(Message::ClientTimeout) || is_later_failure(it) || is_outage_since(it, seen));
-        (seen.period.is_some() && !has_ended).then_some((seen, state))
+            .any(|it| it.is(Message::ClientTimeout) || is_later_failure(it) || is_outage_since(it, state_obs));
+        (state_obs.period.is_some() && !has_ended).then_some((state_obs, state))
     }
 
     fn storm(&self) -> Vec<&'a Observation> {
         let mut storm: Vec<&Observation> = Vec::new();
-        let mut next = self.logs_end;
+        let mut next_start = self.logs_end;
         for election in self.elections().rev() {
             let is_requested = matches!(election.fact, Fact::Election(Election { is_requested: true, .. }));
             // A long election without a winner is an outage, not a storm.
-            let is_close =
-                election.period.zip(next).is_some_and(|(period, next)| next.since(period.first) <= MAX_STORM_GAP_US);
+            let is_close = election
+                .period
+                .zip(next_start)
+                .is_some_and(|(period, next_start)| next_start.since(period.first) <= MAX_STORM_GAP_US);
             if is_requested || !is_close {
                 break;
             }
-            next = election.period.map(|period| period.first);
+            next_start = election.period.map(|period| period.first);
             storm.insert(0, election);
         }
-        let is_long = self.logs_end.zip(next).is_some_and(|(end, start)| end.since(start) >= MIN_STORM_US);
+        let is_long = self.logs_end.zip(next_start).is_some_and(|(end, start)| end.since(start) >= MIN_STORM_US);
         // The storm is over if its last election, and no other, included every monitor.
         let is_over = storm.split_last().is_some_and(|(last, earlier)| {
             earlier
@@ -297,7 +308,7 @@ fn left_after(monitor: &Monitor<'_>, claim: &Claim<'_>) -> bool {
     // Only the winner logs a victory, so a former leader's log just shows it as a peon.
     let has_left = |state: State| state == State::Probing || state == State::Peon && claim.leader == Some(monitor.name);
     let state = monitor.stuck_state().or(monitor.logged_state().filter(|(_, state)| has_left(*state)));
-    state.is_some_and(|(seen, _)| seen.is_after(claim.observation))
+    state.is_some_and(|(state_obs, _)| state_obs.is_after(claim.observation))
         || monitor.observations.iter().any(|it| is_outage_since(it, claim.observation))
 }
 

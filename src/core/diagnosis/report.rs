@@ -6,11 +6,11 @@ use super::Cause;
 use super::cluster::Cluster;
 use super::conflict::Conflict;
 use super::events::Event;
-use super::finding::{Finding, NextStep, Quote, Writer, next_step};
+use super::finding::{Finding, FindingWriter, NextStep, Quote, next_step};
 use super::observed;
 use super::prediction::{self, Prediction};
 use super::quorum::QuorumState;
-use super::rules::{self, COLLECT, Match, RESTART_PLAN, Severity};
+use super::rules::{self, COLLECTION_STEPS, Match, RESTART_PLAN, Severity};
 use super::tolerance::Tolerance;
 use super::verdict::{self, QuorumSummary};
 use super::wording::{name, names};
@@ -119,29 +119,29 @@ fn build<const N: usize>(
     extend: &dyn Fn(&mut Report),
 ) -> [Report; N] {
     let cluster = Cluster::new(&evidence.observations);
-    let found = rules::apply(&cluster);
-    let writer = Writer { cluster: &cluster, files: &evidence.files, options };
-    let mut report = assemble(evidence, &found, &writer);
+    let matches = rules::apply(&cluster);
+    let writer = FindingWriter { cluster: &cluster, files: &evidence.files, options };
+    let mut report = assemble(evidence, &matches, &writer);
     extend(&mut report);
     methods.map(|method| {
         let (mut report, mut options) = (report.clone(), options.clone());
         if method != report.install {
             options.install.method = method;
-            rewrite_steps(&mut report, &found, &Writer { options: &options, ..writer });
+            rewrite_steps(&mut report, &matches, &FindingWriter { options: &options, ..writer });
         }
         report.note_untested_commands(options.lang);
         report
     })
 }
 
-fn assemble(evidence: &Evidence, found: &[Match<'_>], writer: &Writer<'_>) -> Report {
-    let Writer { cluster, options, .. } = *writer;
+fn assemble(evidence: &Evidence, matches: &[Match<'_>], writer: &FindingWriter<'_>) -> Report {
+    let FindingWriter { cluster, options, .. } = *writer;
     let quorum = cluster.quorum().filter(|_| cluster.has_quorum());
-    let tolerance = quorum.and_then(|quorum| Tolerance::of(cluster, quorum, found));
+    let tolerance = quorum.and_then(|quorum| Tolerance::compute(cluster, quorum, matches));
     let can_restart = tolerance.as_ref().is_some_and(Tolerance::allows_restart);
     let named = cluster.monitors.iter().filter(|monitor| !monitor.name.is_empty());
     let guess = quorum.filter(|it| it.leader.is_none() && !cluster.is_stretched()).map(|it| name(&it.members[0]));
-    let findings: Vec<Finding> = found.iter().map(|found| writer.finding(found)).collect();
+    let findings: Vec<Finding> = matches.iter().map(|rule_match| writer.finding(rule_match)).collect();
     let mut report = Report {
         quorum: verdict::summarize(writer, tolerance),
         install: options.install.method,
@@ -168,10 +168,10 @@ fn assemble(evidence: &Evidence, found: &[Match<'_>], writer: &Writer<'_>) -> Re
     report
 }
 
-fn rewrite_steps(report: &mut Report, found: &[Match<'_>], writer: &Writer<'_>) {
+fn rewrite_steps(report: &mut Report, matches: &[Match<'_>], writer: &FindingWriter<'_>) {
     report.install = writer.options.install.method;
-    for (finding, found) in report.findings.iter_mut().zip(found) {
-        finding.next = writer.finding(found).next;
+    for (finding, rule_match) in report.findings.iter_mut().zip(matches) {
+        finding.next = writer.finding(rule_match).next;
     }
     if !report.next.is_empty() {
         report.next = status_steps(writer);
@@ -182,13 +182,13 @@ fn rewrite_steps(report: &mut Report, found: &[Match<'_>], writer: &Writer<'_>) 
 }
 
 /// Asks for `mon_status` from the monitors that have not answered.
-fn status_steps(writer: &Writer<'_>) -> Vec<NextStep> {
+fn status_steps(writer: &FindingWriter<'_>) -> Vec<NextStep> {
     let unasked = writer.cluster.monitors.iter().filter(|it| !it.name.is_empty() && it.answer().is_none());
-    writer.steps(&COLLECT[..1], &unasked.map(|it| it.name).collect::<Vec<_>>(), &[])
+    writer.steps(&COLLECTION_STEPS[..1], &unasked.map(|it| it.name).collect::<Vec<_>>(), &[])
 }
 
 fn checks(cluster: &Cluster<'_>, lang: Lang) -> String {
-    let has_health = cluster.all.iter().any(Observation::is_health_output);
+    let has_health = cluster.observations.iter().any(Observation::is_health_output);
     let topics = [
         (Strings::CheckedQuorum, true),
         (Strings::CheckedHealth, has_health),
@@ -247,7 +247,7 @@ impl Report {
 
 /// The commands that collect the input for a diagnosis.
 pub fn collection_steps(options: &Options) -> Vec<NextStep> {
-    COLLECT.iter().map(|step| next_step(step, &[], &[], None, &|_| None, options)).collect()
+    COLLECTION_STEPS.iter().map(|step| next_step(step, &[], &[], None, &|_| None, options)).collect()
 }
 
 /// The identifier of every cause that a finding can have.
@@ -255,7 +255,7 @@ pub fn causes() -> impl Iterator<Item = &'static str> {
     Cause::ALL.into_iter().map(Cause::id)
 }
 
-fn restart_plan(writer: &Writer<'_>) -> Option<RestartPlan> {
+fn restart_plan(writer: &FindingWriter<'_>) -> Option<RestartPlan> {
     const MIN_MONITORS: usize = 3;
     let quorum = writer.cluster.quorum().filter(|quorum| writer.cluster.has_quorum() && !quorum.is_logged())?;
     let has_error = writer.cluster.health_lines().any(|line| line.source.text.contains("HEALTH_ERR"));
@@ -288,16 +288,17 @@ fn notes(cluster: &Cluster<'_>, evidence: &Evidence, is_inconclusive: bool, opti
     if evidence.is_outside_window {
         notes.push(Strings::NoteOutsideWindow.into());
     }
-    let is_foreign = |it: &&Observation| {
-        let fsid = it.monmap().and_then(|monmap| monmap.fsid.as_deref());
-        matches!(it.fact, Fact::Quorum(_)) && fsid.zip(cluster.fsid()).is_some_and(|(own, ours)| own != ours)
+    let is_foreign = |obs: &&Observation| {
+        let fsid = obs.monmap().and_then(|monmap| monmap.fsid.as_deref());
+        matches!(obs.fact, Fact::Quorum(_))
+            && fsid.zip(cluster.fsid()).is_some_and(|(actual, expected)| actual != expected)
     };
-    if let Some(other) = cluster.all.iter().find(is_foreign) {
+    if let Some(other) = cluster.observations.iter().find(is_foreign) {
         notes.push(Phrase::NoteOtherCluster.with("mons", names(&other.monitors)));
     } else if !cluster.unrelated.is_empty() {
         notes.push(Phrase::NoteUnrelated.with("mons", names(&cluster.unrelated)));
     }
-    let has_status = cluster.all.iter().any(Observation::is_status);
+    let has_status = cluster.observations.iter().any(Observation::is_status);
     if let Some(end) = cluster.logs_end.filter(|_| cluster.verdict.conflicts.is_empty()) {
         let phrase = if has_status { Phrase::NoteStatusIsNewer } else { Phrase::NoteLogsEnd };
         notes.push(phrase.with("time", end.in_zone(options.zone)));

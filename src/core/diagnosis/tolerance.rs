@@ -32,9 +32,9 @@ pub(crate) enum Tolerance {
 impl Tolerance {
     /// Computes a quorum's tolerance. Returns `None` if the monmap's size is unknown, or if a member appears to have
     /// failed already.
-    pub(super) fn of(cluster: &Cluster<'_>, quorum: &Claim<'_>, found: &[Match<'_>]) -> Option<Self> {
+    pub(super) fn compute(cluster: &Cluster<'_>, quorum: &Claim<'_>, matches: &[Match<'_>]) -> Option<Self> {
         let size = quorum.size?;
-        let failures = found.iter().filter(|(rule, _)| matches!(rule.cause, Cause::Disagreement | Cause::Hung));
+        let failures = matches.iter().filter(|(rule, _)| matches!(rule.cause, Cause::Disagreement | Cause::Hung));
         if failures.flat_map(|(_, it)| &it.monitors).any(|name| quorum.contains(name)) {
             return None;
         }
@@ -45,11 +45,11 @@ impl Tolerance {
         let needed = size / 2 + 1;
         let spare = quorum.members.len().saturating_sub(needed);
         let eligible = cluster.eligible_leaders(quorum);
-        let is_split = |(rule, it): &&Match<'_>| {
-            rule.cause == Cause::BrokenLink || it.evidence.iter().any(|evidence| evidence.is_netsplit())
+        let is_split = |(rule, detection): &&Match<'_>| {
+            rule.cause == Cause::BrokenLink || detection.evidence.iter().any(|evidence| evidence.is_netsplit())
         };
-        let splits = || found.iter().filter(is_split).map(|(_, detection)| &detection.monitors[..]);
-        let pings = cluster.all.iter().filter(|it| matches!(it.fact, Fact::Ping { is_alive: false, .. }));
+        let splits = || matches.iter().filter(is_split).map(|(_, detection)| &detection.monitors[..]);
+        let pings = cluster.observations.iter().filter(|it| matches!(it.fact, Fact::Ping { is_alive: false, .. }));
         let pings = pings.filter_map(|ping| Some([ping.reporter.as_deref()?, ping.monitors.first()?.as_str()]));
         let links = splits().filter_map(|ends| <[&str; 2]>::try_from(ends).ok()).chain(pings);
         let links: Vec<[&str; 2]> = links.filter(|ends| ends.iter().all(|end| quorum.contains(end))).collect();
@@ -57,8 +57,8 @@ impl Tolerance {
         Some(match eligible[..] {
             _ if spare == 0 && may_grow => Self::NoSpareInQuorum,
             _ if spare == 0 => Self::Any(0),
-            [only] if may_grow => Self::OneLeaderInQuorum(only.to_owned()),
-            [only] => Self::OneLeader(only.to_owned()),
+            [leader] if may_grow => Self::OneLeaderInQuorum(leader.to_owned()),
+            [leader] => Self::OneLeader(leader.to_owned()),
             _ if splits().next().is_some() || !links.is_empty() => {
                 Self::critical(quorum.members, &eligible, &links, needed)
                     .filter(|_| !may_grow)
@@ -71,10 +71,11 @@ impl Tolerance {
     }
 
     fn critical(members: &[String], eligible: &[&str], links: &[[&str; 2]], needed: usize) -> Option<Self> {
-        let is_cut = |one: &str, other: &str| links.contains(&[one, other]) || links.contains(&[other, one]);
+        let is_cut = |a: &str, b: &str| links.contains(&[a, b]) || links.contains(&[b, a]);
         let is_critical = |lost: &&String| {
-            let reach = |leader: &str| members.iter().filter(|peer| peer != lost && !is_cut(leader, peer)).count();
-            eligible.iter().all(|leader| leader == lost || reach(leader) < needed)
+            let reachable_count =
+                |leader: &str| members.iter().filter(|peer| peer != lost && !is_cut(leader, peer)).count();
+            eligible.iter().all(|leader| leader == lost || reachable_count(leader) < needed)
         };
         let critical: Vec<String> = members.iter().filter(is_critical).cloned().collect();
         let first = critical.first()?.as_str();

@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use super::cluster::Cluster;
-use super::finding::Writer;
+use super::finding::FindingWriter;
 use super::quorum::{Claim, QuorumState};
 use super::tolerance::Tolerance;
 use super::wording::{duration, join, name, names};
@@ -33,8 +33,8 @@ pub struct QuorumSummary {
     pub(crate) has_conflict: bool,
 }
 
-pub(super) fn summarize(writer: &Writer<'_>, tolerance: Option<Tolerance>) -> QuorumSummary {
-    let Writer { cluster, files, options } = *writer;
+pub(super) fn summarize(writer: &FindingWriter<'_>, tolerance: Option<Tolerance>) -> QuorumSummary {
+    let FindingWriter { cluster, files, options } = *writer;
     let conflict = cluster.verdict.conflicts.first();
     let (headline, detail) = match conflict {
         Some(conflict) => (Strings::SummaryConflict.into(), Some(conflict.describe(files))),
@@ -58,22 +58,24 @@ pub(super) fn summarize(writer: &Writer<'_>, tolerance: Option<Tolerance>) -> Qu
 fn sentences(cluster: &Cluster<'_>, tolerance: Option<Said>, zone: i64) -> (Said, Option<Said>) {
     let verdict = &cluster.verdict;
     let time = |observation: &Observation| observation.at().map(|at| at.in_zone(zone)).unwrap_or_default();
-    let last = verdict.last.as_ref().filter(|claim| !claim.members.is_empty());
-    let logged = |phrase: Phrase, claim: &Claim<'_>| {
+    let last = verdict.last_quorum.as_ref().filter(|claim| !claim.members.is_empty());
+    let describe_logged = |phrase: Phrase, claim: &Claim<'_>| {
         phrase.with("quorum", describe(claim)).with("time", time(claim.observation))
     };
     let outage = verdict.outage.as_ref().zip(cluster.logs_end).map(|((monitors, since), end)| {
         let span = duration(end.since(*since) as f64 / 1e6);
         Strings::SummaryOutage.with("mons", names(monitors)).with("span", span).with("time", since.in_zone(zone))
     });
-    let witness = verdict.witness.map(|(seen, state)| {
+    let witness = verdict.witness.map(|(state_obs, state)| {
         let phrase = if state == State::Leader { Strings::SummaryWasLeader } else { Strings::SummaryWasPeon };
-        phrase.with("mon", names(&seen.monitors)).with("time", time(seen))
+        phrase.with("mon", names(&state_obs.monitors)).with("time", time(state_obs))
     });
     match (verdict.state, last) {
-        (QuorumState::Shown, Some(claim)) if claim.is_logged() => (logged(Phrase::SummaryLogged, claim), tolerance),
+        (QuorumState::Shown, Some(claim)) if claim.is_logged() => {
+            (describe_logged(Phrase::SummaryLogged, claim), tolerance)
+        }
         (QuorumState::Shown, Some(claim)) => (Phrase::SummaryQuorum.with("quorum", describe(claim)), tolerance),
-        (QuorumState::Shown, None) if verdict.last.is_some() => (Phrase::SummaryUnlisted.into(), None),
+        (QuorumState::Shown, None) if verdict.last_quorum.is_some() => (Phrase::SummaryUnlisted.into(), None),
         (QuorumState::Shown, None) => (Phrase::SummaryLoggedUnlisted.into(), witness),
         (QuorumState::Unstable, _) => {
             let start = verdict.storm.first().and_then(|election| election.period).map(|period| period.first);
@@ -100,7 +102,7 @@ fn sentences(cluster: &Cluster<'_>, tolerance: Option<Said>, zone: i64) -> (Said
             (headline.with("size", size as u64).with("needed", size as u64 / 2 + 1), detail)
         }
         (QuorumState::Unknown, Some(claim)) if claim.is_logged() && verdict.is_current => {
-            (logged(Phrase::SummaryClusterLog, claim), Some(Phrase::SummaryMayHaveEnded.into()))
+            (describe_logged(Phrase::SummaryClusterLog, claim), Some(Phrase::SummaryMayHaveEnded.into()))
         }
         (QuorumState::Unknown, last) => {
             let last = last.map(|claim| Phrase::SummaryEnded.with("quorum", describe(claim)));

@@ -28,16 +28,17 @@ pub struct Analysis {
 }
 
 impl Analysis {
-    pub(super) fn of(text: &str) -> Self {
+    pub(super) fn new(text: &str) -> Self {
         let (recovered, masked) = (recover(text), without_keys(text));
         let mut analysis = Self {
-            problems: problems::list(text, &recovered, masked.as_deref()),
+            problems: problems::collect(text, &recovered, masked.as_deref()),
             skipped: recovered.skipped.iter().filter_map(|number| (*number as usize).checked_sub(1)).collect(),
             is_sensitive: masked.is_some(),
             ..Self::default()
         };
         if let Some((scenario, tree)) = recovered.scenario.zip(recovered.tree) {
-            analysis.expectations = by_time(timed(&tree, "expect")).into_iter().map(|(_, line)| line).collect();
+            analysis.expectations =
+                sorted_by_time(timed_lines(&tree, "expect")).into_iter().map(|(_, line)| line).collect();
             analysis.effects = effects(&scenario, &tree);
             analysis.warnings = scenario.remarks();
             analysis.is_sensitive |= scenario.origin != Origin::Written;
@@ -56,31 +57,31 @@ impl Analysis {
 
 /// Returns the time and line of each action, note and question. At equal times, actions sort after notes.
 fn effects(scenario: &Scenario, tree: &Value) -> Vec<(Time, usize)> {
-    let mut effects = ["notes", "ask", "script"].map(|list| timed(tree, list)).concat();
-    for (every, item) in scenario.every.iter().zip(items(tree, "every")) {
+    let mut effects = ["notes", "ask", "script"].map(|key| timed_lines(tree, key)).concat();
+    for (repeat, item) in scenario.every.iter().zip(items(tree, "every")) {
         let mut script = Vec::new();
-        every.expand_into(&mut script);
+        repeat.expand_into(&mut script);
         effects.extend(script.iter().map(|entry| (entry.at, line_of(item))));
     }
     for question in items(tree, "ask") {
         let correct = items(question, "answers").iter().find(|answer| Node::root(answer).get("right").is_some());
-        effects.extend(correct.into_iter().flat_map(|answer| timed(answer, "script")));
+        effects.extend(correct.into_iter().flat_map(|answer| timed_lines(answer, "script")));
     }
-    by_time(effects)
+    sorted_by_time(effects)
 }
 
-fn by_time(mut lines: Vec<(Time, usize)>) -> Vec<(Time, usize)> {
+fn sorted_by_time(mut lines: Vec<(Time, usize)>) -> Vec<(Time, usize)> {
     lines.sort_by_cached_key(|(at, _)| at.0);
     lines
 }
 
-fn timed(owner: &Value, list: &str) -> Vec<(Time, usize)> {
+fn timed_lines(parent: &Value, key: &str) -> Vec<(Time, usize)> {
     let time = |node: Node<'_>| node.get("at_ms").or_else(|| node.get("by_ms"))?.as_number()?.scaled(1_000);
-    items(owner, list).iter().filter_map(|item| Some((Time(time(Node::root(item))?), line_of(item)))).collect()
+    items(parent, key).iter().filter_map(|item| Some((Time(time(Node::root(item))?), line_of(item)))).collect()
 }
 
-fn items<'a>(owner: &'a Value, list: &str) -> &'a [Value] {
-    owner.fields().iter().find(|field| field.name == list).map_or(&[], |field| field.value.items())
+fn items<'a>(parent: &'a Value, key: &str) -> &'a [Value] {
+    parent.fields().iter().find(|field| field.name == key).map_or(&[], |field| field.value.items())
 }
 
 const fn line_of(item: &Value) -> usize {

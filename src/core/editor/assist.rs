@@ -63,18 +63,18 @@ pub struct Completion {
 
 impl Completion {
     /// Returns the completions at `caret`, or `None` if there are none or the word is already complete.
-    pub fn at(text: &str, caret: usize, scenario: &Scenario) -> Option<Self> {
+    pub fn at_caret(text: &str, caret: usize, scenario: &Scenario) -> Option<Self> {
         let (before, after) = text.split_at_checked(caret)?;
         let line = before.rsplit('\n').next().filter(|line| line.len() <= MAX_LINE_BYTES)?;
         let is_in_word = |c: char| !c.is_whitespace() && !"|>".contains(c);
-        let (start, typed) = line.split_at(line.trim_end_matches(is_in_word).len());
-        let mut words = next_words(start, scenario);
-        let is_complete = after.starts_with(is_in_word) || words.iter().any(|word| word == typed);
+        let (context, prefix) = line.split_at(line.trim_end_matches(is_in_word).len());
+        let mut words = next_words(context, scenario);
+        let is_complete = after.starts_with(is_in_word) || words.iter().any(|word| word == prefix);
         // Also match after an underscore, so that `lease` finds `mon_lease`.
-        let part = format!("_{typed}");
-        words.retain(|word| word.starts_with(typed) || typed.len() > 1 && word.contains(&part));
-        words.sort_by_cached_key(|word| u64::from(!word.starts_with(typed)));
-        let (line, range) = (before.matches('\n').count(), caret - typed.len()..caret);
+        let infix = format!("_{prefix}");
+        words.retain(|word| word.starts_with(prefix) || prefix.len() > 1 && word.contains(&infix));
+        words.sort_by_cached_key(|word| u64::from(!word.starts_with(prefix)));
+        let (line, range) = (before.matches('\n').count(), caret - prefix.len()..caret);
         (!is_complete && !words.is_empty()).then_some(Self { line, range, words })
     }
 }

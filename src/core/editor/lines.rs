@@ -7,7 +7,7 @@ use super::assist::TextEdit;
 use crate::mon::Time;
 use crate::scenario::Scenario;
 use crate::scenario::format::text::outline::{TokenRole, tokens};
-use crate::scenario::format::text::{adds_to_line_above, is_setting};
+use crate::scenario::format::text::{is_continuation, is_setting};
 use crate::scenario::syntax::parse_time;
 
 /// Each line with its byte offset.
@@ -38,26 +38,26 @@ pub(super) fn code_range(line: &str) -> Range<usize> {
 }
 
 /// Returns an edit that inserts `new_line` after all lines timed at or before `at`, so that it also runs after them.
-pub(super) fn insert(text: &str, at: Time, new: &str) -> TextEdit {
+pub(super) fn insert(text: &str, at: Time, new_line: &str) -> TextEdit {
     let statements: Vec<_> = with_offsets(text).filter(|(_, line)| keyword(line).is_some()).collect();
     let earlier = statements.iter().rposition(|(_, line)| time_of(line).is_some_and(|time| time <= at));
     let first_timed = || statements.iter().position(|(_, line)| time_of(line).is_some());
     let start = earlier.map(|index| index + 1).or_else(first_timed).unwrap_or(statements.len());
     // A translation must stay directly below its text.
-    let attached = statements[start..].iter().take_while(|(_, line)| keyword(line).is_some_and(adds_to_line_above));
+    let attached = statements[start..].iter().take_while(|(_, line)| keyword(line).is_some_and(is_continuation));
     match statements[..start + attached.count()].last().map(|(offset, line)| offset + line.len()) {
-        Some(end) => TextEdit::new(end..end, format!("\n{new}")),
-        None => TextEdit::new(0..0, format!("{new}\n")),
+        Some(end) => TextEdit::new(end..end, format!("\n{new_line}")),
+        None => TextEdit::new(0..0, format!("{new_line}\n")),
     }
 }
 
-pub(super) fn count(text: &str, wanted: &str) -> usize {
-    text.split('\n').filter(|line| *line == wanted).count()
+pub(super) fn count_occurrences(text: &str, target: &str) -> usize {
+    text.split('\n').filter(|line| *line == target).count()
 }
 
-pub(super) fn remove_last(text: &str, wanted: &str) -> String {
+pub(super) fn remove_last(text: &str, target: &str) -> String {
     let mut lines: Vec<&str> = text.split('\n').collect();
-    if let Some(index) = lines.iter().rposition(|line| *line == wanted) {
+    if let Some(index) = lines.iter().rposition(|line| *line == target) {
         lines.remove(index);
     }
     lines.join("\n")

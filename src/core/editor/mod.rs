@@ -13,7 +13,7 @@ use crate::input::without_keys;
 use crate::mon::Time;
 use crate::player::Player;
 use crate::scenario::recovery::recover;
-use crate::scenario::syntax::duration;
+use crate::scenario::syntax::format_duration;
 use crate::scenario::{Action, By, Scenario, Scripted};
 use analysis::Analysis;
 use assist::TextEdit;
@@ -40,7 +40,7 @@ impl Draft {
         let mut draft = Self {
             text: String::new(),
             analysis: Analysis::default(),
-            run: playable(fallback),
+            run: playable_scenario(fallback),
             insertions: Vec::new(),
         };
         draft.set_text(text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', " "));
@@ -48,18 +48,18 @@ impl Draft {
     }
 
     /// Creates a draft from a run. If `source` is the text that the run came from, its comments and layout are kept.
-    pub fn of_run(player: &Player, source: Option<&str>) -> Self {
+    pub fn from_run(player: &Player, source: Option<&str>) -> Self {
         let scenario = player.begun_anew(false);
         let Scenario { seed, overlays, .. } = scenario;
         let describes_run = |text: &&str| {
             let recovered = recover(text);
-            let own = recovered.scenario.filter(|_| recovered.tree.is_some());
-            own.is_some_and(|own| Scenario { seed, overlays, ..own } == scenario)
+            let parsed = recovered.scenario.filter(|_| recovered.tree.is_some());
+            parsed.is_some_and(|parsed| Scenario { seed, overlays, ..parsed } == scenario)
         };
         let built_in = Player::new(scenario.clone()).built_in().map(|entry| entry.text);
         let text = source.filter(describes_run).or(built_in).map_or_else(|| scenario.to_named_text(), str::to_owned);
         let mut draft = Self::new(&text, &scenario);
-        draft.absorb(player);
+        draft.record_changes(player);
         draft
     }
 
@@ -77,10 +77,10 @@ impl Draft {
     }
 
     pub fn set_text(&mut self, text: String) {
-        self.analysis = Analysis::of(&text);
+        self.analysis = Analysis::new(&text);
         self.text = text;
         if let Some(scenario) = &self.analysis.scenario {
-            self.run = playable(scenario);
+            self.run = playable_scenario(scenario);
         }
     }
 
@@ -96,7 +96,7 @@ impl Draft {
     }
 
     /// Writes the changes that were made in a player of [`Self::run`] into the text: actions and overlays.
-    pub fn absorb(&mut self, player: &Player) {
+    pub fn record_changes(&mut self, player: &Player) {
         if self.analysis.scenario.is_none() {
             return;
         }
@@ -113,7 +113,7 @@ impl Draft {
             for (at, action) in added {
                 let line = self.run.named_action_line(at, &action);
                 text = lines::insert(&text, at, &line).apply(&text);
-                insertion.lines.push((line.clone(), lines::count(&text, &line)));
+                insertion.lines.push((line.clone(), lines::count_occurrences(&text, &line)));
             }
             self.insertions.push(insertion);
         }
@@ -138,13 +138,13 @@ impl Draft {
     }
 
     fn last_insertion(&self) -> Option<usize> {
-        let is_intact = |(line, copies): &(String, usize)| lines::count(&self.text, line) >= *copies;
+        let is_intact = |(line, copies): &(String, usize)| lines::count_occurrences(&self.text, line) >= *copies;
         self.insertions.iter().rposition(|insertion| insertion.lines.iter().all(is_intact))
     }
 
     /// Inserts a note, and selects its `placeholder` text.
     pub fn add_note(&self, at: Time, placeholder: &str) -> TextEdit {
-        let mut edit = lines::insert(&self.text, at, &format!("note {} \"{placeholder}\"", duration(at.0)));
+        let mut edit = lines::insert(&self.text, at, &format!("note {} \"{placeholder}\"", format_duration(at.0)));
         let end = edit.range.start + edit.text.rfind('"').unwrap_or_default();
         edit.selection = end - placeholder.len()..end;
         edit
@@ -153,7 +153,7 @@ impl Draft {
 
 /// Returns the scenario as the editor plays it. A question would hide the rest of the run, so each is replaced by the
 /// actions of its correct answer.
-pub fn playable(scenario: &Scenario) -> Scenario {
+pub fn playable_scenario(scenario: &Scenario) -> Scenario {
     let mut run = Scenario { script: scenario.plain().script, asks: Vec::new(), ..scenario.clone() };
     run.lesson.questions.clear();
     run

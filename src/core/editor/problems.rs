@@ -6,7 +6,7 @@ use super::assist::TextEdit;
 use super::lines::{code_range, keyword, with_offsets};
 use crate::scenario::DocError;
 use crate::scenario::format::text::outline::{TokenRole, tokens};
-use crate::scenario::format::text::{parses, quote};
+use crate::scenario::format::text::{has_valid_syntax, quote};
 use crate::scenario::recovery::{Recovered, recover};
 use crate::text::{Arg, Phrase, Said, Strings};
 
@@ -22,9 +22,12 @@ pub struct EditorProblem {
 
 /// Converts parse errors to problems. `masked` is the text with its secret keys removed, if it has any, and is used to
 /// keep keys out of the messages.
-pub(super) fn list(text: &str, recovered: &Recovered, masked: Option<&str>) -> Vec<EditorProblem> {
+pub(super) fn collect(text: &str, recovered: &Recovered, masked: Option<&str>) -> Vec<EditorProblem> {
     if let Some(scenario) = recovered.scenario.as_ref().filter(|_| recovered.tree.is_none()) {
-        return vec![general(Strings::EditorJson.into(), Some(TextEdit::new(0..text.len(), scenario.to_named_text())))];
+        return vec![document_problem(
+            Strings::EditorJson.into(),
+            Some(TextEdit::new(0..text.len(), scenario.to_named_text())),
+        )];
     }
     let lines: Vec<_> = with_offsets(text).collect();
     let masked_errors = masked.map(|masked| recover(masked).errors);
@@ -38,7 +41,7 @@ pub(super) fn list(text: &str, recovered: &Recovered, masked: Option<&str>) -> V
     recovered.errors.iter().map(problem).collect()
 }
 
-const fn general(message: Said, fix: Option<TextEdit>) -> EditorProblem {
+const fn document_problem(message: Said, fix: Option<TextEdit>) -> EditorProblem {
     EditorProblem { line: None, range: 0..0, message, fix }
 }
 
@@ -47,18 +50,18 @@ fn describe(error: &DocError, text: &str, lines: &[(usize, &str)]) -> EditorProb
     let index = (error.line as usize).checked_sub(1).filter(|index| *index < lines.len());
     let Some((offset, line)) = index.map(|index| lines[index]) else {
         if [Phrase::DocEmpty.into(), Phrase::DocMissing.with("name", "monitors")].contains(&message) {
-            return general(Strings::EditorNoMonitors.into(), Some(add_setting(text, "monitors 3")));
+            return document_problem(Strings::EditorNoMonitors.into(), Some(add_setting(text, "monitors 3")));
         }
-        return general(message, None);
+        return document_problem(message, None);
     };
     let word = word_at(line, error.column);
-    let in_text = |range: Range<usize>| offset + range.start..offset + range.end;
+    let to_absolute = |range: Range<usize>| offset + range.start..offset + range.end;
     let fix = if message == Phrase::DocNeedsModern.into() {
         Some(add_setting(text, "edition modern"))
     } else {
-        replacement(&message, line, word.clone()).map(|(range, new)| TextEdit::new(in_text(range), new))
+        replacement(&message, line, word.clone()).map(|(range, new_text)| TextEdit::new(to_absolute(range), new_text))
     };
-    EditorProblem { line: index, range: in_text(word), message, fix }
+    EditorProblem { line: index, range: to_absolute(word), message, fix }
 }
 
 /// The word at a column, or the last word if the line ends too early.
@@ -75,32 +78,32 @@ fn replacement(message: &Said, line: &str, word: Range<usize>) -> Option<(Range<
     if let Some(statement) = value("statement") {
         return Some((code, statement));
     }
-    if let Some((wrong, near)) = value("word").zip(value("near")) {
-        let start = word.start + line[word].rfind(&wrong)?;
-        return Some((start..start + wrong.len(), near));
+    if let Some((typo, suggestion)) = value("word").zip(value("near")) {
+        let start = word.start + line[word].rfind(&typo)?;
+        return Some((start..start + typo.len(), suggestion));
     }
     // In a note, `#1` is more likely text than a comment.
     let end = if line[code.end..].trim_start().starts_with("# ") { code.end } else { line.trim_end().len() };
-    let (typed, rest) = (&line[word.clone()], word.start..end);
-    let correction = if typed.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') {
-        (word, format!("{typed}s"))
+    let (token, rest) = (&line[word.clone()], word.start..end);
+    let correction = if token.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') {
+        (word, format!("{token}s"))
     } else if keyword(line) == Some("note") {
         (rest.clone(), quote(line.get(rest)?.trim_matches(['"', '\'', '“', '”'])))
     } else {
         return None;
     };
     let corrected = TextEdit::new(correction.0.clone(), correction.1.clone()).apply(line);
-    (!parses(line) && parses(&corrected)).then_some(correction)
+    (!has_valid_syntax(line) && has_valid_syntax(&corrected)).then_some(correction)
 }
 
 /// Replaces the line with the same keyword, or adds the line below the title.
-fn add_setting(text: &str, new: &str) -> TextEdit {
-    if let Some((offset, line)) = with_offsets(text).find(|(_, line)| keyword(line) == keyword(new)) {
+fn add_setting(text: &str, new_line: &str) -> TextEdit {
+    if let Some((offset, line)) = with_offsets(text).find(|(_, line)| keyword(line) == keyword(new_line)) {
         let code = code_range(line);
-        return TextEdit::new(offset + code.start..offset + code.end, new.to_owned());
+        return TextEdit::new(offset + code.start..offset + code.end, new_line.to_owned());
     }
     let is_body = |line| keyword(line).is_some_and(|word| !["title", "in"].contains(&word));
-    let at = with_offsets(text).find(|(_, line)| is_body(*line)).map_or(text.len(), |(offset, _)| offset);
-    let line_break = if at == 0 || text[..at].ends_with('\n') { "" } else { "\n" };
-    TextEdit::new(at..at, format!("{line_break}{new}\n"))
+    let insert_offset = with_offsets(text).find(|(_, line)| is_body(*line)).map_or(text.len(), |(offset, _)| offset);
+    let line_break = if insert_offset == 0 || text[..insert_offset].ends_with('\n') { "" } else { "\n" };
+    TextEdit::new(insert_offset..insert_offset, format!("{line_break}{new_line}\n"))
 }

@@ -20,7 +20,7 @@ fn draft(text: &str) -> Draft {
     Draft::new(text, &Scenario::of(5))
 }
 
-fn played(scenario: &Scenario, at: Time) -> Player {
+fn player_at(scenario: &Scenario, at: Time) -> Player {
     let mut player = Player::new(scenario.clone());
     player.seek(at);
     player
@@ -31,7 +31,7 @@ fn underlined(draft: &Draft) -> Vec<&str> {
 }
 
 fn completions(text: &str) -> String {
-    Completion::at(text, text.len(), &Scenario::of(3)).map(|it| it.words.join(",")).unwrap_or_default()
+    Completion::at_caret(text, text.len(), &Scenario::of(3)).map(|it| it.words.join(",")).unwrap_or_default()
 }
 
 #[test]
@@ -120,7 +120,7 @@ fn settings_change_only_their_own_lines() {
 #[test]
 fn lines_are_marked_by_time_and_by_result() {
     let draft = draft("monitors 3\nexpect at 40s leader a\nat 10s kill a\nnote 30s \"x\"\nexpect by 9s leader a");
-    let current = |ms| draft.analysis.current_line(&played(draft.run(), Time::from_ms(ms)));
+    let current = |ms| draft.analysis.current_line(&player_at(draft.run(), Time::from_ms(ms)));
     assert_eq!([9_999, 10_000, 30_000].map(current), [None, Some(2), Some(3)]);
     let mut check = ExpectationCheck::new(&draft);
     while !check.advance(10) {}
@@ -130,7 +130,7 @@ fn lines_are_marked_by_time_and_by_result() {
 #[test]
 fn every_story_opens_as_written_and_its_expectations_hold() {
     for entry in GALLERY {
-        let draft = Draft::of_run(&Player::new(entry.scenario()), None);
+        let draft = Draft::from_run(&Player::new(entry.scenario()), None);
         assert_eq!((draft.text(), underlined(&draft)), (entry.text, vec![]));
         let mut check = ExpectationCheck::new(&draft);
         while !check.advance(1_000) {}
@@ -138,10 +138,10 @@ fn every_story_opens_as_written_and_its_expectations_hold() {
     }
 }
 
-const START: &str = "# A comment\ntitle Test\nin zh \"测试\"\nmonitors 5  # five\n\n  at 12s   kill 0\n\
+const INITIAL_TEXT: &str = "# A comment\ntitle Test\nin zh \"测试\"\nmonitors 5  # five\n\n  at 12s   kill 0\n\
     note 12s \"Down.\"\n# between\nin zh \"宕机\"\nat 3s heal";
 
-const LINES: &[&str] = &[
+const SAMPLE_LINES: &[&str] = &[
     "",
     "# comment",
     "at 20s restart a",
@@ -176,10 +176,10 @@ enum Step {
 
 fn step() -> impl Strategy<Value = Step> {
     prop_oneof![
-        3 => (any::<Index>(), select(LINES)).prop_map(|(at, line)| Step::AddLine(at, line)),
+        3 => (any::<Index>(), select(SAMPLE_LINES)).prop_map(|(position, line)| Step::AddLine(position, line)),
         1 => any::<Index>().prop_map(Step::DeleteLine),
         2 => (any::<Index>(), select(&["", " ", "\n", "\"", "#", "2", "中"][..]))
-            .prop_map(|(at, it)| Step::Type(at, it)),
+            .prop_map(|(position, it)| Step::Type(position, it)),
         2 => prop_oneof![0..40_000_000_u64, Just(12_000_000)].prop_map(Step::Seek),
         4 => prop_oneof![round_trip_test::action(3), Just(Action::Kill(vec![MonId(1)]))].prop_map(Step::Act),
         4 => select(vec![Step::Fix, Step::Overlay, Step::Note, Step::Undo, Step::Undo]),
@@ -189,14 +189,14 @@ fn step() -> impl Strategy<Value = Step> {
 /// Applies an action as the page does, and compares the result with a player that was given the action directly.
 fn check_action(draft: &mut Draft, now: Time, action: Action) {
     let (before, problems) = (draft.text.clone(), draft.analysis.problems.len());
-    let mut direct = played(draft.run(), now);
+    let mut direct = player_at(draft.run(), now);
     if direct.apply(action).is_err() || draft.analysis.scenario.is_none() {
         return;
     }
-    draft.absorb(&direct);
+    draft.record_changes(&direct);
     assert_eq!(draft.undo(), Some(now));
     assert_eq!(draft.text, before);
-    draft.absorb(&direct);
+    draft.record_changes(&direct);
     let mut lines = draft.text.lines();
     assert!(before.lines().all(|line| lines.any(|kept| kept == line)), "the author's lines stay, in order");
     // The page does not offer the actions that the edition lacks.
@@ -206,23 +206,23 @@ fn check_action(draft: &mut Draft, now: Time, action: Action) {
     assert_eq!(draft.analysis.problems.len(), problems, "{}", draft.text);
     let later = Time(now.0 + 20_000_000);
     direct.seek(later);
-    assert!(played(draft.run(), later).events() == direct.events(), "{}", draft.text);
+    assert!(player_at(draft.run(), later).events() == direct.events(), "{}", draft.text);
 }
 
 fn perform(step: Step, draft: &mut Draft, now: &mut Time) {
     let text = draft.text.clone();
     let mut lines: Vec<&str> = text.split('\n').collect();
     match step {
-        Step::AddLine(at, line) => {
-            lines.insert(at.index(lines.len() + 1), line);
+        Step::AddLine(position, line) => {
+            lines.insert(position.index(lines.len() + 1), line);
             draft.set_text(lines.join("\n"));
         }
-        Step::DeleteLine(at) => {
-            lines.remove(at.index(lines.len()));
+        Step::DeleteLine(position) => {
+            lines.remove(position.index(lines.len()));
             draft.set_text(lines.join("\n"));
         }
-        Step::Type(at, typed) => {
-            let (start, old) = text.char_indices().nth(at.index(text.chars().count().max(1))).unwrap_or((0, ' '));
+        Step::Type(position, typed) => {
+            let (start, old) = text.char_indices().nth(position.index(text.chars().count().max(1))).unwrap_or((0, ' '));
             draft.set_text(TextEdit::new(start..text.len().min(start + old.len_utf8()), typed.into()).apply(&text));
         }
         Step::Fix => {
@@ -230,12 +230,12 @@ fn perform(step: Step, draft: &mut Draft, now: &mut Time) {
                 draft.set_text(fix.apply(&text));
             }
         }
-        Step::Seek(micros) => *now = rounded_now(&played(draft.run(), Time(micros))),
+        Step::Seek(micros) => *now = rounded_now(&player_at(draft.run(), Time(micros))),
         Step::Act(action) => check_action(draft, *now, action),
         Step::Overlay => {
             let mut player = Player::new(draft.run().clone());
             player.toggle_overlay(Overlay::ALL[0]);
-            draft.absorb(&player);
+            draft.record_changes(&player);
             assert!(draft.analysis.scenario.is_none() || draft.run.overlays == player.scenario().overlays);
         }
         Step::Note => {
@@ -252,14 +252,14 @@ proptest! {
 
     #[test]
     fn the_text_and_the_run_agree_after_any_edits_actions_and_undos(steps in prop::collection::vec(step(), 1..25)) {
-        let (mut draft, mut now) = (draft(START), Time::from_ms(9_000));
+        let (mut draft, mut now) = (draft(INITIAL_TEXT), Time::from_ms(9_000));
         for step in steps {
             perform(step, &mut draft, &mut now);
             prop_assert_eq!(parse(&draft.text).is_ok(), draft.analysis.problems.is_empty(), "{}", draft.text);
             // The strict parser is the one that the CLI and the elements use.
             let shared = parse(&draft.valid_text()).expect("the shared text is valid");
-            prop_assert_eq!(&playable(&shared), draft.run());
-            prop_assert!(played(&shared, now).events() == played(draft.run(), now).events(), "{}", draft.text);
+            prop_assert_eq!(&playable_scenario(&shared), draft.run());
+            prop_assert!(player_at(&shared, now).events() == player_at(draft.run(), now).events(), "{}", draft.text);
         }
     }
 

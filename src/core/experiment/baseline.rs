@@ -1,6 +1,6 @@
 //! Tries actions on copies of a settled cluster.
 
-use super::settle::{RECOVERY_TIMEOUT, STARTUP_TIMEOUT, Settling, undisturbed};
+use super::settle::{RECOVERY_TIMEOUT, STARTUP_TIMEOUT, SettlingRun, without_script};
 use super::simulation::Simulation;
 use crate::mon::{MonId, Span, Time};
 use crate::scenario::{Action, By, Led, Origin, Scenario, Scripted};
@@ -30,12 +30,12 @@ pub struct Recovery {
 impl Baseline {
     /// Starts the scenario's cluster, and ignores its script.
     pub fn new(scenario: &Scenario) -> Self {
-        let scenario = undisturbed(scenario);
-        let settled = Settling::new(Simulation::of(&scenario), STARTUP_TIMEOUT).finish();
+        let scenario = without_script(scenario);
+        let settled = SettlingRun::new(Simulation::from_scenario(&scenario), STARTUP_TIMEOUT).finish();
         let leader = settled.stable_quorum().map(|quorum| quorum.leader);
         let mut run = settled.run;
         if leader.is_none() {
-            run = Simulation::of(&scenario);
+            run = Simulation::from_scenario(&scenario);
             run.advance_to(NO_LEADER_AT);
         }
         Self { scenario, run, leader }
@@ -59,12 +59,12 @@ impl Baseline {
                 break;
             }
         }
-        let last = run.now();
-        let settled = Settling::new(run, RECOVERY_TIMEOUT).finish();
+        let last_action_at = run.now();
+        let settled = SettlingRun::new(run, RECOVERY_TIMEOUT).finish();
         Recovery {
             leads: settled.stable_quorum().map(|quorum| quorum.leader),
             outage: settled.run.world.unwritable() - self.run.world.unwritable(),
-            settles: settled.since.since(last),
+            settles: settled.changed_at.since(last_action_at),
         }
     }
 
@@ -87,12 +87,12 @@ pub fn as_printed(scenario: &mut Scenario) -> Option<(Time, MonId)> {
     if scenario.engine.is_some() || matches!(scenario.origin, Origin::Written | Origin::Ceph { led: Led::Nobody, .. }) {
         return None;
     }
-    let settled = Settling::new(Simulation::of(scenario), STARTUP_TIMEOUT).finish();
+    let settled = SettlingRun::new(Simulation::from_scenario(scenario), STARTUP_TIMEOUT).finish();
     let quorum = settled.stable_quorum()?;
     for mon in &mut scenario.monitors {
         // A monitor with an epoch below 2 starts differently.
-        let stored = mon.epoch.map(|printed| (2 * printed).saturating_sub(quorum.epoch));
-        mon.epoch = stored.filter(|stored| *stored >= 2).or(mon.epoch);
+        let stored_epoch = mon.epoch.map(|printed_epoch| (2 * printed_epoch).saturating_sub(quorum.epoch));
+        mon.epoch = stored_epoch.filter(|stored_epoch| *stored_epoch >= 2).or(mon.epoch);
     }
     Some((settled.run.now(), quorum.leader))
 }

@@ -21,7 +21,7 @@ pub struct Comparison {
     first: Scenario,
     second: Scenario,
     /// The recording that replaces `second`. Empty if it cannot be parsed.
-    real: Option<RealRun>,
+    real_run: Option<RealRun>,
     /// The time after which the runs are no longer compared.
     until: Option<Time>,
     end: Time,
@@ -37,18 +37,18 @@ impl Comparison {
         }
         let first = Some(player.document()).filter(|first| !first.compare.is_empty())?;
         let second = first.second_run().ok()?;
-        let (plain, real) = (first.plain(), read_real_run(&first));
-        let warnings = match &real {
-            None => warnings::about_changes(&plain, &first.compare, &[&plain, &second]),
-            Some(Ok(real)) if real.scenario == RealRun::fingerprint(&first) => Vec::new(),
+        let (plain, real_run) = (first.plain(), read_real_run(&first));
+        let warnings = match &real_run {
+            None => warnings::check_changes(&plain, &first.compare, &[&plain, &second]),
+            Some(Ok(real_run)) if real_run.scenario_hash == RealRun::fingerprint(&first) => Vec::new(),
             Some(Ok(_)) => vec![Strings::RealOutdated.into()],
             Some(Err(error)) => vec![error.clone()],
         };
-        let until = real.iter().flatten().map(|real| real.end).chain(first.compare_until()).min();
+        let until = real_run.iter().flatten().map(|real_run| real_run.end).chain(first.compare_until()).min();
         let end = until.unwrap_or_else(|| first.default_end());
-        let real = real.map(Result::unwrap_or_default);
-        let first_difference = real.is_none().then(|| first_difference(&first, &second, end)).flatten();
-        Some(Self { first, second, real, until, end, first_difference, warnings })
+        let real_run = real_run.map(Result::unwrap_or_default);
+        let first_difference = real_run.is_none().then(|| first_difference(&first, &second, end)).flatten();
+        Some(Self { first, second, real_run, until, end, first_difference, warnings })
     }
 
     /// Whether the player still has the script that this comparison was made from.
@@ -90,32 +90,34 @@ impl Comparison {
     ///
     /// # Errors
     /// Fails if only one of the runs can perform the action.
-    pub fn for_both(&self, at: Time, action: Action, of_second: bool) -> Result<Action, Said> {
-        let named = if of_second { &self.second } else { &self.first };
-        let name = |mon: MonId| named.monitors.get(mon.index()).map_or("", |spec| spec.name.as_str());
+    pub fn for_both(&self, at: Time, action: Action, uses_second_ids: bool) -> Result<Action, Said> {
+        let source = if uses_second_ids { &self.second } else { &self.first };
+        let name = |mon: MonId| source.monitors.get(mon.index()).map_or("", |spec| spec.name.as_str());
         let find = |run: &Scenario, mon: MonId| run.monitors.iter().position(|spec| spec.name == name(mon));
-        let only_in_one = action.monitors().find(|mon| find(&self.first, *mon).and(find(&self.second, *mon)).is_none());
-        let refusal = || match only_in_one {
+        let unshared_mon =
+            action.monitors().find(|mon| find(&self.first, *mon).and(find(&self.second, *mon)).is_none());
+        let error = || match unshared_mon {
             Some(mon) => Phrase::CompareOnlyInOne.with("mon", name(mon)),
             None => Phrase::CompareNotInSecond.into(),
         };
 
-        let mut for_first = action.clone();
-        match &mut for_first {
+        let mut mapped_action = action.clone();
+        match &mut mapped_action {
             // The second run adapts a partition to its own monitors.
             Action::Partition { groups, .. } => {
                 groups.iter_mut().for_each(|group| group.retain(|mon| find(&self.first, *mon).is_some()));
             }
-            _ if only_in_one.is_some() => return Err(refusal()),
+            _ if unshared_mon.is_some() => return Err(error()),
             _ => {}
         }
-        for_first.each_mon(&mut |mon| mon.0 = find(&self.first, *mon).map_or(mon.0, |index| index as u8));
+        mapped_action.each_mon(&mut |mon| mon.0 = find(&self.first, *mon).map_or(mon.0, |index| index as u8));
 
         let mut first = self.first.clone();
-        first.script.push(Scripted { at, action: for_first.clone(), by: By::User });
-        let second = first.second_run().map_err(|_| refusal())?;
-        let is_as_asked = !of_second || second.script.iter().any(|it| it.at == at && it.action == action);
-        if is_as_asked { Ok(for_first) } else { Err(refusal()) }
+        first.script.push(Scripted { at, action: mapped_action.clone(), by: By::User });
+        let second = first.second_run().map_err(|_| error())?;
+        let is_preserved =
+            !uses_second_ids || second.script.iter().any(|entry| entry.at == at && entry.action == action);
+        if is_preserved { Ok(mapped_action) } else { Err(error()) }
     }
 }
 
@@ -126,7 +128,7 @@ pub fn comparison_warnings(comparison: &Comparison) -> &[Said] {
 
 /// The recording that a scenario is compared with, if its second run is a real one.
 pub const fn compared_real_run(comparison: &Comparison) -> Option<&RealRun> {
-    comparison.real.as_ref()
+    comparison.real_run.as_ref()
 }
 
 /// Reads the scenario's `compare real` line, if it has one.
@@ -140,23 +142,23 @@ fn read_real_run(scenario: &Scenario) -> Option<Result<RealRun, Said>> {
 /// The first time, up to `until`, from which the runs differ for a second: one is blocked and the other is not, or both
 /// have a quorum, but with different leaders or after a different number of elections.
 pub fn first_difference(first: &Scenario, second: &Scenario, until: Time) -> Option<Time> {
-    let mut runs = [first, second].map(|scenario| Simulation::of(scenario).with_event_limit(MAX_EVENTS));
+    let mut runs = [first, second].map(|scenario| Simulation::from_scenario(scenario).with_event_limit(MAX_EVENTS));
     let state = |run: &Simulation, scenario: &'_ Scenario| {
         let Outcome { leader, elections, .. } = Outcome::of(&run.world);
         // Ids can differ between the runs if the number of monitors does.
         leader.map(|mon| (scenario.monitors[mon.index()].name.clone(), elections))
     };
-    let mut since = None;
+    let mut differs_since = None;
     loop {
         let next = runs.iter().filter_map(Simulation::next_at).min().unwrap_or(Time(u64::MAX));
-        if runs.iter().any(Simulation::is_full) {
+        if runs.iter().any(Simulation::has_reached_limit) {
             return None;
         }
-        match since {
-            Some(since) if next.since(since) >= MIN_DIFFERENCE => return Some(since),
+        match differs_since {
+            Some(differs_since) if next.since(differs_since) >= MIN_DIFFERENCE => return Some(differs_since),
             None if next > until => return None,
             _ => runs.iter_mut().for_each(|run| run.advance_to(next)),
         }
-        since = (state(&runs[0], first) != state(&runs[1], second)).then(|| since.unwrap_or(next));
+        differs_since = (state(&runs[0], first) != state(&runs[1], second)).then(|| differs_since.unwrap_or(next));
     }
 }

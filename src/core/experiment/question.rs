@@ -1,6 +1,6 @@
 //! The faults that Compare and Sweep offer for a run that has none, and so nothing to measure.
 
-use super::settle::{STARTUP_TIMEOUT, Settling, live_monitors};
+use super::settle::{STARTUP_TIMEOUT, SettlingRun, live_monitors};
 use super::simulation::Simulation;
 use crate::mon::{MonId, Span, Time};
 use crate::scenario::{Action, By, How, Scenario, Scripted};
@@ -28,36 +28,37 @@ pub struct FaultQuestion {
 impl FaultQuestion {
     /// Returns the questions to offer: none if the scenario already has a fault, or does not reach a stable quorum.
     pub fn offered_for(scenario: &Scenario) -> Vec<Self> {
-        let last_action = scenario.timeline().last().map_or(Time::ZERO, |it| it.at);
-        if own_fault(scenario).is_some() || last_action > Time::ZERO + STARTUP_TIMEOUT {
+        let last_action = scenario.timeline().last().map_or(Time::ZERO, |entry| entry.at);
+        if first_scripted_fault(scenario).is_some() || last_action > Time::ZERO + STARTUP_TIMEOUT {
             return Vec::new();
         }
-        let mut run = Simulation::of(&scenario.plain());
+        let mut run = Simulation::from_scenario(&scenario.plain());
         run.advance_to(last_action);
-        let settled = Settling::new(run, STARTUP_TIMEOUT).finish();
+        let settled = SettlingRun::new(run, STARTUP_TIMEOUT).finish();
         let Some(leader) = settled.stable_quorum().map(|quorum| quorum.leader) else { return Vec::new() };
         let (world, at) = (&settled.run.world, Time(settled.run.now().0.next_multiple_of(TIME_STEP.0)));
         let members: Vec<MonId> = live_monitors(world).filter(|mon| world.monitor(*mon).state.in_quorum()).collect();
 
-        let ask = |topic, text, action| Self { topic, text, fault: Scripted { at, action, by: By::Author } };
-        let mut all = vec![ask(FaultTopic::LeaderCrash, Strings::AskLeaderCrash.into(), Action::Kill(vec![leader]))];
+        let question = |topic, text, action| Self { topic, text, fault: Scripted { at, action, by: By::Author } };
+        let mut questions =
+            vec![question(FaultTopic::LeaderCrash, Strings::AskLeaderCrash.into(), Action::Kill(vec![leader]))];
         if let Some(&peon) = members.iter().find(|mon| **mon != leader) {
             let cut = Action::Cut { from: leader, to: peon, both: true, how: How::Drop };
-            all.push(ask(FaultTopic::BrokenLink, Strings::AskBrokenLink.into(), cut));
+            questions.push(question(FaultTopic::BrokenLink, Strings::AskBrokenLink.into(), cut));
         }
         let crashes = members.len().saturating_sub(scenario.seats() / 2);
         if crashes > 1 {
             let text = Strings::AskCrashes.with("n", crashes as u64);
-            all.push(ask(FaultTopic::LostMajority, text, Action::Kill(members[..crashes].to_vec())));
+            questions.push(question(FaultTopic::LostMajority, text, Action::Kill(members[..crashes].to_vec())));
         }
-        all
+        questions
     }
 }
 
 /// The first action that can disturb the cluster.
-pub fn own_fault(scenario: &Scenario) -> Option<Scripted> {
+pub fn first_scripted_fault(scenario: &Scenario) -> Option<Scripted> {
     let is_routine = |action: &Action| matches!(action, Action::Boot(_) | Action::Commit { .. } | Action::Heal(_));
-    scenario.timeline().into_iter().find(|it| !is_routine(&it.action))
+    scenario.timeline().into_iter().find(|entry| !is_routine(&entry.action))
 }
 
 #[cfg(test)]
@@ -66,7 +67,7 @@ mod tests {
     use crate::scenario::parse;
 
     #[test]
-    fn faults_are_offered_only_where_they_fit() {
+    fn only_applicable_faults_are_offered() {
         for (text, count) in [
             ("monitors 1", 1),
             ("monitors 2", 2),

@@ -6,10 +6,10 @@ use crate::scenario::Scenario;
 use crate::sim::World;
 
 /// How long a quorum of all running monitors must last.
-const STABLE_FULL: Span = Span::from_secs(6);
+const FULL_QUORUM_SETTLE_TIME: Span = Span::from_secs(6);
 
 /// How long a smaller quorum must last, to show that the other monitors cannot join it.
-const STABLE_PARTIAL: Span = Span::from_secs(20);
+const PARTIAL_QUORUM_SETTLE_TIME: Span = Span::from_secs(20);
 
 /// How long to wait for the first lasting quorum.
 pub(super) const STARTUP_TIMEOUT: Span = Span::from_secs(120);
@@ -26,35 +26,35 @@ pub(super) struct Quorum {
 }
 
 impl Quorum {
-    fn of(world: &World) -> Option<Self> {
+    fn from_world(world: &World) -> Option<Self> {
         let leader = world.monitor(world.serving()?);
         Some(Self { leader: leader.id, members: leader.quorum, epoch: leader.elector.epoch() })
     }
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Settling {
+pub(super) struct SettlingRun {
     pub run: Simulation,
     /// When the quorum last changed.
-    pub since: Time,
+    pub changed_at: Time,
     quorum: Option<Quorum>,
     deadline: Time,
 }
 
-impl Settling {
+impl SettlingRun {
     pub fn new(run: Simulation, timeout: Span) -> Self {
-        Self { since: run.now(), quorum: Quorum::of(&run.world), deadline: run.now() + timeout, run }
+        Self { changed_at: run.now(), quorum: Quorum::from_world(&run.world), deadline: run.now() + timeout, run }
     }
 
     /// Takes one step. Returns `false` once the cluster has settled or the time is up.
     pub fn step(&mut self) -> bool {
-        if !self.run.step_by(self.deadline) {
+        if !self.run.step_if_due(self.deadline) {
             self.run.advance_to(self.deadline);
             return false;
         }
-        let quorum = Quorum::of(&self.run.world);
+        let quorum = Quorum::from_world(&self.run.world);
         if quorum != self.quorum {
-            (self.quorum, self.since) = (quorum, self.run.now());
+            (self.quorum, self.changed_at) = (quorum, self.run.now());
         }
         self.stable_quorum().is_none()
     }
@@ -68,7 +68,8 @@ impl Settling {
     pub fn stable_quorum(&self) -> Option<Quorum> {
         self.quorum.filter(|quorum| {
             let is_full = live_monitors(&self.run.world).count() == quorum.members.len();
-            self.run.now().since(self.since) >= if is_full { STABLE_FULL } else { STABLE_PARTIAL }
+            self.run.now().since(self.changed_at)
+                >= if is_full { FULL_QUORUM_SETTLE_TIME } else { PARTIAL_QUORUM_SETTLE_TIME }
         })
     }
 }
@@ -78,6 +79,6 @@ pub(super) fn live_monitors(world: &World) -> impl Iterator<Item = MonId> + '_ {
 }
 
 /// The scenario's cluster, without its script.
-pub(super) fn undisturbed(scenario: &Scenario) -> Scenario {
+pub(super) fn without_script(scenario: &Scenario) -> Scenario {
     Scenario { script: Vec::new(), every: Vec::new(), ..scenario.plain() }
 }

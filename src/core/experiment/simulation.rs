@@ -21,7 +21,7 @@ impl Simulation {
         Self::resume(World::new(cluster), script)
     }
 
-    pub fn of(scenario: &Scenario) -> Self {
+    pub fn from_scenario(scenario: &Scenario) -> Self {
         Self::new(&scenario.cluster(), scenario.timeline())
     }
 
@@ -53,7 +53,7 @@ impl Simulation {
     }
 
     /// Whether the run was stopped because it had too many events or messages in flight.
-    pub fn is_full(&self) -> bool {
+    pub fn has_reached_limit(&self) -> bool {
         self.world.last_event() >= self.event_limit || self.world.wire().in_flight() >= FLIGHTS_MAX
     }
 
@@ -63,11 +63,11 @@ impl Simulation {
             (Some(event), Some(action)) => Some(event.min(action.at)),
             (event, action) => event.or(action.map(|action| action.at)),
         };
-        next.filter(|_| !self.is_full())
+        next.filter(|_| !self.has_reached_limit())
     }
 
     /// Takes one step, unless the next one is later than `until`. Returns whether it did.
-    pub fn step_by(&mut self, until: Time) -> bool {
+    pub fn step_if_due(&mut self, until: Time) -> bool {
         let Some(at) = self.next_at().filter(|at| *at <= until) else {
             return false;
         };
@@ -84,7 +84,7 @@ impl Simulation {
 
     /// Runs up to and including `until`.
     pub fn advance_to(&mut self, until: Time) {
-        while self.step_by(until) {}
+        while self.step_if_due(until) {}
         self.world.wait_until(until);
     }
 

@@ -7,7 +7,7 @@ use crate::text::{Said, Strings};
 
 /// Returns warnings about the `variants` produced by applying `changes` to `base`. A warning about one setting names it
 /// in the `option` argument.
-pub(super) fn about_changes(base: &Scenario, changes: &[Change], variants: &[&Scenario]) -> Vec<Said> {
+pub(super) fn check_changes(base: &Scenario, changes: &[Change], variants: &[&Scenario]) -> Vec<Said> {
     // Remarks that do not depend on the changes were shown when the scenario was loaded.
     let mut unchanged = base.clone();
     for change in changes {
@@ -15,8 +15,8 @@ pub(super) fn about_changes(base: &Scenario, changes: &[Change], variants: &[&Sc
             OPTIONS[*index].set(&mut unchanged.options, OPTIONS[*index].get(&Options::default()));
         }
     }
-    let known = unchanged.remarks();
-    let remarks = variants.iter().flat_map(|variant| variant.remarks()).filter(|remark| !known.contains(remark));
+    let base_remarks = unchanged.remarks();
+    let remarks = variants.iter().flat_map(|variant| variant.remarks()).filter(|remark| !base_remarks.contains(remark));
     let overrides = variants.iter().flat_map(|variant| overrides(variant, changes));
     let mut warnings = Vec::new();
     for warning in remarks.chain(overrides) {

@@ -3,7 +3,7 @@
 //! The cluster settles, loses the monitors, and runs until it has settled again. Each case takes several runs, because
 //! the result depends on the age of the lease. The work is done in slices, so that the page stays responsive.
 
-use super::settle::{RECOVERY_TIMEOUT, STARTUP_TIMEOUT, Settling, live_monitors, undisturbed};
+use super::settle::{RECOVERY_TIMEOUT, STARTUP_TIMEOUT, SettlingRun, live_monitors, without_script};
 use super::simulation::Simulation;
 use crate::mon::{MonId, RankSet, Span, Time};
 use crate::player::Player;
@@ -13,7 +13,7 @@ use crate::scenario::{Action, By, Scenario, Scripted};
 pub const RUNS: usize = 3;
 
 /// How much later each run loses the monitors than the previous one. Leases are renewed every 3 s.
-const STAGGER: Span = Span::from_ms(1_100);
+const RUN_STAGGER: Span = Span::from_ms(1_100);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Run {
@@ -77,19 +77,19 @@ pub struct WhatIf {
     /// The state that every run continues from. `None`: each run starts at 0 s with its own seed.
     start: Option<Simulation>,
     /// The members of the settled quorum.
-    alive: Vec<MonId>,
+    members: Vec<MonId>,
     /// The settled cluster, once for each run of a case.
     bases: Vec<Base>,
     cases: Vec<Case>,
     /// The run in progress. It is for the next base or, once all bases exist, for the first unfinished case.
-    current: Option<Box<Settling>>,
-    hopeless: bool,
+    current: Option<Box<SettlingRun>>,
+    failed_to_settle: bool,
 }
 
 impl WhatIf {
     /// Examines the scenario's cluster, and ignores its script.
     pub fn new(scenario: &Scenario) -> Self {
-        Self { scenario: undisturbed(scenario), ..Self::default() }
+        Self { scenario: without_script(scenario), ..Self::default() }
     }
 
     /// Examines a run at its current moment. Past actions count; later scripted ones do not.
@@ -97,7 +97,7 @@ impl WhatIf {
         // Actions at 0 s set the cluster up, even if the run has not been played yet.
         let setup = player.script().partition_point(|entry| entry.at == Time::ZERO);
         let end = player.actions_done().max(setup);
-        let scenario = Scenario { script: player.script()[..end].to_vec(), ..undisturbed(player.scenario()) };
+        let scenario = Scenario { script: player.script()[..end].to_vec(), ..without_script(player.scenario()) };
         Self { scenario, start: Some(Simulation::fork(player, end)), ..Self::default() }
     }
 
@@ -108,14 +108,14 @@ impl WhatIf {
 
     /// Whether `scenario` has the same cluster, regardless of its script and seed.
     pub fn is_about(&self, scenario: &Scenario) -> bool {
-        let own = &self.scenario;
-        own.origin == scenario.origin
-            && own.monitors == scenario.monitors
-            && own.edition == scenario.edition
-            && own.strategy == scenario.strategy
-            && own.network == scenario.network
-            && own.options == scenario.options
-            && own.fsid == scenario.fsid
+        let current = &self.scenario;
+        current.origin == scenario.origin
+            && current.monitors == scenario.monitors
+            && current.edition == scenario.edition
+            && current.strategy == scenario.strategy
+            && current.network == scenario.network
+            && current.options == scenario.options
+            && current.fsid == scenario.fsid
     }
 
     /// The cases: each monitor, then each pair, in the order of the document. Empty until the cluster has settled.
@@ -125,11 +125,11 @@ impl WhatIf {
 
     /// Whether the cluster fails to settle even without a loss.
     pub const fn is_hopeless(&self) -> bool {
-        self.hopeless
+        self.failed_to_settle
     }
 
     pub fn alive(&self) -> usize {
-        self.alive.len()
+        self.members.len()
     }
 
     pub fn leader(&self) -> Option<MonId> {
@@ -147,8 +147,8 @@ impl WhatIf {
 
     /// How many more monitors can be lost. With broken links, the runs may show fewer than a count of the quorum does.
     pub fn spare(&self) -> usize {
-        let fatal = self.cases.iter().filter(|case| case.survives() == Some(false));
-        fatal.map(|case| case.lost.len() - 1).fold(self.alive().saturating_sub(self.needed()), usize::min)
+        let fatal_cases = self.cases.iter().filter(|case| case.survives() == Some(false));
+        fatal_cases.map(|case| case.lost.len() - 1).fold(self.alive().saturating_sub(self.needed()), usize::min)
     }
 
     pub fn answered(&self) -> usize {
@@ -188,31 +188,31 @@ impl WhatIf {
         self.scenario.seed.wrapping_add(if self.start.is_some() { 0 } else { self.bases.len() as u64 })
     }
 
-    fn next_run(&self) -> Option<Settling> {
-        if self.hopeless {
+    fn next_run(&self) -> Option<SettlingRun> {
+        if self.failed_to_settle {
             return None;
         }
         if self.bases.len() < RUNS {
-            let from_zero = || Simulation::of(&Scenario { seed: self.next_seed(), ..self.scenario.clone() });
-            return Some(Settling::new(self.start.clone().unwrap_or_else(from_zero), STARTUP_TIMEOUT));
+            let new_run = || Simulation::from_scenario(&Scenario { seed: self.next_seed(), ..self.scenario.clone() });
+            return Some(SettlingRun::new(self.start.clone().unwrap_or_else(new_run), STARTUP_TIMEOUT));
         }
         let case = self.cases.iter().find(|case| !case.done)?;
         let mut run = self.bases[case.runs.len()].run.clone();
         run.advance_to(run.now());
         run.apply(&Action::Kill(case.lost.clone())).ok()?;
-        Some(Settling::new(run, RECOVERY_TIMEOUT))
+        Some(SettlingRun::new(run, RECOVERY_TIMEOUT))
     }
 
-    fn add_base(&mut self, settled: Settling) {
+    fn add_base(&mut self, settled: SettlingRun) {
         let Some(quorum) = settled.stable_quorum() else {
-            self.hopeless = true;
+            self.failed_to_settle = true;
             return;
         };
         let mut run = settled.run;
-        run.advance_to(run.now() + Span(STAGGER.0 * self.bases.len() as u64));
+        run.advance_to(run.now() + Span(RUN_STAGGER.0 * self.bases.len() as u64));
         if self.bases.is_empty() {
             let is_member = |mon: &MonId| run.world.seat_of(*mon).is_some_and(|rank| quorum.members.contains(rank));
-            self.alive = live_monitors(&run.world).filter(is_member).collect();
+            self.members = live_monitors(&run.world).filter(is_member).collect();
         }
         self.bases.push(Base { seed: self.next_seed(), run });
         if self.bases.len() == RUNS {
@@ -220,7 +220,7 @@ impl WhatIf {
         }
     }
 
-    fn add_run(&mut self, settled: &Settling) {
+    fn add_run(&mut self, settled: &SettlingRun) {
         let Some(case) = self.cases.iter_mut().find(|case| !case.done) else { return };
         let base = &self.bases[case.runs.len()];
         case.runs.push(Run {
@@ -233,14 +233,14 @@ impl WhatIf {
     }
 
     fn list_cases(&mut self) {
-        let (alive, needed) = (&self.alive, self.needed());
-        let pairs = alive.iter().enumerate().flat_map(|(i, a)| alive[i + 1..].iter().map(|b| vec![*a, *b]));
+        let (members, majority) = (&self.members, self.needed());
+        let pairs = members.iter().enumerate().flat_map(|(i, a)| members[i + 1..].iter().map(|b| vec![*a, *b]));
         // A running monitor outside the quorum may join the next one.
         let running = live_monitors(&self.bases[0].run.world).count();
         let case = |lost: Vec<MonId>| {
-            let left = alive.len() - lost.len();
-            Case { done: running - lost.len() < needed, lost, left, runs: Vec::new() }
+            let left = members.len() - lost.len();
+            Case { done: running - lost.len() < majority, lost, left, runs: Vec::new() }
         };
-        self.cases = alive.iter().map(|mon| vec![*mon]).chain(pairs).map(case).collect();
+        self.cases = members.iter().map(|mon| vec![*mon]).chain(pairs).map(case).collect();
     }
 }

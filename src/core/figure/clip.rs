@@ -8,10 +8,10 @@ use crate::scenario::By;
 use crate::text::Lang;
 
 /// How long a clip continues after the cluster has settled, so that the first leases have arrived.
-const TAIL: Span = Span::from_secs(1);
+const TAIL_DURATION: Span = Span::from_secs(1);
 
 /// The length of a clip in which nothing happens. It includes two lease renewals.
-const CALM_LENGTH: Span = Span::from_secs(6);
+const IDLE_CLIP_DURATION: Span = Span::from_secs(6);
 
 /// If the cluster has not settled after `MAX_ROUNDS`, the clip ends after `REPEATED_ROUNDS`.
 const MAX_ROUNDS: usize = 10;
@@ -22,7 +22,7 @@ const MAX_SEGMENTS: usize = 96;
 const MAX_EVENTS: u32 = 200_000;
 
 /// How far to skip in a phase whose end is not yet known.
-const STRIDE: Span = Span::from_secs(60);
+const SKIP_INTERVAL: Span = Span::from_secs(60);
 
 /// A segment's width follows its screen time in microseconds, within these limits, so that every name fits.
 const MIN_WEIGHT: u64 = 1_400_000;
@@ -54,23 +54,23 @@ impl Clip {
     /// The author's range or, once the reader has acted, the consequences of the reader's last action.
     pub fn new(spec: &FigureSpec, player: &Player) -> Self {
         if let Some(entry) = player.script().iter().rfind(|entry| entry.by == By::User) {
-            return Self::read(player, entry.at, entry.at, true);
+            return Self::from_range(player, entry.at, entry.at, true);
         }
-        Self::read(player, spec.from, spec.to.unwrap_or(last_change(player).max(spec.from)), spec.to.is_none())
+        Self::from_range(player, spec.from, spec.to.unwrap_or(last_change(player).max(spec.from)), spec.to.is_none())
     }
 
     /// The same clip, extended to include `at`.
-    pub fn including(&self, at: Time, spec: &FigureSpec, player: &Player) -> Self {
+    pub fn extended_to(&self, at: Time, spec: &FigureSpec, player: &Player) -> Self {
         let start = if at > self.start() { self.start() } else { spec.from.min(at) };
-        Self::read(player, start, self.end().max(at), false)
+        Self::from_range(player, start, self.end().max(at), false)
     }
 
     /// Builds a clip from `start` to `until`. With `until_settled`, continues to the next lasting steady phase.
-    fn read(player: &Player, start: Time, until: Time, settles: bool) -> Self {
+    fn from_range(player: &Player, start: Time, until: Time, until_settled: bool) -> Self {
         let next_action = player.script().iter().map(|entry| entry.at).find(|at| *at > until);
         let mut player = player.clone();
         player.seek(start);
-        let mut phases = Phases::of(&player);
+        let mut phases = Phases::new(&player);
         let last_event = player.world().last_event().saturating_add(MAX_EVENTS);
         let mut clip = Self(Vec::new());
         let mut later_rounds = Vec::new();
@@ -80,15 +80,15 @@ impl Clip {
             let (phase, now) = (phases.all()[index], player.now());
             // In a large cluster, the next action can be beyond the lookahead.
             let actions = player.script().iter().map(|entry| entry.at).filter(|at| *at > now);
-            let end = phase.end.unwrap_or_else(|| actions.fold(now + STRIDE, Time::min));
+            let end = phase.end.unwrap_or_else(|| actions.fold(now + SKIP_INTERVAL, Time::min));
             let starts_round = phases.round_at(index).start == index;
             clip.push(Some(phase), now, end, starts_round);
             if end > until {
-                if !settles {
+                if !until_settled {
                     return clip.ending_at(until);
                 }
                 if phase.kind.is_steady() && phase.end.is_none_or(|end| next_action.is_some_and(|at| at <= end)) {
-                    let tail = if until == start && clip.0.len() == 1 { CALM_LENGTH } else { TAIL };
+                    let tail = if until == start && clip.0.len() == 1 { IDLE_CLIP_DURATION } else { TAIL_DURATION };
                     let limit = next_action.filter(|at| *at > now).map_or(end, |at| end.min(at));
                     return clip.ending_at((now.max(until) + tail).min(Time(limit.0 - 1)));
                 }
@@ -146,8 +146,13 @@ impl Clip {
 
     /// The first phase of this kind in a round with a victory, or else in any round.
     pub fn find(&self, kind: PhaseKind) -> Option<ClipSegment> {
-        let is_won = |round| self.0.iter().any(|it| it.round == round && it.kind == Some(PhaseKind::Victory));
-        self.0.iter().filter(|segment| segment.kind == Some(kind)).min_by_key(|it| !is_won(it.round)).copied()
+        let has_victory =
+            |round| self.0.iter().any(|segment| segment.round == round && segment.kind == Some(PhaseKind::Victory));
+        self.0
+            .iter()
+            .filter(|segment| segment.kind == Some(kind))
+            .min_by_key(|segment| !has_victory(segment.round))
+            .copied()
     }
 
     /// Returns the time at which to stop after playing one phase: usually just before its end, while its messages are
@@ -163,23 +168,23 @@ impl Clip {
 
     /// The position of `at` on the scrubber, from 0 to 1.
     pub fn position(&self, at: Time) -> f64 {
-        let played = |segment: &ClipSegment| match at {
+        let progress = |segment: &ClipSegment| match at {
             at if at >= segment.end => 1.0,
             at if at <= segment.start => 0.0,
             at => at.since(segment.start).0 as f64 / segment.end.since(segment.start).0 as f64,
         };
-        self.0.iter().map(|segment| played(segment) * segment.weight() as f64).sum::<f64>() / self.weight()
+        self.0.iter().map(|segment| progress(segment) * segment.weight() as f64).sum::<f64>() / self.weight()
     }
 
     /// The inverse of [`Self::position`].
     pub fn time_at(&self, position: f64) -> Time {
-        let mut left = position.max(0.0) * self.weight();
+        let mut remaining = position.max(0.0) * self.weight();
         for segment in &self.0 {
             let weight = segment.weight() as f64;
-            if left < weight {
-                return segment.start + Span((segment.end.since(segment.start).0 as f64 * left / weight) as u64);
+            if remaining < weight {
+                return segment.start + Span((segment.end.since(segment.start).0 as f64 * remaining / weight) as u64);
             }
-            left -= weight;
+            remaining -= weight;
         }
         self.end()
     }
@@ -193,8 +198,9 @@ impl Clip {
         let index = player.step_told().filter(|_| player.by_hand() == 0)?;
         let (at, segment) = (player.scenario().notes[index].at, self.index_at(player.now()));
         // An introduction is often timed during the startup, which the figure skips.
-        let is_untouched = || player.script().iter().all(|entry| entry.at == Time::ZERO || entry.at > player.now());
-        let is_current = at >= self.0[segment].phase_start || index == 0 && segment == 0 && is_untouched();
+        let is_before_first_action =
+            || player.script().iter().all(|entry| entry.at == Time::ZERO || entry.at > player.now());
+        let is_current = at >= self.0[segment].phase_start || index == 0 && segment == 0 && is_before_first_action();
         is_current.then(|| player.scenario().note_in(index, lang))
     }
 }

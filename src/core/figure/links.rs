@@ -2,11 +2,11 @@
 
 use super::actions::{is_redundant, parse_actions};
 use super::clip::Clip;
-use super::spec::{FigureSpec, check_reachable, error_in, parse_time};
+use super::spec::{FigureSpec, attribute_error, check_reachable, parse_time};
 use crate::mon::{MonId, Time};
 use crate::player::Player;
 use crate::player::phases::PhaseKind;
-use crate::scenario::links::page_options::{named, one_of};
+use crate::scenario::links::page_options::{parse_choice, parse_monitor};
 use crate::scenario::{Action, By, DocError, Scenario};
 use crate::text::Strings;
 use crate::view::MonScene;
@@ -41,16 +41,16 @@ impl ProseLink {
     pub fn parse(attribute: &dyn Fn(&str) -> Option<String>, scenario: &Scenario) -> Result<Self, DocError> {
         let actions = attribute("data-do").map(|list| parse_actions("data-do", &list, scenario)).transpose()?;
         if actions.as_ref().is_some_and(Vec::is_empty) {
-            return Err(error_in("data-do", Strings::FigureNoAction));
+            return Err(attribute_error("data-do", Strings::FigureNoAction));
         }
         let play = |value: String| match value.trim() {
             time if time.starts_with(|c: char| c.is_ascii_digit()) => {
                 parse_time("data-play", time, scenario).map(PlayTarget::Time)
             }
-            name => one_of("data-play", Strings::FigurePhase, name, &PHASES.map(|(name, _)| name))
+            name => parse_choice("data-play", Strings::FigurePhase, name, &PHASES.map(|(name, _)| name))
                 .map(|index| PlayTarget::Phase(PHASES[index].1)),
         };
-        let monitor = attribute("data-mon").map(|name| named(name.trim())?.find(scenario)).transpose();
+        let monitor = attribute("data-mon").map(|name| parse_monitor(name.trim())?.find(scenario)).transpose();
         Ok(Self {
             actions: actions.unwrap_or_default(),
             play: attribute("data-play").map(play).transpose()?,
@@ -70,19 +70,19 @@ impl ProseLink {
             check_reachable("data-play", at, &mut player.clone())?;
         }
         if let Some(first) = self.actions.first() {
-            return Ok(is_redundant(first, player).then(|| rehearse(earlier, spec)));
+            return Ok(is_redundant(first, player).then(|| replay_links(earlier, spec)));
         }
         let Some(target) = self.play else { return Ok(None) };
         let has_target = |player: &Player| match target {
             PlayTarget::Phase(kind) => Clip::new(spec, player).find(kind).is_some(),
             PlayTarget::Time(_) => true,
         };
-        let mut applied = player.script().iter().filter(|entry| entry.by == By::User);
-        let follows_text = applied.all(|entry| earlier.iter().any(|link| link.actions.contains(&entry.action)));
+        let mut user_actions = player.script().iter().filter(|entry| entry.by == By::User);
+        let follows_text = user_actions.all(|entry| earlier.iter().any(|link| link.actions.contains(&entry.action)));
         if follows_text && has_target(player) {
             return Ok(None);
         }
-        Ok(Some(rehearse(earlier, spec)).filter(has_target))
+        Ok(Some(replay_links(earlier, spec)).filter(has_target))
     }
 }
 
@@ -92,7 +92,7 @@ pub fn badge_hues(monitor: &MonScene) -> [&'static str; 3] {
 }
 
 /// Applies the actions of each link, and lets the cluster settle after each.
-fn rehearse(links: &[ProseLink], spec: &FigureSpec) -> Player {
+fn replay_links(links: &[ProseLink], spec: &FigureSpec) -> Player {
     let mut player = spec.player();
     for link in links.iter().filter(|link| !link.actions.is_empty()) {
         for action in &link.actions {

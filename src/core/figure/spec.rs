@@ -6,7 +6,7 @@ use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::player::lead_in::LeadIn;
 use crate::player::phases::{PhaseKind, Phases};
-use crate::scenario::links::page_options::{PageOptions, flag, one_of};
+use crate::scenario::links::page_options::{PageOptions, parse_choice, parse_flag};
 use crate::scenario::syntax::quoted;
 use crate::scenario::{Action, By, Change, DocError, Place, Scenario, gallery, read_change};
 use crate::text::{Phrase, Strings};
@@ -44,7 +44,7 @@ impl FigureSpec {
             attribute(name).map_or(Ok(()), |value| options.set(name, &value))?;
         }
         if let Some(name) = ["t", "show", "speed", "notes"].into_iter().find(|name| attribute(name).is_some()) {
-            return Err(error_in(name, Strings::FigureForeignAttribute));
+            return Err(attribute_error(name, Strings::FigureForeignAttribute));
         }
         let scenario = load_scenario(text, &options)?;
         let time = |name| attribute(name).map(|value| parse_time(name, &value, &scenario)).transpose();
@@ -55,16 +55,16 @@ impl FigureSpec {
         let default = || default_start(&scenario).filter(|start| to.is_none_or(|to| *start < to));
         let from = from.or_else(default).unwrap_or(Time::ZERO);
         if to.is_some_and(|to| to <= from) {
-            return Err(error_in("to", Strings::FigureEmptyRange));
+            return Err(attribute_error("to", Strings::FigureEmptyRange));
         }
         let mut player = Player::new(scenario.clone());
         check_reachable("from", from, &mut player)?;
         check_reachable("to", to.unwrap_or(last_change(&player)), &mut player)?;
-        let view = |value: String| one_of("view", Strings::FigureView, &value, &["cluster", "sequence"]);
+        let view = |value: String| parse_choice("view", Strings::FigureView, &value, &["cluster", "sequence"]);
         Ok(Self {
             from,
             to,
-            loops: attribute("loop").map_or(Ok(loops), |value| flag("loop", &value))?,
+            loops: attribute("loop").map_or(Ok(loops), |value| parse_flag("loop", &value))?,
             autoplay: options.autoplay == Some(true),
             view: [FigureView::Cluster, FigureView::Sequence][attribute("view").map_or(Ok(0), view)?],
             actions: parse_actions("actions", &attribute("actions").unwrap_or_default(), &scenario)?,
@@ -83,15 +83,16 @@ impl FigureSpec {
 fn load_scenario(text: &str, options: &PageOptions) -> Result<Scenario, DocError> {
     let mut scenario = match options.scenario.and_then(gallery::find) {
         Some(entry) if text.trim().is_empty() => entry.scenario(),
-        None if text.trim().is_empty() => return Err(error_in("", Strings::FigureNoScenario)),
-        _ => parse_own_format(text)
-            .map_err(|error| if is_ceph_output(text) { error_in("", Strings::FigureCephOutput) } else { error })?,
+        None if text.trim().is_empty() => return Err(attribute_error("", Strings::FigureNoScenario)),
+        _ => parse_own_format(text).map_err(|error| {
+            if is_ceph_output(text) { attribute_error("", Strings::FigureCephOutput) } else { error }
+        })?,
     };
     if !scenario.asks.is_empty() {
-        return Err(DocError::new(place_of("ask", text), Strings::FigureQuestions));
+        return Err(DocError::new(find_keyword("ask", text), Strings::FigureQuestions));
     }
     if !scenario.compare.is_empty() {
-        return Err(DocError::new(place_of("compare", text), Strings::FigureComparison));
+        return Err(DocError::new(find_keyword("compare", text), Strings::FigureComparison));
     }
     scenario.seed = options.seed.unwrap_or(scenario.seed);
     // Treat a shared run's user actions as the author's, and drop the later notes, which no longer apply.
@@ -107,12 +108,12 @@ fn load_scenario(text: &str, options: &PageOptions) -> Result<Scenario, DocError
 fn is_ceph_output(text: &str) -> bool {
     const MARKERS: [&str; 9] =
         ["\"mons\"", "\"quorum", "HEALTH_", " mons at ", "daemons, quorum", ":6789", ":3300", "log_channel", "[INF]"];
-    let is_scenario = text.contains("\"monscope\"") || place_of("monitors", text) != Place::NOWHERE;
+    let is_scenario = text.contains("\"monscope\"") || find_keyword("monitors", text) != Place::NOWHERE;
     !is_scenario && MARKERS.iter().any(|marker| text.contains(marker))
 }
 
 /// Returns the position of the first `keyword` that starts a line.
-fn place_of(keyword: &str, text: &str) -> Place {
+fn find_keyword(keyword: &str, text: &str) -> Place {
     let found = (1..).zip(text.lines()).find(|(_, line)| line.split_whitespace().next() == Some(keyword));
     found.map_or(Place::NOWHERE, |(line, text)| Place { line, column: text.find(keyword).unwrap_or(0) as u32 + 1 })
 }
@@ -125,12 +126,12 @@ pub(super) fn last_change(player: &Player) -> Time {
 /// Returns a start time that skips the election at startup, or `None` if the scenario is about that election.
 fn default_start(scenario: &Scenario) -> Option<Time> {
     if !scenario.notes.is_empty() {
-        return LeadIn::of(scenario).map(|lead_in| lead_in.start);
+        return LeadIn::for_scenario(scenario).map(|lead_in| lead_in.start);
     }
     let player = Player::new(scenario.clone());
     let first_action = player.script().iter().find(|entry| entry.at > Time::ZERO)?.at;
-    let settled = Phases::of(&player).all().iter().find(|phase| phase.kind == PhaseKind::Quorum)?.start;
-    (settled + LEAD_IN <= first_action).then(|| Time(first_action.0 - LEAD_IN.0))
+    let settled_at = Phases::new(&player).all().iter().find(|phase| phase.kind == PhaseKind::Quorum)?.start;
+    (settled_at + LEAD_IN <= first_action).then(|| Time(first_action.0 - LEAD_IN.0))
 }
 
 pub(super) fn parse_time(attribute: &str, value: &str, scenario: &Scenario) -> Result<Time, DocError> {
@@ -141,9 +142,9 @@ pub(super) fn parse_time(attribute: &str, value: &str, scenario: &Scenario) -> R
 }
 
 pub(super) fn check_reachable(attribute: &str, at: Time, player: &mut Player) -> Result<(), DocError> {
-    if player.seek_on(at, MAX_SEEK_STEPS) { Ok(()) } else { Err(error_in(attribute, Strings::FigureTooLate)) }
+    if player.seek_on(at, MAX_SEEK_STEPS) { Ok(()) } else { Err(attribute_error(attribute, Strings::FigureTooLate)) }
 }
 
-pub(super) fn error_in(attribute: &str, phrase: Phrase) -> DocError {
+pub(super) fn attribute_error(attribute: &str, phrase: Phrase) -> DocError {
     DocError::new(Place::NOWHERE, phrase).with_path(attribute.to_owned())
 }

@@ -13,7 +13,7 @@ use crate::text::Lang;
 type Attributes<'a> = &'a [(&'a str, &'a str)];
 
 fn lookup(attributes: Attributes<'_>, name: &str) -> Option<String> {
-    attributes.iter().find(|(known, _)| *known == name).map(|(_, value)| (*value).to_owned())
+    attributes.iter().find(|(key, _)| *key == name).map(|(_, value)| (*value).to_owned())
 }
 
 fn parse(text: &str, attributes: Attributes<'_>) -> Result<FigureSpec, DocError> {

@@ -15,24 +15,24 @@ const EXAMPLE_NETWORKS: [[u8; 3]; 3] = [[192, 0, 2], [198, 51, 100], [203, 0, 11
 struct Numbering(Vec<String>);
 
 impl Numbering {
-    fn of(&mut self, value: &str) -> usize {
+    fn index_of(&mut self, value: &str) -> usize {
         self.0.iter().position(|known| known == value).unwrap_or_else(|| {
             self.0.push(value.to_owned());
             self.0.len() - 1
         })
     }
 
-    fn fsid(&mut self, fsid: &mut String) {
-        *fsid = format!("00000000-0000-0000-0000-{:012}", self.of(fsid) + 1);
+    fn replace_fsid(&mut self, replace_fsid: &mut String) {
+        *replace_fsid = format!("00000000-0000-0000-0000-{:012}", self.index_of(replace_fsid) + 1);
     }
 
     /// Replaces the host with one in the given network. Keeps loopback and unspecified addresses: they identify
     /// nothing, and the diagnosis depends on them.
-    fn address(&mut self, address: &mut String, [a, b, c]: [u8; 3]) {
-        *address = match address.parse::<SocketAddr>() {
+    fn replace_address(&mut self, replace_address: &mut String, [a, b, c]: [u8; 3]) {
+        *replace_address = match replace_address.parse::<SocketAddr>() {
             Ok(socket) if socket.ip().is_loopback() || socket.ip().is_unspecified() => return,
             Ok(socket) => {
-                let host = IpAddr::from([a, b, c, (self.of(&socket.ip().to_string()) % 254 + 1) as u8]);
+                let host = IpAddr::from([a, b, c, (self.index_of(&socket.ip().to_string()) % 254 + 1) as u8]);
                 SocketAddr::new(host, socket.port()).to_string()
             }
             Err(_) => "ADDRESS".to_owned(),
@@ -47,16 +47,16 @@ impl Evidence {
         let [mut names, mut hosts, mut fsids] = [(); 3].map(|()| Numbering::default());
         // Name the monitors in order of rank.
         let monmap = self.observations.iter().filter_map(|it| it.monmap()).max_by_key(|monmap| monmap.members.len());
-        monmap.into_iter().flat_map(|monmap| &monmap.members).for_each(|member| _ = names.of(&member.name));
+        monmap.into_iter().flat_map(|monmap| &monmap.members).for_each(|member| _ = names.index_of(&member.name));
         let is_name = |name: &str| unnamed_rank(name).is_none() && !name.is_empty();
         for observation in &mut self.observations {
-            observation.rename(&mut |name| _ = is_name(name).then(|| names.of(name)));
+            observation.rename(&mut |name| _ = is_name(name).then(|| names.index_of(name)));
         }
         let network = self.unused_network();
         for observation in &mut self.observations {
             observation.rename(&mut |name| {
                 if is_name(name) {
-                    *name = placeholder_name(names.of(name), &names.0);
+                    *name = placeholder_name(names.index_of(name), &names.0);
                 }
             });
             observation.source.text = observation.source.summary.trim().to_owned();
@@ -66,15 +66,15 @@ impl Evidence {
                 });
             }
             if let Some(monmap) = observation.monmap_mut() {
-                monmap.fsid.iter_mut().for_each(|fsid| fsids.fsid(fsid));
+                monmap.fsid.iter_mut().for_each(|fsid| fsids.replace_fsid(fsid));
                 monmap
                     .members
                     .iter_mut()
                     .flat_map(|member| &mut member.address)
-                    .for_each(|it| hosts.address(it, network));
+                    .for_each(|it| hosts.replace_address(it, network));
             }
             match &mut observation.fact {
-                Fact::Message(Message::Fsid, Some(fsid)) => fsids.fsid(fsid),
+                Fact::Message(Message::Fsid, Some(fsid)) => fsids.replace_fsid(fsid),
                 Fact::Message(
                     Message::AddressMissing
                     | Message::AddressInUse
@@ -83,7 +83,7 @@ impl Evidence {
                     | Message::PeerUnknown,
                     Some(address),
                 ) => {
-                    hosts.address(address, network);
+                    hosts.replace_address(address, network);
                 }
                 _ => {}
             }

@@ -18,12 +18,12 @@ struct Claim<'a> {
 
 /// Returns the indexes of two files that belong to different clusters.
 pub(super) fn find_mixed(evidence: &Evidence) -> Option<[usize; 2]> {
-    by_folder(evidence).or_else(|| by_fsid(evidence))
+    find_mixed_folders(evidence).or_else(|| find_mixed_fsids(evidence))
 }
 
 /// cephadm keeps each cluster's logs in `/var/log/ceph/FSID`. Elsewhere, a UUID can name a pod or an attachment, so two
 /// such folders count only if both have the same monitor.
-fn by_folder(evidence: &Evidence) -> Option<[usize; 2]> {
+fn find_mixed_folders(evidence: &Evidence) -> Option<[usize; 2]> {
     let mut first_seen: BTreeMap<&[String], (&str, usize)> = BTreeMap::new();
     evidence.observations.iter().find_map(|observation| {
         let file = observation.source.file;
@@ -36,15 +36,15 @@ fn by_folder(evidence: &Evidence) -> Option<[usize; 2]> {
 }
 
 /// Finds conflicting fsids. Status output can be separated by fsid unless monitor names collide; logs never can.
-fn by_fsid(evidence: &Evidence) -> Option<[usize; 2]> {
+fn find_mixed_fsids(evidence: &Evidence) -> Option<[usize; 2]> {
     let claims = claims(evidence);
-    let is_mixed = |one: &Claim<'_>, other: &Claim<'_>| {
-        one.file < other.file
-            && one.fsid != other.fsid
-            && (one.monitor == other.monitor
-                || (one.is_logged || other.is_logged) && are_strangers(evidence, [one.monitor, other.monitor]))
+    let is_mixed = |a: &Claim<'_>, b: &Claim<'_>| {
+        a.file < b.file
+            && a.fsid != b.fsid
+            && (a.monitor == b.monitor
+                || (a.is_logged || b.is_logged) && are_unrelated(evidence, [a.monitor, b.monitor]))
     };
-    claims.iter().find_map(|one| Some([one.file, claims.iter().find(|other| is_mixed(one, other))?.file]))
+    claims.iter().find_map(|a| Some([a.file, claims.iter().find(|b| is_mixed(a, b))?.file]))
 }
 
 fn claims(evidence: &Evidence) -> Vec<Claim<'_>> {
@@ -57,9 +57,9 @@ fn claims(evidence: &Evidence) -> Vec<Claim<'_>> {
             *last = start;
         }
     }
-    let printed = evidence.observations.iter().filter(|it| matches!(it.fact, Fact::Answer(_) | Fact::Quorum(_)));
+    let from_status = evidence.observations.iter().filter(|it| matches!(it.fact, Fact::Answer(_) | Fact::Quorum(_)));
     let mut claims = BTreeMap::new();
-    for observation in printed.chain(logged.into_values()) {
+    for observation in from_status.chain(logged.into_values()) {
         let fsid = observation.value().or_else(|| observation.monmap()?.fsid.as_deref());
         // A redacted or placeholder fsid differs from every other.
         let Some(fsid) = fsid.filter(|fsid| is_uuid(fsid) && !fsid.starts_with("00000000-")) else { continue };
@@ -73,7 +73,7 @@ fn claims(evidence: &Evidence) -> Vec<Claim<'_>> {
 
 /// Whether each monitor has peers, but never the other. A monitor created with the wrong fsid shares a monmap with
 /// its intended cluster, or has no peers.
-fn are_strangers(evidence: &Evidence, monitors: [&str; 2]) -> bool {
+fn are_unrelated(evidence: &Evidence, monitors: [&str; 2]) -> bool {
     let memberships = evidence.observations.iter().filter_map(|it| match it.monmap() {
         Some(monmap) if monmap.members.len() > 1 => Some(monitors.map(|name| monmap.member(name).is_some())),
         _ if it.monitors.len() > 1 && matches!(it.fact, Fact::Election(_)) => {

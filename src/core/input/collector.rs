@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::decode::{Problem, Sink};
-use super::document::{self, Document, Found};
+use super::document::{self, Document, FoundScenario};
 use super::file_names::{self, KnownNames};
 use super::logs::parse::mentions::restore_at_sign;
 use super::logs::parse::origin::{is_comment, is_heading};
@@ -12,7 +12,7 @@ use super::masked_copy::MaskedCopy;
 use super::observation::{Evidence, Fact, Observation, Period, Source, unnamed_rank};
 use super::own_report::ReportFilter;
 use super::reader::{Progress, Reading};
-use super::status::refusal::then_run;
+use super::status::refusal::with_next_step;
 use super::status::{Outputs, facts};
 use super::status_text::StatusText;
 use super::{clusters, detail, install, timeline};
@@ -62,7 +62,7 @@ struct OpenFile {
     has_output: bool,
     has_text: bool,
     has_ceph_log: bool,
-    is_other_daemons: bool,
+    is_other_daemon_log: bool,
     /// Whether the last log entry continues on the following lines.
     is_in_entry: bool,
     /// The lines that are not entries of a Ceph log.
@@ -74,7 +74,7 @@ impl Sink for Collector {
     fn begin(&mut self, name: &str) {
         self.logs.begin(name);
         self.copy.iter_mut().for_each(|copy| copy.begin(name));
-        self.file = OpenFile { is_other_daemons: file_names::is_other_daemons_log(name), ..OpenFile::default() };
+        self.file = OpenFile { is_other_daemon_log: file_names::is_other_daemon_log(name), ..OpenFile::default() };
         self.evidence.files.push(name.to_owned());
     }
 
@@ -90,7 +90,7 @@ impl Sink for Collector {
         file.has_output |= !line.is_empty();
         file.has_text = file.has_text || !line.trim_ascii().is_empty();
         // Replace a skipped line with an empty one to preserve line numbers.
-        let line = if file.reports.skips(file.lines, line) { &[] } else { line };
+        let line = if file.reports.should_skip(file.lines, line) { &[] } else { line };
         let mut restored = None;
         if file.lines <= HEAD_LINES && line.len() < MAX_LOG_LINE_BYTES {
             let text = String::from_utf8_lossy(line);
@@ -101,7 +101,7 @@ impl Sink for Collector {
         }
         let line = restored.as_ref().map_or(line, String::as_bytes);
         let entry = self.logs.line(line);
-        if file.is_other_daemons {
+        if file.is_other_daemon_log {
             return;
         }
         if let Some(entry) = entry.filter(|entry| entry.is_ceph) {
@@ -138,10 +138,10 @@ impl Sink for Collector {
         let mut error = None;
         if file.status.is_too_long {
             error = Some(refusal(Phrase::GivenLong));
-        } else if file.has_text && !file.is_other_daemons {
+        } else if file.has_text && !file.is_other_daemon_log {
             let text = file.status.take();
             install::detect(&text, &mut self.evidence.install);
-            let (opened, outputs) = document::find(&text);
+            let (document, outputs) = document::find(&text);
             let mut observations = outputs.observations(index);
             for mut observation in detail::observe_output(&text, index) {
                 if matches!(observation.fact, Fact::StepResult(_)) {
@@ -151,18 +151,20 @@ impl Sink for Collector {
                     observations.push(observation);
                 }
             }
-            match opened {
+            match document {
                 // Lines were dropped, so the remaining text is not a complete document.
-                _ if file.status.is_thinned && outputs.is_empty() => error = Some(refusal(Strings::InputLongText)),
-                Ok(Found::Written(scenario)) => {
-                    observations = facts::of_scenario(&scenario);
+                _ if file.status.has_dropped_lines && outputs.is_empty() => {
+                    error = Some(refusal(Strings::InputLongText))
+                }
+                Ok(FoundScenario::Written(scenario)) => {
+                    observations = facts::scenario_observations(&scenario);
                     observations.iter_mut().for_each(|observation| observation.source.file = index);
                     error = Some(refusal(Phrase::InputScenario));
                     self.scenario.get_or_insert(scenario);
                     // A scenario's notes may quote Ceph's messages.
                     found.clear();
                 }
-                Ok(Found::Derived(_)) => {}
+                Ok(FoundScenario::Derived(_)) => {}
                 Err(refusal) => {
                     self.refusal.get_or_insert_with(|| refusal.clone());
                     error = Some(refusal);
@@ -194,7 +196,7 @@ impl Sink for Collector {
             let unattributed = found.iter().filter(|it| it.monitors == [""] && !file_name.is_certain);
             self.tentative.extend(unattributed.map(|it| Observation { monitors: monitors.clone(), ..it.clone() }));
         }
-        self.empty_outputs.extend((is_silent && file_names::is_of_cluster_command(&name)).then_some(index));
+        self.empty_outputs.extend((is_silent && file_names::is_cluster_command_output(&name)).then_some(index));
         let problem = problem.map(|problem| match problem {
             Problem::Unsupported(message) => message,
             Problem::Truncated => Phrase::InputTruncated.into(),
@@ -262,12 +264,12 @@ impl Collector {
             }
         }
         // One empty file with an unknown name may be a leftover, but several are probably named after hosts.
-        let is_unnamed_silence = |it: &Observation| it.fact == Fact::NoAnswer && it.monitors == [""];
-        if observations.iter().filter(|it| is_unnamed_silence(it)).count() == 1 {
-            observations.retain(|it| !is_unnamed_silence(it));
+        let is_unnamed_no_answer = |it: &Observation| it.fact == Fact::NoAnswer && it.monitors == [""];
+        if observations.iter().filter(|it| is_unnamed_no_answer(it)).count() == 1 {
+            observations.retain(|it| !is_unnamed_no_answer(it));
         }
-        let silence = |file| Observation::new(Fact::NoAnswer, Vec::new(), Source { file, ..Source::default() });
-        observations.extend(empty_outputs.into_iter().map(silence));
+        let no_answer = |file| Observation::new(Fact::NoAnswer, Vec::new(), Source { file, ..Source::default() });
+        observations.extend(empty_outputs.into_iter().map(no_answer));
         for mut observation in tentative {
             let name = known.resolve(&observation.monitors[0]).unwrap_or(&observation.monitors[0]).to_owned();
             let is_known =
@@ -301,7 +303,7 @@ impl Collector {
         let problems: Vec<_> =
             problems.into_iter().map(|(file, error)| (evidence.files[file].clone(), error)).collect();
         let derived = outputs.merge().ok().map(|scenario| Document { scenario, outputs });
-        let cluster = derived.or(scenario.map(Document::written)).ok_or_else(|| {
+        let cluster = derived.or(scenario.map(Document::from_scenario)).ok_or_else(|| {
             first_refusal.or_else(|| Some(problems.first()?.1.clone())).unwrap_or_else(|| refusal(Phrase::GivenNothing))
         });
         match clusters::find_mixed(&evidence) {
@@ -324,8 +326,8 @@ fn refuse_mixed(files: Vec<String>, [first, second]: [usize; 2]) -> Reading {
     }
 }
 
-fn refusal(what: Phrase) -> DocError {
-    DocError::new(Place::NOWHERE, then_run(what))
+fn refusal(reason: Phrase) -> DocError {
+    DocError::new(Place::NOWHERE, with_next_step(reason))
 }
 
 /// Replaces ranks by names wherever a log or a monmap gives them.
@@ -334,8 +336,8 @@ fn resolve_ranks(observations: &mut [Observation], logged: &BTreeMap<String, u8>
     let monmap = monmaps.max_by_key(|monmap| (monmap.epoch, monmap.members.len())).cloned().unwrap_or_default();
     let name_of = |rank: usize| {
         let mut holders = logged.iter().filter(|(_, known)| usize::from(**known) == rank).map(|(name, _)| name);
-        let only = holders.next().filter(|_| holders.next().is_none());
-        only.or_else(|| monmap.members.get(rank).map(|member| &member.name)).cloned()
+        let sole_holder = holders.next().filter(|_| holders.next().is_none());
+        sole_holder.or_else(|| monmap.members.get(rank).map(|member| &member.name)).cloned()
     };
     for observation in observations {
         observation.rename(&mut |name| {

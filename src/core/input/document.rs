@@ -1,6 +1,6 @@
 //! Parses a single document: a scenario, or status output with any surrounding text.
 
-use super::decode::{encoding, keys, signs, strip_colours};
+use super::decode::{encoding, keys, strip_colors, whitespace};
 use super::status::import::{self, hint};
 use super::status::{self, FILE_MAX, Outputs, prose, refusal, surroundings};
 use crate::scenario::syntax::{Cursor, Value, json};
@@ -15,7 +15,7 @@ pub struct Document {
 }
 
 impl Document {
-    pub(super) fn written(scenario: Scenario) -> Self {
+    pub(super) fn from_scenario(scenario: Scenario) -> Self {
         Self { scenario, outputs: Outputs::default() }
     }
 
@@ -33,8 +33,8 @@ pub fn read(document: &str) -> Result<Scenario, DocError> {
         if is_scenario(document) {
             return Err(error);
         }
-        parse_document(document).map(|opened| opened.scenario).map_err(|refusal| {
-            let is_unrecognized = refusal.said == refusal::then_run(Phrase::GivenNothing);
+        parse_document(document).map(|parsed| parsed.scenario).map_err(|refusal| {
+            let is_unrecognized = refusal.said == refusal::with_next_step(Phrase::GivenNothing);
             if is_unrecognized { error } else { refusal }
         })
     })
@@ -61,7 +61,7 @@ fn is_scenario(document: &str) -> bool {
     }
     if first.starts_with('{') {
         return match json::parse_value(&mut Cursor::new(document)) {
-            Ok(value) => import::recognise(&value) == import::Kind::Scenario,
+            Ok(value) => import::classify(&value) == import::Kind::Scenario,
             Err(_) => has_scenario_fields(document) || !document.contains("mon"),
         };
     }
@@ -76,10 +76,10 @@ fn has_scenario_fields(json: &str) -> bool {
 
 /// Reads an already parsed document: a scenario in its JSON form, or Ceph's JSON output.
 pub fn read_value(value: &Value) -> Result<Scenario, DocError> {
-    if import::recognise(value) == import::Kind::Scenario {
+    if import::classify(value) == import::Kind::Scenario {
         return scenario::parse_value(value);
     }
-    Outputs::in_value(value).merge().map_err(|error| error.unwrap_or_else(|| import::refusal(value)))
+    Outputs::from_value(value).merge().map_err(|error| error.unwrap_or_else(|| import::no_monitors_error(value)))
 }
 
 /// Opens a file in any supported encoding.
@@ -91,12 +91,12 @@ pub fn open_document(bytes: &[u8]) -> Result<Document, DocError> {
 pub(crate) fn parse_document(text: &str) -> Result<Document, DocError> {
     let (found, outputs) = find(without_keys(text).as_deref().unwrap_or(text));
     found.map(|found| match found {
-        Found::Written(scenario) => Document::written(scenario),
-        Found::Derived(scenario) => Document { scenario, outputs },
+        FoundScenario::Written(scenario) => Document::from_scenario(scenario),
+        FoundScenario::Derived(scenario) => Document { scenario, outputs },
     })
 }
 
-pub(super) enum Found {
+pub(super) enum FoundScenario {
     Written(Scenario),
     /// From status output.
     Derived(Scenario),
@@ -104,55 +104,60 @@ pub(super) enum Found {
 
 /// Finds or derives the document's scenario. Also returns its command outputs, which can be evidence even if they
 /// describe no cluster.
-pub(super) fn find(document: &str) -> (Result<Found, DocError>, Outputs) {
+pub(super) fn find(document: &str) -> (Result<FoundScenario, DocError>, Outputs) {
     if document.len() > FILE_MAX {
-        return (refusal::refuse(Phrase::GivenLong), Outputs::default());
+        return (refusal::reject(Phrase::GivenLong), Outputs::default());
     }
-    let own_error = match scenario::parse(document) {
-        Ok(scenario) => return (Ok(Found::Written(scenario)), Outputs::default()),
+    let scenario_error = match scenario::parse(document) {
+        Ok(scenario) => return (Ok(FoundScenario::Written(scenario)), Outputs::default()),
         Err(error) => error,
     };
     // A file of this size is the output of one command, with nothing around it to remove.
     if document.len() > limits::DOCUMENT_MAX && document.starts_with('{') {
-        let outputs = Outputs::in_text(document);
+        let outputs = Outputs::from_text(document);
         if let Ok(scenario) = outputs.merge() {
-            return (Ok(Found::Derived(scenario)), outputs);
+            return (Ok(FoundScenario::Derived(scenario)), outputs);
         }
     }
-    let text = signs::plain(document);
-    let bare = surroundings::without(&text);
-    let outputs = Outputs::in_text(&bare);
+    let text = whitespace::normalize(document);
+    let stripped = surroundings::strip_formatting(&text);
+    let outputs = Outputs::from_text(&stripped);
     let found = outputs
         .merge()
-        .map(Found::Derived)
-        .or_else(|error| find_scenario(&text, &bare, error, own_error).map(Found::Written));
+        .map(FoundScenario::Derived)
+        .or_else(|error| find_scenario(&text, &stripped, error, scenario_error).map(FoundScenario::Written));
     (found, outputs)
 }
 
 /// Looks for a scenario in a text without usable status output, or explains what the text is.
-fn find_scenario(text: &str, bare: &str, known: Option<DocError>, own_error: DocError) -> Result<Scenario, DocError> {
+fn find_scenario(
+    text: &str,
+    stripped: &str,
+    status_error: Option<DocError>,
+    scenario_error: DocError,
+) -> Result<Scenario, DocError> {
     if text.trim().is_empty() {
-        return Err(DocError::new(Place::NOWHERE, refusal::then_run(Phrase::GivenEmpty)));
+        return Err(DocError::new(Place::NOWHERE, refusal::with_next_step(Phrase::GivenEmpty)));
     }
-    if known.is_none() && text.len() > limits::DOCUMENT_MAX {
-        return Err(own_error);
+    if status_error.is_none() && text.len() > limits::DOCUMENT_MAX {
+        return Err(scenario_error);
     }
-    if known.is_none()
-        && let Some(scenario) = prose::parse_scenario(&strip_colours(text))
+    if status_error.is_none()
+        && let Some(scenario) = prose::parse_scenario(&strip_colors(text))
     {
         return scenario;
     }
-    let values = status::json_values(bare);
-    if let Some((value, range)) = values.iter().find(|(value, _)| import::recognise(value) == import::Kind::Scenario) {
-        let line_breaks = "\n".repeat(bare[range.clone()].matches('\n').count());
-        let around = [&bare[..range.start], &line_breaks, &bare[range.end..]].concat();
-        return prose::around_json(scenario::parse_value(value)?, &around);
+    let values = status::json_values(stripped);
+    if let Some((value, range)) = values.iter().find(|(value, _)| import::classify(value) == import::Kind::Scenario) {
+        let line_breaks = "\n".repeat(stripped[range.clone()].matches('\n').count());
+        let surrounding_text = [&stripped[..range.start], &line_breaks, &stripped[range.end..]].concat();
+        return prose::check_text_around_json(scenario::parse_value(value)?, &surrounding_text);
     }
-    let is_json = bare.trim_start().starts_with(['{', '`']);
-    if is_json && has_scenario_fields(bare) {
-        return Err(own_error);
+    let is_json = stripped.trim_start().starts_with(['{', '`']);
+    if is_json && has_scenario_fields(stripped) {
+        return Err(scenario_error);
     }
     // In truncated JSON, the start of each line can be mistaken for a log prefix and stripped.
-    let evidence = if known.is_none() && hint::is_cut_off(text) { text } else { bare };
-    Err(refusal::explain(evidence, known, values.first().map(|(value, _)| value)))
+    let evidence = if status_error.is_none() && hint::is_truncated(text) { text } else { stripped };
+    Err(refusal::explain(evidence, status_error, values.first().map(|(value, _)| value)))
 }

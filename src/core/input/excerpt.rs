@@ -11,8 +11,8 @@ pub(super) fn excerpt_at(text: &str, offset: usize) -> String {
         return excerpt(&text[start..]);
     }
     // A build path can be longer than the excerpt, so its components count as words.
-    let separator = (offset - MAX_LEADING_BYTES..offset).find(|at| b" /,".contains(&text.as_bytes()[*at]));
-    format!("... {}", excerpt(&text[separator.map_or(offset, |at| at + 1)..]))
+    let separator = (offset - MAX_LEADING_BYTES..offset).find(|index| b" /,".contains(&text.as_bytes()[*index]));
+    format!("... {}", excerpt(&text[separator.map_or(offset, |index| index + 1)..]))
 }
 
 pub(super) fn excerpt(text: &str) -> String {

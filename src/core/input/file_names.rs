@@ -8,10 +8,10 @@ use super::observation::{Fact, Observation};
 const SEPARATORS: [char; 3] = ['.', '-', '_'];
 
 /// Whether this is one of the logs beside a monitor's in `/var/log/ceph`. They may quote old status output.
-pub(super) fn is_other_daemons_log(path: &str) -> bool {
-    const STARTS: [&str; 6] = ["ceph-osd.", "ceph-mgr.", "ceph-mds.", "ceph-client.", "ceph-volume", "cephadm.log"];
+pub(super) fn is_other_daemon_log(path: &str) -> bool {
+    const PREFIXES: [&str; 6] = ["ceph-osd.", "ceph-mgr.", "ceph-mds.", "ceph-client.", "ceph-volume", "cephadm.log"];
     let name = base_name(path);
-    name.contains(".log") && STARTS.iter().any(|start| name.starts_with(start))
+    name.contains(".log") && PREFIXES.iter().any(|start| name.starts_with(start))
 }
 
 /// What a file name says about its contents.
@@ -31,7 +31,7 @@ pub(super) fn parse(path: &str) -> Option<FileName<'_>> {
     }
     let is_log = stem.contains(".log") || stem.contains("journal");
     let stem = stem.split(".log").next()?;
-    let without = |stem: &'_ str, words: &[&str]| -> Option<(usize, usize)> {
+    let range_without = |stem: &'_ str, words: &[&str]| -> Option<(usize, usize)> {
         words.iter().find_map(|word| {
             let start = stem.strip_prefix(word).filter(|rest| rest.starts_with(SEPARATORS)).map(|_| word.len() + 1);
             let end = || stem.strip_suffix(word)?.strip_suffix(SEPARATORS).map(str::len);
@@ -41,13 +41,13 @@ pub(super) fn parse(path: &str) -> Option<FileName<'_>> {
     if ["mon_status", "mon-status"].contains(&stem) {
         return None;
     }
-    let command = without(stem, &["mon_status", "mon-status"]);
-    let stem = command.or_else(|| without(stem, &["status"])).map_or(stem, |(start, end)| &stem[start..end]);
-    let named = stem.strip_prefix("ceph-mon.").or_else(|| stem.strip_prefix("mon."));
-    let monitor = named.unwrap_or(stem);
-    mentions::exact(monitor.as_bytes()).is_some().then_some(FileName {
+    let command = range_without(stem, &["mon_status", "mon-status"]);
+    let stem = command.or_else(|| range_without(stem, &["status"])).map_or(stem, |(start, end)| &stem[start..end]);
+    let explicit_name = stem.strip_prefix("ceph-mon.").or_else(|| stem.strip_prefix("mon."));
+    let monitor = explicit_name.unwrap_or(stem);
+    mentions::parse_name(monitor.as_bytes()).is_some().then_some(FileName {
         monitor,
-        is_certain: command.is_some() || named.is_some(),
+        is_certain: command.is_some() || explicit_name.is_some(),
         is_log,
     })
 }
@@ -111,7 +111,7 @@ pub(super) fn is_standard_error(path: &str) -> bool {
 }
 
 /// Whether the file is named after a command that only a quorum answers.
-pub(super) fn is_of_cluster_command(path: &str) -> bool {
+pub(super) fn is_cluster_command_output(path: &str) -> bool {
     const COMMANDS: [&str; 6] =
         ["ceph-s", "ceph-status", "ceph-health", "health-detail", "quorum-status", "ceph-quorum"];
     let name = base_name(path).replace('_', "-");
@@ -130,27 +130,27 @@ fn has_word(text: &str, word: &str) -> bool {
         let is_index = part.len() < 4 && part.parse::<u16>().is_ok();
         separator == "." || !is_index
     };
-    text.match_indices(word).any(|(at, _)| {
-        let (before, after) = (&text[..at], &text[at + word.len()..]);
+    text.match_indices(word).any(|(offset, _)| {
+        let (before, after) = (&text[..offset], &text[offset + word.len()..]);
         let next = after.strip_prefix(SEPARATORS).and_then(|rest| rest.split(SEPARATORS).next());
         let previous = before.strip_suffix(SEPARATORS).and_then(|rest| rest.rsplit(SEPARATORS).next());
         (after.is_empty() || next.is_some_and(|part| is_extra(part, &after[..1])))
-            && (before.is_empty() || previous.is_some_and(|part| part.parse::<u64>().is_ok() || is_copy_mark(part)))
+            && (before.is_empty() || previous.is_some_and(|part| part.parse::<u64>().is_ok() || is_copy_suffix(part)))
     })
 }
 
 /// Removes a date or the extension of a copy, with everything after it.
 fn without_suffixes(name: &str) -> &str {
-    let is_suffix = |(at, separator): &(usize, &str)| {
-        let rest = &name[at + 1..];
+    let is_suffix = |(offset, separator): &(usize, &str)| {
+        let rest = &name[offset + 1..];
         let digits = rest.bytes().take_while(|byte| byte.is_ascii_digit() || *byte == b'-').filter(u8::is_ascii_digit);
         rest.starts_with("20") && digits.count() >= 8
-            || *separator == "." && rest.split('.').next().is_some_and(is_copy_mark)
+            || *separator == "." && rest.split('.').next().is_some_and(is_copy_suffix)
     };
-    name.match_indices(SEPARATORS).find(is_suffix).map_or(name, |(at, _)| &name[..at])
+    name.match_indices(SEPARATORS).find(is_suffix).map_or(name, |(offset, _)| &name[..offset])
 }
 
-fn is_copy_mark(part: &str) -> bool {
+fn is_copy_suffix(part: &str) -> bool {
     ["txt", "json", "out", "old", "new", "bak", "orig", "copy", "before", "after"].contains(&part)
 }
 
@@ -190,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn names_in_file_names() {
+    fn monitor_names_are_parsed_from_paths() {
         for (path, expected) in [
             ("out/mon_status.c.txt.gz", Some(("c", true, false))),
             ("node-1.mon_status.json", Some(("node-1", true, false))),

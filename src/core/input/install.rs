@@ -12,10 +12,10 @@ const MARKERS: &[(Method, &[&str])] = &[
 
 /// Refines `install` with whatever `text` reveals.
 pub(crate) fn detect(text: &str, install: &mut Install) {
-    let found = |(method, words): &&(Method, &[&str])| {
+    let is_match = |(method, words): &&(Method, &[&str])| {
         *method == install.method || words.iter().any(|word| text.contains(word))
     };
-    install.method = MARKERS.iter().find(found).map_or(install.method, |(method, _)| *method);
+    install.method = MARKERS.iter().find(is_match).map_or(install.method, |(method, _)| *method);
     if install.namespace.is_none() && install.method == Method::Rook {
         install.namespace = namespace(text).map(str::to_owned);
     }

@@ -313,7 +313,7 @@ impl Observation {
     /// Whether this observation is known to be later than `other`. Files without timestamps are unordered.
     pub fn is_after(&self, other: &Self) -> bool {
         match (self.at(), other.at()) {
-            (Some(own), Some(its)) if own != its => own > its,
+            (Some(time), Some(other_time)) if time != other_time => time > other_time,
             _ => self.source.file == other.source.file && self.source.line > other.source.line,
         }
     }

@@ -69,7 +69,7 @@ pub(super) struct ReportFilter {
 
 impl ReportFilter {
     /// Whether this line belongs to a report.
-    pub fn skips(&mut self, number: u64, line: &[u8]) -> bool {
+    pub fn should_skip(&mut self, number: u64, line: &[u8]) -> bool {
         // Most lines of a large file are log entries, and no report begins with a digit.
         if !self.is_in_report && line.first().is_none_or(u8::is_ascii_digit) {
             return false;
@@ -100,8 +100,8 @@ fn matches(line: &str, parts: &[String]) -> bool {
     let mut matched = parts[0].len();
     for part in &parts[1..] {
         let Some((_, after)) = rest.split_once(part.as_str()) else {
-            let cut = rest.char_indices().map(|(index, _)| &rest[index..]).find(|end| part.starts_with(end));
-            return matched + cut.map_or(0, str::len) >= MIN_FIXED_BYTES;
+            let partial = rest.char_indices().map(|(index, _)| &rest[index..]).find(|end| part.starts_with(end));
+            return matched + partial.map_or(0, str::len) >= MIN_FIXED_BYTES;
         };
         (rest, matched) = (after, matched + part.len());
     }

@@ -1,6 +1,6 @@
 //! All errors of a scenario file, each with its source line.
 
-use super::decode::{encoding, signs, strip_colours};
+use super::decode::{encoding, strip_colors, whitespace};
 use super::document::without_keys;
 use super::status::prose;
 use crate::scenario::recovery::recover;
@@ -22,14 +22,16 @@ pub fn source_errors(bytes: &[u8], first: DocError) -> Vec<SourceError> {
         SourceError { line: line.map(str::to_owned), error }
     };
     let is_cause = |text: &str| scenario::parse(text).err().as_ref() == Some(&first);
-    let statements = prose::statements_in(&strip_colours(&signs::plain(&text))).map(|(statements, _)| statements);
+    let statements =
+        prose::extract_statements(&strip_colors(&whitespace::normalize(&text))).map(|(statements, _)| statements);
     let Some(statements) = statements.filter(|statements| is_cause(statements)) else {
         return vec![with_line(first.clone(), if is_cause(&text) { &text } else { "" })];
     };
     // The statements are normalized. Where the file has the same error, it is quoted as it was typed.
-    let as_typed = recover(&text).errors;
-    let quote = |error: DocError| match as_typed.iter().find(|it| it.line == error.line && it.said == error.said) {
-        Some(typed) => with_line(typed.clone(), &text),
+    let original_errors = recover(&text).errors;
+    let quote = |error: DocError| match original_errors.iter().find(|it| it.line == error.line && it.said == error.said)
+    {
+        Some(original) => with_line(original.clone(), &text),
         None => with_line(error, &statements),
     };
     recover(&statements).errors.into_iter().map(quote).collect()
@@ -38,6 +40,6 @@ pub fn source_errors(bytes: &[u8], first: DocError) -> Vec<SourceError> {
 /// The syntax tree of a valid scenario file, which has the line number of each value.
 pub fn syntax_tree(bytes: &[u8]) -> Option<Value> {
     let text = encoding::decode(bytes).ok()?;
-    let among_prose = || recover(&prose::statements_in(&strip_colours(&signs::plain(&text)))?.0).tree;
-    scenario::format::text::parse(&text).or_else(|_| json::parse(&text)).ok().or_else(among_prose)
+    let parse_from_prose = || recover(&prose::extract_statements(&strip_colors(&whitespace::normalize(&text)))?.0).tree;
+    scenario::format::text::parse(&text).or_else(|_| json::parse(&text)).ok().or_else(parse_from_prose)
 }

@@ -25,7 +25,7 @@ pub(super) struct StatusText {
     window_start: (usize, u64),
     has_large_output: bool,
     /// Whether parts without status output were dropped, because the file is too long to be a scenario.
-    pub is_thinned: bool,
+    pub has_dropped_lines: bool,
     pub is_too_long: bool,
 }
 
@@ -43,7 +43,7 @@ impl StatusText {
             self.end_window();
         }
         if !self.has_large_output && line.len() > 2 * DOCUMENT_MAX && !has_large_output(line) {
-            self.is_thinned = true;
+            self.has_dropped_lines = true;
             return;
         }
         self.lines += 1;
@@ -57,11 +57,12 @@ impl StatusText {
     fn end_window(&mut self) {
         let (bytes, lines) = self.window_start;
         self.has_large_output = has_large_output(&self.text[bytes..]);
-        let is_empty = || Outputs::in_text(&surroundings::without(&encoding::to_utf8(&self.text[bytes..]))).is_empty();
+        let is_empty =
+            || Outputs::from_text(&surroundings::strip_formatting(&encoding::to_utf8(&self.text[bytes..]))).is_empty();
         if !self.has_large_output && is_empty() {
             self.text.truncate(bytes);
             self.line_map.retain(|(line, _)| *line <= lines);
-            (self.lines, self.is_thinned) = (lines, true);
+            (self.lines, self.has_dropped_lines) = (lines, true);
         }
         self.window_start = (self.text.len(), self.lines);
     }

@@ -20,19 +20,19 @@ pub fn file_warnings(problems: &[(String, DocError)], lang: Lang) -> Vec<String>
     let rest: Vec<&str> = groups.iter().skip(MAX_WARNINGS).flat_map(|(_, (_, files))| files).copied().collect();
     let named = groups.iter().take(MAX_WARNINGS).map(|(problem, (_, files))| (files, problem.as_str()));
     let rest = (!rest.is_empty()).then(|| (&rest, lang.say(Strings::InputOtherProblems)));
-    named.chain(rest).map(|(files, problem)| format!("{}: {problem}", list(files, lang))).collect()
+    named.chain(rest).map(|(files, problem)| format!("{}: {problem}", format_files(files, lang))).collect()
 }
 
 /// Returns the remarks about the logs. Per-file remarks beyond the limit are replaced by a count.
 pub fn log_warnings(input: &Reading, lang: Lang) -> Vec<String> {
-    let (of_files, others): (Vec<&Said>, Vec<&Said>) =
+    let (file_remarks, others): (Vec<&Said>, Vec<&Said>) =
         input.run.remarks.iter().partition(|remark| remark.value("file").is_some());
-    let omitted = of_files.len().saturating_sub(MAX_WARNINGS);
+    let omitted = file_remarks.len().saturating_sub(MAX_WARNINGS);
     let count = (omitted > 0).then(|| Strings::InputMoreSkipped.with("count", omitted as u64));
-    of_files.into_iter().take(MAX_WARNINGS).chain(&count).chain(others).map(|remark| remark.text(lang)).collect()
+    file_remarks.into_iter().take(MAX_WARNINGS).chain(&count).chain(others).map(|remark| remark.text(lang)).collect()
 }
 
-fn list(files: &[&str], lang: Lang) -> String {
+fn format_files(files: &[&str], lang: Lang) -> String {
     if files.len() <= MAX_NAMED_FILES + 1 {
         return files.join(", ");
     }

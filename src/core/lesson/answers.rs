@@ -31,16 +31,16 @@ fn range_text(phrase: Phrase, (from, to): (Span, Span), lang: Lang) -> String {
     phrase.with("from", seconds(from)).with("to", seconds(to)).text(lang)
 }
 
-pub fn answer_labels(scenario: &Scenario, ask: usize, lang: Lang) -> Vec<AnswerLabel> {
-    let Some(question) = scenario.asks.get(ask) else { return Vec::new() };
-    let label = |index: usize, written: &str| {
-        let (monitor, range) = (monitor_named(scenario, written), range_of(written, question.at));
-        let text = match (scenario.answer_in(ask, index, lang), range, monitor) {
+pub fn answer_labels(scenario: &Scenario, ask_index: usize, lang: Lang) -> Vec<AnswerLabel> {
+    let Some(question) = scenario.asks.get(ask_index) else { return Vec::new() };
+    let label = |index: usize, source_text: &str| {
+        let (monitor, range) = (monitor_named(scenario, source_text), parse_range(source_text, question.at));
+        let text = match (scenario.answer_in(ask_index, index, lang), range, monitor) {
             (Some(translated), ..) => translated.to_owned(),
             (_, Some(range), _) => range_text(Phrase::AnswerRange, range, lang),
             (_, _, Some(mon)) => format!("mon.{}", scenario.monitors[mon.index()].name),
-            _ if written == "none" => lang.say(Phrase::AnswerNoLeader).to_owned(),
-            _ => written.to_owned(),
+            _ if source_text == "none" => lang.say(Phrase::AnswerNoLeader).to_owned(),
+            _ => source_text.to_owned(),
         };
         AnswerLabel { text, monitor, range }
     };
@@ -54,9 +54,9 @@ fn monitor_named(scenario: &Scenario, text: &str) -> Option<MonId> {
     by_rank.or_else(|| scenario.monitors.iter().position(|mon| is_named(&mon.name)).map(|index| MonId(index as u8)))
 }
 
-fn range_of(text: &str, asked: Time) -> Option<(Span, Span)> {
+fn parse_range(text: &str, asked_at: Time) -> Option<(Span, Span)> {
     let (from, to) = text.split_once("..")?;
-    let since_question = |time| parse_time(time).map(|micros| Span(micros.saturating_sub(asked.0)));
+    let since_question = |time| parse_time(time).map(|micros| Span(micros.saturating_sub(asked_at.0)));
     Some((since_question(from)?, since_question(to)?))
 }
 
@@ -70,39 +70,42 @@ pub struct Verdict {
 }
 
 impl Verdict {
-    pub fn new(scenario: &Scenario, ask: usize, chosen: Option<usize>, lang: Lang) -> Self {
-        let labels = answer_labels(scenario, ask, lang);
+    pub fn new(scenario: &Scenario, ask_index: usize, chosen: Option<usize>, lang: Lang) -> Self {
+        let labels = answer_labels(scenario, ask_index, lang);
         let join_with = |separator: Phrase, is_included: &dyn Fn(usize) -> bool| {
             let included = labels.iter().enumerate().filter(|(index, _)| is_included(*index));
             included.map(|(_, label)| label.text.as_str()).collect::<Vec<_>>().join(lang.say(separator))
         };
         let join = |is_included: &dyn Fn(usize) -> bool| join_with(Phrase::AnswerSeparator, is_included);
-        let is_right = |answer: usize| scenario.asks[ask].answers[answer].right;
-        let because = |answer: usize| scenario.because_in(ask, answer, lang);
+        let is_correct = |answer: usize| scenario.asks[ask_index].answers[answer].right;
+        let explanation = |answer: usize| scenario.because_in(ask_index, answer, lang);
         let chosen = chosen.filter(|answer| *answer < labels.len());
-        let (right, rights) = (chosen.is_some_and(is_right), join_with(Phrase::AnswerAlternative, &is_right));
+        let (right, correct_answers) =
+            (chosen.is_some_and(is_correct), join_with(Phrase::AnswerAlternative, &is_correct));
         let phrase = match chosen {
             _ if right => Phrase::VerdictCorrect,
-            None if rights.is_empty() => Phrase::QuestionWatch,
+            None if correct_answers.is_empty() => Phrase::QuestionWatch,
             None => Phrase::VerdictRevealed,
-            Some(_) if rights.is_empty() => Phrase::VerdictUngraded,
+            Some(_) if correct_answers.is_empty() => Phrase::VerdictUngraded,
             Some(_) => Phrase::VerdictIncorrect,
         };
-        let summary = phrase.with("answer", join(&|answer| Some(answer) == chosen)).with("right", &rights).text(lang);
-        let grouped = |answer: usize| {
-            let text = because(answer).filter(|text| (0..answer).all(|earlier| because(earlier) != Some(text)))?;
-            let is_wrong = !(0..labels.len()).any(|other| because(other) == Some(text) && is_right(other));
-            let (phrase, separator) = if is_wrong && !rights.is_empty() {
+        let summary =
+            phrase.with("answer", join(&|answer| Some(answer) == chosen)).with("right", &correct_answers).text(lang);
+        let grouped_explanation = |answer: usize| {
+            let text =
+                explanation(answer).filter(|text| (0..answer).all(|earlier| explanation(earlier) != Some(text)))?;
+            let is_wrong = !(0..labels.len()).any(|other| explanation(other) == Some(text) && is_correct(other));
+            let (phrase, separator) = if is_wrong && !correct_answers.is_empty() {
                 (Phrase::VerdictWrongExplanation, Phrase::AnswerAlternative)
             } else {
                 (Phrase::VerdictExplanation, Phrase::AnswerSeparator)
             };
-            let answers = join_with(separator, &|other| because(other) == Some(text));
+            let answers = join_with(separator, &|other| explanation(other) == Some(text));
             Some(phrase.with("answers", answers).with("because", text).text(lang))
         };
         let explanations = match chosen {
-            Some(answer) => because(answer).map(str::to_owned).into_iter().collect(),
-            None => (0..labels.len()).filter_map(grouped).collect(),
+            Some(answer) => explanation(answer).map(str::to_owned).into_iter().collect(),
+            None => (0..labels.len()).filter_map(grouped_explanation).collect(),
         };
         Self { right, summary, explanations }
     }
@@ -119,8 +122,8 @@ pub struct AnswerReport {
 }
 
 impl AnswerReport {
-    pub(super) fn new(scenario: &Scenario, ask: usize, answer: Option<usize>) -> Self {
-        let ask = &scenario.asks[ask];
+    pub(super) fn new(scenario: &Scenario, ask_index: usize, answer: Option<usize>) -> Self {
+        let ask = &scenario.asks[ask_index];
         let answer = answer.and_then(|answer| ask.answers.get(answer));
         Self {
             at_ms: ask.at.0 as f64 / 1_000.0,

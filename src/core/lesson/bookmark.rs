@@ -11,9 +11,9 @@ const SOLVED_TASK: &str = "solved";
 impl Lesson {
     /// One field for each question and task: the index of the chosen answer, the state of the attempt, or nothing.
     pub fn bookmark(&self, player: &Player) -> String {
-        let field = |ask| match self.attempt.as_ref().filter(|attempt| attempt.ask == ask) {
+        let field = |ask_index| match self.attempt.as_ref().filter(|attempt| attempt.ask_index == ask_index) {
             Some(attempt) => if attempt.solved { SOLVED_TASK } else { OPEN_TASK }.to_owned(),
-            None => self.chosen(ask).map(|answer| answer.to_string()).unwrap_or_default(),
+            None => self.chosen(ask_index).map(|answer| answer.to_string()).unwrap_or_default(),
         };
         let fields: Vec<String> = (0..player.scenario().asks.len()).map(field).collect();
         fields.join(SEPARATOR).trim_end_matches(SEPARATOR).to_owned()
@@ -23,20 +23,20 @@ impl Lesson {
     /// do not fit the scenario are ignored, because its author may have edited it.
     pub fn resume(&mut self, bookmark: &str, player: &mut Player) {
         let scenario = player.scenario();
-        for (ask, field) in (0..scenario.asks.len()).zip(bookmark.split(SEPARATOR)) {
-            if !scenario.is_task(ask) {
-                let answer = field.parse().ok().filter(|answer| *answer < scenario.asks[ask].answers.len());
-                self.answers.extend(answer.map(|answer| (ask, Some(answer))));
+        for (ask_index, field) in (0..scenario.asks.len()).zip(bookmark.split(SEPARATOR)) {
+            if !scenario.is_task(ask_index) {
+                let answer = field.parse().ok().filter(|answer| *answer < scenario.asks[ask_index].answers.len());
+                self.answers.extend(answer.map(|answer| (ask_index, Some(answer))));
             } else if field == OPEN_TASK || field == SOLVED_TASK {
-                let mut attempt = Attempt::new(ask);
+                let mut attempt = Attempt::new(ask_index);
                 // A change of language drops the learner's actions, so the task starts again.
                 attempt.solved = field == SOLVED_TASK && player.by_hand() > 0;
                 self.attempt = Some(attempt);
             }
         }
         // A task starts only after the last question.
-        for ask in self.steps.iter().filter_map(|step| step.question).filter(|_| self.attempt.is_some()) {
-            self.answers.entry(ask).or_insert(None);
+        for ask_index in self.steps.iter().filter_map(|step| step.question).filter(|_| self.attempt.is_some()) {
+            self.answers.entry(ask_index).or_insert(None);
         }
         self.attach(player);
     }

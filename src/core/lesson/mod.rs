@@ -94,7 +94,13 @@ pub struct Lesson {
 
 impl Lesson {
     pub fn new(scenario: &Scenario) -> Self {
-        Self { steps: steps::of(scenario), answers: BTreeMap::new(), attempt: None, looping: None, reports: Vec::new() }
+        Self {
+            steps: steps::from_scenario(scenario),
+            answers: BTreeMap::new(),
+            attempt: None,
+            looping: None,
+            reports: Vec::new(),
+        }
     }
 
     pub fn steps(&self) -> &[Step] {
@@ -109,19 +115,19 @@ impl Lesson {
 
     /// The index of the first step with an unanswered question, or else of the last step.
     pub fn last_reachable(&self) -> usize {
-        self.first_open().unwrap_or(self.steps.len().saturating_sub(1))
+        self.first_unanswered_step().unwrap_or(self.steps.len().saturating_sub(1))
     }
 
     pub fn has_unanswered(&self) -> bool {
-        self.first_open().is_some()
+        self.first_unanswered_step().is_some()
     }
 
     pub const fn is_looping(&self) -> bool {
         self.looping.is_some()
     }
 
-    fn first_open(&self) -> Option<usize> {
-        self.steps.iter().position(|step| step.question.is_some_and(|ask| !self.answers.contains_key(&ask)))
+    fn first_unanswered_step(&self) -> Option<usize> {
+        self.steps.iter().position(|step| step.question.is_some_and(|ask_index| !self.answers.contains_key(&ask_index)))
     }
 
     fn step(&self, player: &Player) -> Option<&Step> {
@@ -130,14 +136,14 @@ impl Lesson {
 
     pub fn phase(&self, player: &Player) -> Phase {
         if let Some(attempt) = &self.attempt {
-            return Phase::Task(attempt.ask, attempt.status(player));
+            return Phase::Task(attempt.ask_index, attempt.status(player));
         }
         if player.by_hand() > 0 {
             return Phase::Left;
         }
         match self.step(player).and_then(|step| step.question) {
-            Some(ask) if self.answers.contains_key(&ask) => Phase::Answered(ask),
-            Some(ask) => Phase::Question(ask),
+            Some(ask_index) if self.answers.contains_key(&ask_index) => Phase::Answered(ask_index),
+            Some(ask_index) => Phase::Question(ask_index),
             None => Phase::Note,
         }
     }
@@ -151,8 +157,8 @@ impl Lesson {
     }
 
     /// The answer that the learner chose, if any.
-    pub fn chosen(&self, ask: usize) -> Option<usize> {
-        self.answers.get(&ask).copied().flatten()
+    pub fn chosen(&self, ask_index: usize) -> Option<usize> {
+        self.answers.get(&ask_index).copied().flatten()
     }
 
     /// The questions whose verdict is shown at the current step.
@@ -195,8 +201,8 @@ impl Lesson {
 
     /// Closes the questions before `at` without an answer, so that a link or a program can seek past them.
     pub fn skip_to(&mut self, player: &mut Player, at: Time) {
-        for ask in self.steps.iter().filter(|step| step.at < at).filter_map(|step| step.question) {
-            self.answers.entry(ask).or_insert(None);
+        for ask_index in self.steps.iter().filter(|step| step.at < at).filter_map(|step| step.question) {
+            self.answers.entry(ask_index).or_insert(None);
         }
         self.hold_at_open_question(player);
     }
@@ -213,20 +219,20 @@ impl Lesson {
         if let Some(attempt) = &mut self.attempt
             && attempt.check(player)
         {
-            self.reports.push(AnswerReport::new(player.scenario(), attempt.ask, Some(0)));
+            self.reports.push(AnswerReport::new(player.scenario(), attempt.ask_index, Some(0)));
         }
         self.skip_to(player, if follows_script { now } else { Time::ZERO });
     }
 
     fn hold_at_open_question(&self, player: &mut Player) {
-        let open = self.first_open().filter(|_| self.follows_script(player));
+        let open = self.first_unanswered_step().filter(|_| self.follows_script(player));
         player.ask_from(open.map_or(Time(u64::MAX), |index| self.steps[index].at));
     }
 
     /// Prepares a new player of the same scenario: see [`Plan::restart`].
     pub fn attach(&mut self, player: &mut Player) {
-        for (ask, answer) in &self.answers {
-            answer.iter().for_each(|answer| player.play_answer(*ask, *answer));
+        for (ask_index, answer) in &self.answers {
+            answer.iter().for_each(|answer| player.play_answer(*ask_index, *answer));
         }
         if let Some(attempt) = &mut self.attempt {
             attempt.watch_goal(player);
@@ -237,12 +243,12 @@ impl Lesson {
     /// Handles a command. Returns `None`, and changes nothing, if it does not apply in the current phase.
     pub fn handle(&mut self, command: Command, player: &mut Player, playing: bool) -> Option<Plan> {
         let plan = match (command, self.phase(player)) {
-            (Command::StartTask(ask), _) => self.start_task(ask, player)?,
+            (Command::StartTask(ask_index), _) => self.start_task(ask_index, player)?,
             (Command::Return, _) => self.return_to_script(player),
             (Command::Next, Phase::Task(_, TaskStatus::Open)) => Plan { play: !task::skip_ahead(player), ..Plan::PLAY },
             (_, Phase::Task(..) | Phase::Left) => return None,
-            (Command::Next, Phase::Question(ask)) => self.answer(ask, None, player)?,
-            (Command::Answer(answer), Phase::Question(ask)) => self.answer(ask, Some(answer), player)?,
+            (Command::Next, Phase::Question(ask_index)) => self.answer(ask_index, None, player)?,
+            (Command::Answer(answer), Phase::Question(ask_index)) => self.answer(ask_index, Some(answer), player)?,
             (Command::Next, _) => self.next(player, playing)?,
             (Command::Back, _) => {
                 let at = self.step(player)?.at;
@@ -253,9 +259,11 @@ impl Lesson {
                 Plan::pause_at(self.steps[index.min(self.last_reachable())].at)
             }
             (Command::Replay, Phase::Note) => {
-                let (ask, note_at) = (*self.due_questions(player).last()?, self.step(player)?.at);
-                let stated = player.scenario().question_spec(ask).and_then(|spec| spec.replay);
-                Plan::play_from(stated.filter(|from| *from < note_at).unwrap_or(player.scenario().asks[ask].at))
+                let (ask_index, note_at) = (*self.due_questions(player).last()?, self.step(player)?.at);
+                let replay_start = player.scenario().question_spec(ask_index).and_then(|spec| spec.replay);
+                Plan::play_from(
+                    replay_start.filter(|from| *from < note_at).unwrap_or(player.scenario().asks[ask_index].at),
+                )
             }
             (Command::Loop, _) => {
                 let (from, _) = self.pending_loop(player)?;
@@ -281,21 +289,21 @@ impl Lesson {
         })
     }
 
-    fn answer(&mut self, ask: usize, answer: Option<usize>, player: &mut Player) -> Option<Plan> {
+    fn answer(&mut self, ask_index: usize, answer: Option<usize>, player: &mut Player) -> Option<Plan> {
         if let Some(answer) = answer {
-            player.scenario().asks[ask].answers.get(answer)?;
-            player.play_answer(ask, answer);
+            player.scenario().asks[ask_index].answers.get(answer)?;
+            player.play_answer(ask_index, answer);
         }
-        self.answers.insert(ask, answer);
-        self.reports.push(AnswerReport::new(player.scenario(), ask, answer));
+        self.answers.insert(ask_index, answer);
+        self.reports.push(AnswerReport::new(player.scenario(), ask_index, answer));
         // Another question may be asked at the same instant.
         Some(Plan { play: !matches!(self.phase(player), Phase::Question(_)), ..Plan::PLAY })
     }
 
-    fn start_task(&mut self, ask: usize, player: &Player) -> Option<Plan> {
+    fn start_task(&mut self, ask_index: usize, player: &Player) -> Option<Plan> {
         let scenario = player.scenario();
-        let task = scenario.asks.get(ask).filter(|_| scenario.is_task(ask) && !self.has_unanswered())?;
-        self.attempt = Some(Attempt::new(ask));
+        let task = scenario.asks.get(ask_index).filter(|_| scenario.is_task(ask_index) && !self.has_unanswered())?;
+        self.attempt = Some(Attempt::new(ask_index));
         Some(Plan { restart: true, ..Plan::play_from(task.at) })
     }
 

@@ -9,7 +9,7 @@ use crate::scenario::gallery::{Entry, GALLERY, Group, matches_query};
 use crate::text::{Lang, Phrase, Said, Strings, parse_catalog};
 
 /// The latest simulated time of a lesson's thumbnail, which limits the cost of rendering it.
-const LATEST_THUMBNAIL: Time = Time::from_ms(60_000);
+const MAX_THUMBNAIL_TIME: Time = Time::from_ms(60_000);
 
 /// Stories whose usual picture answers a question of the lesson beside them, with an earlier time in milliseconds.
 const EARLY_THUMBNAILS: [(&str, u64); 4] =
@@ -110,7 +110,7 @@ impl LearnEntry {
         match self {
             Self::Lesson(lesson) => {
                 let asks = lesson.scenario.iter().flat_map(|scenario| &scenario.asks);
-                asks.map(|ask| ask.at).fold(LATEST_THUMBNAIL, Time::min)
+                asks.map(|ask| ask.at).fold(MAX_THUMBNAIL_TIME, Time::min)
             }
             Self::Story(story) => {
                 let early = EARLY_THUMBNAILS.iter().find(|(slug, _)| *slug == story.slug);
@@ -126,11 +126,11 @@ impl LearnEntry {
     /// The learner's first guesses and solved tasks. Empty until the lesson is started.
     pub fn scores(&self, progress: &Progress) -> Vec<Said> {
         let Self::Lesson(ListedLesson { scenario: Some(scenario), path, .. }) = self else { return Vec::new() };
-        let (right, guesses) = progress.score(scenario, Some(&path.url()));
+        let (correct, guesses) = progress.score(scenario, Some(&path.url()));
         let (solved, tasks) = progress.solved_tasks(scenario, Some(&path.url()));
         let mut scores = Vec::new();
         if guesses > 0 {
-            scores.push(Phrase::CourseScore.with("right", right as u64).with("all", guesses as u64));
+            scores.push(Phrase::CourseScore.with("right", correct as u64).with("all", guesses as u64));
         }
         if tasks > 0 && (guesses + solved > 0 || self.is_finished(progress)) {
             scores.push(Strings::LearnTasks.with("n", solved as u64).with("all", tasks as u64));

@@ -30,42 +30,47 @@ impl Progress {
     }
 
     /// Records an answer, unless the question was answered before. `src` is the URL of the lesson.
-    pub fn record(&mut self, scenario: &Scenario, src: Option<&str>, ask: usize, answer: usize) {
-        let Some(answer) = scenario.asks.get(ask).and_then(|ask| ask.answers.get(answer)) else { return };
-        let first = self.guess(scenario, src, ask).unwrap_or(answer.right);
-        self.0.insert(key(scenario, src, ask), first);
+    pub fn record(&mut self, scenario: &Scenario, src: Option<&str>, ask_index: usize, answer: usize) {
+        let Some(answer) = scenario.asks.get(ask_index).and_then(|ask| ask.answers.get(answer)) else { return };
+        let first_guess = self.guess(scenario, src, ask_index).unwrap_or(answer.right);
+        self.0.insert(key(scenario, src, ask_index), first_guess);
     }
 
     /// How many first guesses in a lesson were right, and how many were made.
     pub fn score(&self, scenario: &Scenario, src: Option<&str>) -> (usize, usize) {
-        let guesses: Vec<bool> = (0..scenario.asks.len()).filter_map(|ask| self.guess(scenario, src, ask)).collect();
+        let guesses: Vec<bool> =
+            (0..scenario.asks.len()).filter_map(|ask_index| self.guess(scenario, src, ask_index)).collect();
         (guesses.iter().filter(|right| **right).count(), guesses.len())
     }
 
     /// How many tasks of a lesson are solved, and how many it has.
     pub(super) fn solved_tasks(&self, scenario: &Scenario, src: Option<&str>) -> (usize, usize) {
-        let tasks = (0..scenario.asks.len()).filter(|ask| scenario.is_task(*ask));
-        (tasks.clone().filter(|ask| self.0.contains_key(&solved_key(scenario, src, *ask))).count(), tasks.count())
+        let tasks = (0..scenario.asks.len()).filter(|ask_index| scenario.is_task(*ask_index));
+        (
+            tasks.clone().filter(|ask_index| self.0.contains_key(&solved_key(scenario, src, *ask_index))).count(),
+            tasks.count(),
+        )
     }
 
     pub(super) fn is_finished(&self, id: &str) -> bool {
         self.0.contains_key(&finished_key(id))
     }
 
-    fn guess(&self, scenario: &Scenario, src: Option<&str>, ask: usize) -> Option<bool> {
-        let built_in = src.and_then(LessonPath::parse).zip(scenario.question_id(ask));
+    fn guess(&self, scenario: &Scenario, src: Option<&str>, ask_index: usize) -> Option<bool> {
+        let built_in = src.and_then(LessonPath::parse).zip(scenario.question_id(ask_index));
         let prefix = built_in.map(|(path, id)| format!("{} {id} ", path.name));
-        let former = FORMER_WORDINGS.lines().filter_map(|line| line.strip_prefix(prefix.as_deref()?));
-        let key = key(scenario, src, ask);
+        let former_keys = FORMER_WORDINGS.lines().filter_map(|line| line.strip_prefix(prefix.as_deref()?));
+        let key = key(scenario, src, ask_index);
         // The current text also counts, so that giving a question an id keeps its guess.
-        let mut keys = [key.as_str()].into_iter().chain(former).chain([scenario.asks[ask].question.as_str()]);
+        let mut keys =
+            [key.as_str()].into_iter().chain(former_keys).chain([scenario.asks[ask_index].question.as_str()]);
         keys.find_map(|key| self.0.get(key).copied())
     }
 }
 
-pub fn record_solved(progress: &mut Progress, scenario: &Scenario, src: Option<&str>, ask: usize) {
-    if ask < scenario.asks.len() {
-        progress.0.insert(solved_key(scenario, src, ask), true);
+pub fn record_solved(progress: &mut Progress, scenario: &Scenario, src: Option<&str>, ask_index: usize) {
+    if ask_index < scenario.asks.len() {
+        progress.0.insert(solved_key(scenario, src, ask_index), true);
     }
 }
 
@@ -74,16 +79,16 @@ pub fn record_finished(progress: &mut Progress, id: &str) {
     progress.0.insert(finished_key(id), true);
 }
 
-fn solved_key(scenario: &Scenario, src: Option<&str>, ask: usize) -> String {
-    format!("solved.v1:{}", key(scenario, src, ask))
+fn solved_key(scenario: &Scenario, src: Option<&str>, ask_index: usize) -> String {
+    format!("solved.v1:{}", key(scenario, src, ask_index))
 }
 
 fn finished_key(id: &str) -> String {
     format!("finished.v1:{}", LessonPath::parse(id).map_or_else(|| id.to_owned(), |path| path.scope()))
 }
 
-fn key(scenario: &Scenario, src: Option<&str>, ask: usize) -> String {
-    let Some(id) = scenario.question_id(ask) else { return scenario.asks[ask].question.clone() };
+fn key(scenario: &Scenario, src: Option<&str>, ask_index: usize) -> String {
+    let Some(id) = scenario.question_id(ask_index) else { return scenario.asks[ask_index].question.clone() };
     let scope = src.and_then(LessonPath::parse).map_or_else(|| scenario.title.clone(), |path| path.scope());
     format!("{scope}#{id}")
 }

@@ -17,7 +17,7 @@ pub struct Step {
     pub section: Option<(Time, Time)>,
 }
 
-pub(super) fn of(scenario: &Scenario) -> Vec<Step> {
+pub(super) fn from_scenario(scenario: &Scenario) -> Vec<Step> {
     let mut steps: Vec<Step> = Vec::new();
     for (index, note) in scenario.notes.iter().enumerate() {
         // A note hides another one at the same instant.
@@ -32,8 +32,8 @@ pub(super) fn of(scenario: &Scenario) -> Vec<Step> {
         }
     }
     steps.sort_by_cached_key(|step| step.at.0);
-    let lacks_setting = steps.first().is_none_or(|first| first.at > Time::ZERO && first.note.is_none());
-    if lacks_setting && !scenario.asks.is_empty() {
+    let lacks_intro = steps.first().is_none_or(|first| first.at > Time::ZERO && first.note.is_none());
+    if lacks_intro && !scenario.asks.is_empty() {
         steps.insert(0, Step::default());
     }
     for section in &scenario.loops {
@@ -44,8 +44,8 @@ pub(super) fn of(scenario: &Scenario) -> Vec<Step> {
 
 /// Gives a loop to the first step inside it, or else to the last step before it.
 fn add_loop(steps: &mut [Step], from: Time, to: Time) {
-    let inside = steps.iter().position(|step| (from..=to).contains(&step.at));
-    let Some(index) = inside.or_else(|| steps.iter().rposition(|step| step.at < from)) else { return };
+    let first_inside = steps.iter().position(|step| (from..=to).contains(&step.at));
+    let Some(index) = first_inside.or_else(|| steps.iter().rposition(|step| step.at < from)) else { return };
     let to = steps.get(index + 1).map_or(to, |next| to.min(next.at));
     if from < to {
         steps[index].section.get_or_insert((from, to));

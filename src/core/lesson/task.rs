@@ -29,7 +29,7 @@ pub(crate) struct Solution {
 
 #[derive(Clone, Debug)]
 pub(super) struct Attempt {
-    pub(super) ask: usize,
+    pub(super) ask_index: usize,
     pub(super) solved: bool,
     /// How the task was solved. A bookmark does not restore this.
     pub(super) solution: Option<Solution>,
@@ -38,12 +38,12 @@ pub(super) struct Attempt {
 }
 
 impl Attempt {
-    pub(super) const fn new(ask: usize) -> Self {
-        Self { ask, solved: false, solution: None, error: None }
+    pub(super) const fn new(ask_index: usize) -> Self {
+        Self { ask_index, solved: false, solution: None, error: None }
     }
 
     fn goal<'a>(&self, player: &'a Player) -> &'a str {
-        let answer = player.scenario().asks.get(self.ask).and_then(|ask| ask.answers.first());
+        let answer = player.scenario().asks.get(self.ask_index).and_then(|ask_index| ask_index.answers.first());
         answer.map_or("", |answer| answer.text.trim())
     }
 
@@ -76,20 +76,22 @@ impl Attempt {
 
     fn broken_rule(&self, player: &Player) -> Option<Said> {
         let scenario = player.scenario();
-        let rules = &scenario.question_spec(self.ask)?.rules;
-        let by_user = player.script().iter().filter(|scripted| scripted.by == By::User && scripted.at <= player.now());
-        let used: Vec<&Action> = by_user.map(|scripted| &scripted.action).collect();
+        let rules = &scenario.question_spec(self.ask_index)?.rules;
+        let user_entries =
+            player.script().iter().filter(|scripted| scripted.by == By::User && scripted.at <= player.now());
+        let user_actions: Vec<&Action> = user_entries.map(|scripted| &scripted.action).collect();
         let is_allowed = |name| !rules.forbid.contains(&name) && (rules.only.is_empty() || rules.only.contains(&name));
-        if let Some(action) = used.iter().find(|action| !is_allowed(action.name())) {
+        if let Some(action) = user_actions.iter().find(|action| !is_allowed(action.name())) {
             let [.., menu_label] = action.told();
             // The label of a one-way cut names its monitors.
             let label = if menu_label == Phrase::MenuCutTo { Phrase::ToolCut } else { menu_label };
             return Some(Phrase::TaskForbidden.with("action", label));
         }
-        if let Some(limit) = rules.limit.filter(|limit| used.len() > *limit as usize) {
+        if let Some(limit) = rules.limit.filter(|limit| user_actions.len() > *limit as usize) {
             return Some(Phrase::TaskOverLimit.with("limit", u64::from(limit)));
         }
-        let missing = rules.require.iter().find(|action| !used.contains(action)).filter(|_| self.is_at_goal(player))?;
+        let missing =
+            rules.require.iter().find(|action| !user_actions.contains(action)).filter(|_| self.is_at_goal(player))?;
         Some(Phrase::TaskRequired.with("action", scenario.action_words(missing)))
     }
 }
@@ -100,7 +102,7 @@ pub(super) fn skip_ahead(player: &mut Player) -> bool {
     player.pause_at(None);
     for _ in 0..MAX_SKIP_STEPS {
         let next = player.next_at().filter(|at| *at <= until);
-        if player.stop_by(next.unwrap_or(until)) {
+        if player.advance_to_stop(next.unwrap_or(until)) {
             return true;
         }
         if next.is_none() {

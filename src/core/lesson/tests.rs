@@ -116,7 +116,7 @@ impl Session {
     }
 }
 
-fn at_the_end(text: &str, last_answer: usize) -> Session {
+fn session_at_last_step(text: &str, last_answer: usize) -> Session {
     let mut session = Session::new(text);
     session.run(&[Command::Next, Command::Answer(1), Command::Next, Command::Answer(last_answer)]);
     session
@@ -133,12 +133,12 @@ fn a_lesson_stops_at_each_step_and_reports_answers() {
     assert_eq!(session.run(&[Command::Next, Command::Next]).state(), (50_000, Phase::Note));
     assert!(!session.send(Command::Next), "it is the last step");
     let reports = session.lesson.take_reports();
-    let reports: Vec<_> = reports.iter().map(|it| (it.at_ms, it.answer.as_deref(), it.right)).collect();
+    let reports: Vec<_> = reports.iter().map(|report| (report.at_ms, report.answer.as_deref(), report.right)).collect();
     assert_eq!(reports, [(12_000.0, Some("0"), false), (31_000.0, None, false)]);
 }
 
 #[test]
-fn nothing_leads_past_an_open_question() {
+fn open_question_blocks_seeking_and_tasks() {
     let mut session = Session::new(LESSON);
     assert_eq!(session.run(&[Command::GoTo(4)]).state(), (12_000, Phase::Question(0)));
     session.player.seek(Time::from_ms(60_000));
@@ -160,7 +160,7 @@ fn back_and_replay_keep_the_answers() {
 }
 
 #[test]
-fn replay_starts_where_the_question_says_unless_that_is_after_its_note() {
+fn replay_starts_at_the_configured_time_unless_it_is_after_the_note() {
     for (replay, from) in [("20s", 20_000), ("31s", 12_000)] {
         let mut session = Session::new(&format!("monitors 3\nask 12s \"A?\" x* y\nreplay {replay}\nnote 30s \"x\""));
         session.run(&[Command::Next, Command::Answer(0)]).send(Command::Replay);
@@ -192,17 +192,17 @@ fn questions_at_one_instant_are_asked_in_turn() {
 
 #[test]
 fn the_run_plays_the_actions_of_the_chosen_answer() {
-    let leaders = [0, 1, 2].map(|answer| at_the_end(LESSON, answer).player.world().leader());
+    let leaders = [0, 1, 2].map(|answer| session_at_last_step(LESSON, answer).player.world().leader());
     assert_eq!(leaders, [Some(MonId(0)), None, Some(MonId(1))]);
 
-    let mut unasked = Player::new(read(LESSON).expect("a scenario"));
-    unasked.advance_to(Time::from_ms(50_000));
-    assert_eq!(unasked.world().leader(), Some(MonId(0)), "the default is the right answer");
+    let mut default_run = Player::new(read(LESSON).expect("a scenario"));
+    default_run.advance_to(Time::from_ms(50_000));
+    assert_eq!(default_run.world().leader(), Some(MonId(0)), "the default is the right answer");
 }
 
 #[test]
 fn the_chosen_actions_survive_a_restart_and_are_saved_once() {
-    let mut session = at_the_end(LESSON, 1);
+    let mut session = session_at_last_step(LESSON, 1);
     session.act(Action::Restart(vec![MonId(1)]));
     let saved = read(&session.player.document().to_text()).expect("a saved run");
     assert_eq!(saved.timeline(), session.player.script());
@@ -212,7 +212,7 @@ fn the_chosen_actions_survive_a_restart_and_are_saved_once() {
 
 #[test]
 fn a_reload_keeps_the_answers_and_the_run_that_they_chose() {
-    let session = at_the_end(LESSON, 1);
+    let session = session_at_last_step(LESSON, 1);
     let mut reloaded = session.reloaded(session.player.as_made());
     assert_eq!((reloaded.lesson.chosen(0), reloaded.lesson.chosen(1)), (Some(1), Some(1)));
     assert_eq!((reloaded.state(), reloaded.player.world().leader()), ((50_000, Phase::Note), None));
@@ -255,7 +255,7 @@ fn acting_leaves_the_lesson_and_returning_reopens_the_question() {
 
 #[test]
 fn a_task_is_solved_only_by_allowed_actions() {
-    let mut session = at_the_end(LESSON, 0);
+    let mut session = session_at_last_step(LESSON, 0);
     session.lesson.take_reports();
     session.send(Command::StartTask(2));
     session.act(Action::Kill(vec![MonId(0)]));
@@ -281,7 +281,7 @@ fn a_task_is_solved_only_by_allowed_actions() {
 
 #[test]
 fn skipping_ahead_in_a_task_stops_at_the_goal() {
-    let mut session = at_the_end(LESSON, 0);
+    let mut session = session_at_last_step(LESSON, 0);
     session.send(Command::StartTask(2));
     session.send(Command::Next);
     assert_eq!(session.state(), (80_000, Phase::Task(2, TaskStatus::Open)));
@@ -363,7 +363,7 @@ fn verdicts_explain_the_choice_or_each_distinct_mistake() {
 }
 
 #[test]
-fn texts_use_the_language_of_the_page_where_they_have_it() {
+fn texts_use_the_page_language_when_translated() {
     let scenario = read(LESSON).expect("a scenario");
     let texts = |lang| [scenario.title_in(lang), scenario.note_in(0, lang), scenario.question_in(0, lang)];
     assert_eq!(texts(Lang::En), ["Quiz", "Setting.", "Who leads?"]);
@@ -420,7 +420,7 @@ fn only_a_file_in_a_lessons_folder_belongs_to_a_course() {
 }
 
 #[test]
-fn the_notes_of_the_first_story_are_true_of_their_frames() {
+fn first_story_notes_match_the_simulated_state() {
     let mut player = Player::new(gallery::first());
     let mut frame = |ms| {
         player.seek(Time::from_ms(ms));

@@ -64,8 +64,8 @@ mod tests {
 
     #[test]
     fn offsets_are_bounded() {
-        let (most, least) = (ClockOffset::from_ms(i32::MAX), ClockOffset::from_ms(i32::MIN));
-        assert_eq!(most, ClockOffset::MAX);
-        assert_eq!(least.distance(most), Span::from_secs(7_200));
+        let (max, min) = (ClockOffset::from_ms(i32::MAX), ClockOffset::from_ms(i32::MIN));
+        assert_eq!(max, ClockOffset::MAX);
+        assert_eq!(min.distance(max), Span::from_secs(7_200));
     }
 }

@@ -20,8 +20,8 @@ pub trait Value {
 }
 
 macro_rules! values {
-    ($($of:ty: $value:ident => $number:expr;)*) => {
-        $(impl Value for $of {
+    ($($type:ty: $value:ident => $number:expr;)*) => {
+        $(impl Value for $type {
             fn value(self) -> i64 {
                 let $value = self;
                 $number
@@ -31,7 +31,7 @@ macro_rules! values {
 }
 
 values! {
-    bool: yes => yes.into();
+    bool: flag => flag.into();
     u8: n => n.into();
     u32: n => n.into();
     u64: n => n as i64;

@@ -149,7 +149,7 @@ impl MonMap {
     }
 
     pub fn rank_of_addr(&self, addr: Addr) -> Option<Rank> {
-        self.members.iter().position(|member| member.addr == addr).map(|place| Rank(place as u8))
+        self.members.iter().position(|member| member.addr == addr).map(|index| Rank(index as u8))
     }
 
     pub fn ranks_of(&self, names: NameSet) -> RankSet {
@@ -170,21 +170,21 @@ impl MonMap {
     }
 
     pub fn rank_of_name(&self, name: Name) -> Option<Rank> {
-        let place = self.members.iter().position(|member| member.name == name);
-        place.map(|place| Rank(place as u8))
+        let index = self.members.iter().position(|member| member.name == name);
+        index.map(|index| Rank(index as u8))
     }
 
     /// Returns the sites that have no monitor in `quorum`. Monitors without a site are ignored.
     pub fn dead_sites(&self, quorum: RankSet) -> DeadSites {
         let mut dead = DeadSites::default();
         let members = || self.members.iter().zip(0..);
-        let bit = |site: Option<Site>| site.map_or(0, |site| 1 << (site.0 & 63));
-        let alive = members()
+        let site_bit = |site: Option<Site>| site.map_or(0, |site| 1 << (site.0 & 63));
+        let live_sites = members()
             .filter(|(_, rank)| quorum.contains(Rank(*rank)))
-            .fold(0, |all, (member, _)| all | bit(member.site));
+            .fold(0, |mask, (member, _)| mask | site_bit(member.site));
         for (member, _) in members() {
-            let site = bit(member.site);
-            if site & !alive != 0 {
+            let site = site_bit(member.site);
+            if site & !live_sites != 0 {
                 dead.sites |= site;
                 dead.mons.insert(member.name);
             }
@@ -195,8 +195,12 @@ impl MonMap {
     /// Returns the subset of `mons` that are not at the tiebreaker's site.
     pub fn at_data_sites(&self, mons: NameSet) -> NameSet {
         let site_of = |name| self.members.iter().find(|m| m.name == name)?.site;
-        let without = self.rules.tiebreaker.and_then(site_of);
-        self.members.iter().filter(|m| mons.contains(m.name) && m.site != without).map(|member| member.name).collect()
+        let tiebreaker_site = self.rules.tiebreaker.and_then(site_of);
+        self.members
+            .iter()
+            .filter(|m| mons.contains(m.name) && m.site != tiebreaker_site)
+            .map(|member| member.name)
+            .collect()
     }
 
     pub fn has_name(&self, name: Name) -> bool {
@@ -212,10 +216,10 @@ impl MonMap {
     }
 
     pub fn others(&self, me: Option<Rank>) -> RankSet {
-        let mut all = RankSet::below(self.members.len());
+        let mut ranks = RankSet::below(self.members.len());
         if let Some(me) = me {
-            all.remove(me);
+            ranks.remove(me);
         }
-        all
+        ranks
     }
 }

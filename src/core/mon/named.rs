@@ -8,11 +8,11 @@ macro_rules! named {
     (
         $( #[$meta:meta] )*
         pub enum $type:ident by $method:ident -> $names:ty {
-            $( $( #[$about:meta] )* $variant:ident $( = $number:literal )? => $name:expr, )+
+            $( $( #[$attr:meta] )* $variant:ident $( = $number:literal )? => $name:expr, )+
         }
     ) => {
         $( #[$meta] )*
-        pub enum $type { $( $( #[$about] )* $variant $( = $number )?, )+ }
+        pub enum $type { $( $( #[$attr] )* $variant $( = $number )?, )+ }
 
         #[doc(hidden)]
         impl $type {

@@ -95,12 +95,12 @@ impl RankSet {
     }
 
     /// Returns the set without `removed`, with all higher ranks shifted down by one.
-    pub const fn closed_up(self, gone: Rank) -> Self {
-        if gone.0 >= 64 {
+    pub const fn closed_up(self, removed: Rank) -> Self {
+        if removed.0 >= 64 {
             return self;
         }
-        let below = (1 << gone.0) - 1;
-        Self(self.0 & below | (self.0 >> 1) & !below)
+        let low_mask = (1 << removed.0) - 1;
+        Self(self.0 & low_mask | (self.0 >> 1) & !low_mask)
     }
 
     pub fn first(self) -> Option<Rank> {
@@ -126,7 +126,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_rank_that_leaves_moves_the_higher_ones_down() {
+    fn removing_a_rank_shifts_higher_ranks_down() {
         let set: RankSet = [Rank(0), Rank(2), Rank(3), Rank(63)].into_iter().collect();
         assert_eq!(set.closed_up(Rank(2)).to_string(), "0 2 62");
         assert_eq!(set.closed_up(Rank(1)).to_string(), "0 1 2 62");

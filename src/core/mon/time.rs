@@ -38,14 +38,14 @@ impl Span {
     }
 
     /// Creates a span from seconds.
-    pub const fn from_secs(s: u64) -> Self {
-        Self(s.saturating_mul(1_000_000))
+    pub const fn from_secs(secs: u64) -> Self {
+        Self(secs.saturating_mul(1_000_000))
     }
 
     /// Multiplies by a factor given in thousandths, rounding down. Ceph's factors are decimals such as 0.6.
     #[doc(hidden)]
-    pub const fn times_milli(self, milli: u64) -> Self {
-        Self(self.0.saturating_mul(milli) / 1_000)
+    pub const fn times_milli(self, thousandths: u64) -> Self {
+        Self(self.0.saturating_mul(thousandths) / 1_000)
     }
 }
 
@@ -77,25 +77,25 @@ impl Sub for Span {
 }
 
 /// Formats microseconds as seconds with zero, three or six decimals: `12`, `12.400`, `0.000040`.
-fn seconds(us: u64, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-    let (whole, rest) = (us / 1_000_000, us % 1_000_000);
-    if rest == 0 {
-        write!(f, "{whole}")
-    } else if rest % 1_000 == 0 {
-        write!(f, "{whole}.{:03}", rest / 1_000)
+fn format_seconds(us: u64, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    let (secs, micros) = (us / 1_000_000, us % 1_000_000);
+    if micros == 0 {
+        write!(f, "{secs}")
+    } else if micros % 1_000 == 0 {
+        write!(f, "{secs}.{:03}", micros / 1_000)
     } else {
-        write!(f, "{whole}.{rest:06}")
+        write!(f, "{secs}.{micros:06}")
     }
 }
 
 impl fmt::Display for Time {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        seconds(self.0, f)
+        format_seconds(self.0, f)
     }
 }
 
 impl fmt::Display for Span {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        seconds(self.0, f)
+        format_seconds(self.0, f)
     }
 }

@@ -15,16 +15,16 @@ pub struct Breakpoint {
     /// The source text, such as `branch PROPOSE-5a mon 2`.
     pub words: String,
     /// Whether this is `branch any`, which matches every election decision.
-    any: bool,
-    never: bool,
-    what: Vec<Condition>,
-    was: bool,
+    matches_any_branch: bool,
+    is_negated: bool,
+    conditions: Vec<Condition>,
+    was_met: bool,
 }
 
 /// Rewrites text that begins with `outage >=` or `unwritable >=` to the opposite bound, which an expectation can state.
 pub(crate) fn as_upper_bound(text: &str) -> Option<String> {
-    let opposite = |name| Some([name, " <=", text.strip_prefix(name)?.trim_start().strip_prefix(">=")?].concat());
-    ["outage", "unwritable"].into_iter().find_map(opposite)
+    let flip_bound = |name| Some([name, " <=", text.strip_prefix(name)?.trim_start().strip_prefix(">=")?].concat());
+    ["outage", "unwritable"].into_iter().find_map(flip_bound)
 }
 
 impl Breakpoint {
@@ -36,44 +36,52 @@ impl Breakpoint {
     pub fn read(text: &str, scenario: &Scenario) -> Result<Self, DocError> {
         let text = text.trim();
         // The expectation parser accepts only upper bounds, so flip the operator.
-        let longer = as_upper_bound(text);
-        let any = text.strip_prefix("branch any ").map(|rest| ["branch ", Branch::Propose4.id(), " ", rest].concat());
-        let plain = longer.as_ref().or(any.as_ref());
-        let (never, what) = read_conditions(plain.map_or(text, String::as_str), scenario)?;
-        if longer.is_none()
-            && let Some(name) = what.iter().find_map(lasts)
+        let upper_bound = as_upper_bound(text);
+        let any_branch =
+            text.strip_prefix("branch any ").map(|rest| ["branch ", Branch::Propose4.id(), " ", rest].concat());
+        let rewritten = upper_bound.as_ref().or(any_branch.as_ref());
+        let (is_negated, conditions) = read_conditions(rewritten.map_or(text, String::as_str), scenario)?;
+        if upper_bound.is_none()
+            && let Some(name) = conditions.iter().find_map(duration_keyword)
         {
             return Err(DocError::new(Place::NOWHERE, Phrase::StopLonger.with("name", name)));
         }
-        Ok(Self { words: text.to_owned(), any: any.is_some(), never, what, was: false })
+        Ok(Self {
+            words: text.to_owned(),
+            matches_any_branch: any_branch.is_some(),
+            is_negated,
+            conditions,
+            was_met: false,
+        })
     }
 
-    fn is_so(&self, step: &[Event], world: &World, trace: &Trace) -> bool {
-        let one = |condition: &Condition| match condition {
-            Condition::BranchTaken(branch, mon) => step.iter().any(|event| {
-                let taken = || event.branches().any(|b| b == *branch);
-                let decides = || event.kind.is_handled() && Target::Election.is(event);
-                (mon.is_none() || event.mon == *mon) && if self.any { decides() } else { taken() }
+    fn is_met(&self, events: &[Event], world: &World, trace: &Trace) -> bool {
+        let is_true = |condition: &Condition| match condition {
+            Condition::BranchTaken(branch, mon) => events.iter().any(|event| {
+                let took_branch = || event.branches().any(|b| b == *branch);
+                let is_decision = || event.kind.is_handled() && Target::Election.matches(event);
+                (mon.is_none() || event.mon == *mon)
+                    && if self.matches_any_branch { is_decision() } else { took_branch() }
             }),
             Condition::Violation(id) => {
-                let broken = |event: &Event| {
+                let is_violation = |event: &Event| {
                     let property = Property::ALL.get(event.index as usize);
-                    let wanted = property.is_some_and(|p| id.as_ref().is_none_or(|id| p.id() == id));
-                    event.kind == EventKind::Violation && wanted
+                    let is_match = property.is_some_and(|p| id.as_ref().is_none_or(|id| p.id() == id));
+                    event.kind == EventKind::Violation && is_match
                 };
                 // `violation none` holds if this step has no violation.
-                step.iter().any(broken) == id.is_some()
+                events.iter().any(is_violation) == id.is_some()
             }
-            other => match reached(other, world) {
+            other => match threshold_time(other, world) {
                 Some(at) => at.is_some_and(|at| at <= world.now()),
                 None => holds(other, world.now(), world, trace),
             },
         };
-        self.what.iter().all(one) != self.never
+        self.conditions.iter().all(is_true) != self.is_negated
     }
 }
 
-const fn lasts(condition: &Condition) -> Option<&'static str> {
+const fn duration_keyword(condition: &Condition) -> Option<&'static str> {
     match condition {
         Condition::Outage(_) => Some("outage"),
         Condition::Unwritable(_) => Some("unwritable"),
@@ -83,7 +91,7 @@ const fn lasts(condition: &Condition) -> Option<&'static str> {
 
 /// Returns the time at which the current outage reaches the condition's duration. Returns `Some(None)` if there is no
 /// outage, and `None` for other kinds of condition.
-fn reached(condition: &Condition, world: &World) -> Option<Option<Time>> {
+fn threshold_time(condition: &Condition, world: &World) -> Option<Option<Time>> {
     let (since, span) = match condition {
         Condition::Outage(span) => (world.leaderless_since(), span),
         Condition::Unwritable(span) => (world.unwritable_since(), span),
@@ -93,47 +101,47 @@ fn reached(condition: &Condition, world: &World) -> Option<Option<Time>> {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Stops {
-    pub(super) list: Vec<Breakpoint>,
-    hit: Option<usize>,
+pub(super) struct StopConditions {
+    pub(super) breakpoints: Vec<Breakpoint>,
+    hit_index: Option<usize>,
     /// The time of the note or question at which playback pauses.
-    pub(super) note: Option<Time>,
+    pub(super) note_at: Option<Time>,
     /// The time of the unanswered question that the run cannot pass.
-    pub(super) question: Option<Time>,
+    pub(super) question_at: Option<Time>,
 }
 
-impl Stops {
+impl StopConditions {
     /// Re-evaluates the breakpoints without triggering them, so that conditions that already hold do not stop playback.
-    pub(super) fn settle(&mut self, world: &World, trace: &Trace) {
-        self.hit = None;
-        for stop in &mut self.list {
-            stop.was = stop.is_so(&[], world, trace);
+    pub(super) fn reset(&mut self, world: &World, trace: &Trace) {
+        self.hit_index = None;
+        for breakpoint in &mut self.breakpoints {
+            breakpoint.was_met = breakpoint.is_met(&[], world, trace);
         }
     }
 
     /// Checks the breakpoints against the events of one step.
-    pub(super) fn look(&mut self, step: &[Event], world: &World, trace: &Trace) {
-        self.hit = None;
-        for (place, stop) in self.list.iter_mut().enumerate() {
-            let is = stop.is_so(step, world, trace);
-            if is && !stop.was {
-                self.hit.get_or_insert(place);
+    pub(super) fn check(&mut self, events: &[Event], world: &World, trace: &Trace) {
+        self.hit_index = None;
+        for (index, breakpoint) in self.breakpoints.iter_mut().enumerate() {
+            let is_met = breakpoint.is_met(events, world, trace);
+            if is_met && !breakpoint.was_met {
+                self.hit_index.get_or_insert(index);
             }
             // A transient condition can trigger again on the next step.
-            stop.was = is && !stop.what.iter().any(passes);
+            breakpoint.was_met = is_met && !breakpoint.conditions.iter().any(is_transient);
         }
     }
 
     /// Returns the next time at which the current outage would trigger a breakpoint, if it lasts.
     pub(super) fn next_at(&self, world: &World) -> Option<Time> {
-        let conditions = self.list.iter().flat_map(|stop| &stop.what);
-        let ends = conditions.filter_map(|condition| reached(condition, world).flatten());
-        ends.filter(|at| *at > world.now()).min()
+        let conditions = self.breakpoints.iter().flat_map(|breakpoint| &breakpoint.conditions);
+        let thresholds = conditions.filter_map(|condition| threshold_time(condition, world).flatten());
+        thresholds.filter(|at| *at > world.now()).min()
     }
 }
 
 /// Returns whether the condition describes a single step rather than a lasting state.
-const fn passes(condition: &Condition) -> bool {
+const fn is_transient(condition: &Condition) -> bool {
     matches!(condition, Condition::BranchTaken(..) | Condition::Violation(_))
 }
 
@@ -144,35 +152,37 @@ impl Player {
     /// # Errors
     /// Fails if the text is invalid; see [`Breakpoint::read`].
     pub fn stop_when(&mut self, text: &str) -> Result<(), DocError> {
-        let stop = Breakpoint::read(text, &self.scenario)?;
+        let breakpoint = Breakpoint::read(text, &self.scenario)?;
         let stops = &mut self.stops;
-        if stops.list.len() < STOPS_MAX && stops.list.iter().all(|known| known.words != stop.words) {
-            stops.list.push(stop);
-            stops.settle(&self.world, &self.trace);
+        if stops.breakpoints.len() < STOPS_MAX
+            && stops.breakpoints.iter().all(|existing| existing.words != breakpoint.words)
+        {
+            stops.breakpoints.push(breakpoint);
+            stops.reset(&self.world, &self.trace);
         }
         Ok(())
     }
 
-    pub fn remove_stop(&mut self, place: usize) {
-        if place < self.stops.list.len() {
-            self.stops.list.remove(place);
-            self.stops.hit = None;
+    pub fn remove_stop(&mut self, index: usize) {
+        if index < self.stops.breakpoints.len() {
+            self.stops.breakpoints.remove(index);
+            self.stops.hit_index = None;
         }
     }
 
     pub fn stops(&self) -> &[Breakpoint] {
-        &self.stops.list
+        &self.stops.breakpoints
     }
 
     /// Returns the breakpoint that the latest step triggered, if any. The caller should then stop playback.
     pub fn stopped(&self) -> Option<&Breakpoint> {
-        self.stops.list.get(self.stops.hit?)
+        self.stops.breakpoints.get(self.stops.hit_index?)
     }
 
     /// Advances to a note or an outage breakpoint that is due by `until` and before the next event. Returns whether
     /// playback should stop.
-    pub(crate) fn stop_by(&mut self, until: Time) -> bool {
-        if self.reaches_note(until) {
+    pub(crate) fn advance_to_stop(&mut self, until: Time) -> bool {
+        if self.advance_to_note(until) {
             return true;
         }
         let Some(at) = self.stops.next_at(&self.world) else {
@@ -181,16 +191,16 @@ impl Player {
         if at > until || self.next_at().is_some_and(|next| next <= at) {
             return false;
         }
-        self.pass_time(at);
-        self.stops.look(&[], &self.world, &self.trace);
+        self.idle_until(at);
+        self.stops.check(&[], &self.world, &self.trace);
         self.version += 1;
-        self.stops.hit.is_some()
+        self.stops.hit_index.is_some()
     }
 
     /// Restores the trace around the new position after a seek, and resets the breakpoints.
-    pub(super) fn settle(&mut self) {
-        self.recall();
+    pub(super) fn finish_seek(&mut self) {
+        self.restore_trace();
         self.version += 1;
-        self.stops.settle(&self.world, &self.trace);
+        self.stops.reset(&self.world, &self.trace);
     }
 }

@@ -21,8 +21,8 @@ pub struct LeadIn {
 
 impl LeadIn {
     /// Returns `None` if the story is about startup: it has an action or a second note before the cluster has settled.
-    pub fn of(scenario: &Scenario) -> Option<Self> {
-        let phases = Phases::of(&Player::new(scenario.clone()));
+    pub fn for_scenario(scenario: &Scenario) -> Option<Self> {
+        let phases = Phases::new(&Player::new(scenario.clone()));
         let quorum = phases.all().iter().find(|phase| phase.kind == PhaseKind::Quorum)?;
         // A whole second reads better on the clock and in the URL.
         let earliest = Time(quorum.start.0.next_multiple_of(1_000_000)) + SETTLE_TIME + DURATION;

@@ -12,73 +12,76 @@ pub struct Reign {
     /// The serving leader, or `None` if map updates are blocked.
     pub leader: Option<MonId>,
     event: u32,
-    before: Span,
+    prior_blocked_time: Span,
     /// The script index of the action that caused this change, if any.
-    deed: Option<u32>,
+    action_index: Option<u32>,
 }
 
 /// The maximum number of changes kept, enough for days of flapping. At the limit, the oldest quarter is evicted.
-const REIGNS_MAX: usize = 1 << 15;
+const MAX_PERIODS: usize = 1 << 15;
 
 /// The maximum number of causal links to follow. More distant causes are not useful explanations.
-const CAUSES_MAX: usize = 200;
+const MAX_CAUSE_DEPTH: usize = 200;
 
 #[derive(Clone, Debug)]
-pub(super) struct Reigns {
-    pub(super) list: Vec<Reign>,
+pub(super) struct LeaderHistory {
+    pub(super) periods: Vec<Reign>,
     /// The latest event processed. Replayed events up to this one are ignored.
-    seen: u32,
+    last_event: u32,
 }
 
-impl Default for Reigns {
+impl Default for LeaderHistory {
     fn default() -> Self {
-        let nobody = Reign { at: Time::ZERO, leader: None, event: 0, before: Span::ZERO, deed: None };
-        Self { list: vec![nobody], seen: 0 }
+        let initial =
+            Reign { at: Time::ZERO, leader: None, event: 0, prior_blocked_time: Span::ZERO, action_index: None };
+        Self { periods: vec![initial], last_event: 0 }
     }
 }
 
-impl Reigns {
-    pub(super) fn look(&mut self, world: &World, trace: &Trace) {
-        if world.last_event() <= self.seen {
+impl LeaderHistory {
+    pub(super) fn update(&mut self, world: &World, trace: &Trace) {
+        if world.last_event() <= self.last_event {
             return;
         }
-        let first = self.seen + 1;
-        self.seen = world.last_event();
+        let first_new_event = self.last_event + 1;
+        self.last_event = world.last_event();
         let leader = world.serving();
-        if self.list.last().is_none_or(|last| last.leader != leader) {
-            if self.list.len() == REIGNS_MAX {
-                self.list.drain(..REIGNS_MAX / 4);
+        if self.periods.last().is_none_or(|last| last.leader != leader) {
+            if self.periods.len() == MAX_PERIODS {
+                self.periods.drain(..MAX_PERIODS / 4);
             }
-            self.list.push(Reign {
+            self.periods.push(Reign {
                 at: world.now(),
                 leader,
-                event: self.seen,
-                before: world.unwritable(),
-                deed: std::num::NonZeroU32::new(first).and_then(|id| deed_behind(EventId(id), trace)),
+                event: self.last_event,
+                prior_blocked_time: world.unwritable(),
+                action_index: std::num::NonZeroU32::new(first_new_event)
+                    .and_then(|id| find_causing_action(EventId(id), trace)),
             });
         }
     }
 
     fn unwritable_before(&self, at: Time) -> Span {
-        let last = self.list.partition_point(|reign| reign.at <= at).checked_sub(1).map(|last| &self.list[last]);
-        last.map_or(Span::ZERO, |reign| match reign.leader {
-            Some(_) => reign.before,
-            None => reign.before + at.since(reign.at),
+        let last =
+            self.periods.partition_point(|period| period.at <= at).checked_sub(1).map(|last| &self.periods[last]);
+        last.map_or(Span::ZERO, |period| match period.leader {
+            Some(_) => period.prior_blocked_time,
+            None => period.prior_blocked_time + at.since(period.at),
         })
     }
 
-    pub(super) fn forget_after(&mut self, last_event: u32) {
-        self.list.retain(|reign| reign.event <= last_event);
-        self.seen = self.seen.min(last_event);
+    pub(super) fn truncate(&mut self, last_event: u32) {
+        self.periods.retain(|period| period.event <= last_event);
+        self.last_event = self.last_event.min(last_event);
     }
 }
 
 /// Follows an event's causes back to an action, and returns its script index. Returns `None` if the event was routine
 /// or due to random loss.
-fn deed_behind(event: EventId, trace: &Trace) -> Option<u32> {
+fn find_causing_action(event: EventId, trace: &Trace) -> Option<u32> {
     let mut event = trace.get(event)?;
-    for _ in 0..CAUSES_MAX {
-        let behind = match (event.kind, event.timer) {
+    for _ in 0..MAX_CAUSE_DEPTH {
+        let cause = match (event.kind, event.timer) {
             (EventKind::User, _) => return Some(event.index),
             // Follow the cause of the loss, not the cause of the send.
             (EventKind::Drop, _) => event.missing,
@@ -86,7 +89,7 @@ fn deed_behind(event: EventId, trace: &Trace) -> Option<u32> {
             (EventKind::Timer, Some(Timer::LeaseRenew | Timer::Ping)) => None,
             _ => event.missing.or(event.cause),
         };
-        event = trace.get(behind?)?;
+        event = trace.get(cause?)?;
     }
     None
 }
@@ -96,10 +99,11 @@ impl Player {
     /// Returns the action that caused the current outage, if any, and the time with map updates blocked since that
     /// action.
     pub fn unwritable_because(&self) -> Option<(&Scripted, Span)> {
-        let begun = self.reigns.list.partition_point(|reign| reign.event <= self.world.last_event());
-        let reign = &self.reigns.list[begun.checked_sub(1)?];
-        let place = reign.deed.filter(|_| reign.leader.is_none())?;
-        let deed = self.timeline.entries.get(place as usize)?;
-        Some((deed, self.world.unwritable() - self.reigns.unwritable_before(deed.at)))
+        let started_count =
+            self.leader_history.periods.partition_point(|period| period.event <= self.world.last_event());
+        let period = &self.leader_history.periods[started_count.checked_sub(1)?];
+        let index = period.action_index.filter(|_| period.leader.is_none())?;
+        let action = self.timeline.entries.get(index as usize)?;
+        Some((action, self.world.unwritable() - self.leader_history.unwritable_before(action.at)))
     }
 }

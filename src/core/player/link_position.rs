@@ -12,8 +12,8 @@ use crate::sim::EventId;
 impl Player {
     /// Returns the current time and, if more events are due at that time, the number of events so far.
     pub fn moment(&self) -> (Time, Option<u32>) {
-        let more = self.next_at().is_some_and(|next| next <= self.now());
-        (self.now(), more.then(|| self.world.last_event()))
+        let has_more_due = self.next_at().is_some_and(|next| next <= self.now());
+        (self.now(), has_more_due.then(|| self.world.last_event()))
     }
 
     /// Returns a scenario that replays this run: the original, unless the user has acted.
@@ -37,10 +37,14 @@ impl Player {
 
     /// Returns the matching built-in scenario, ignoring the seed and overlays, or `None` if the user has acted.
     pub fn built_in(&self) -> Option<&'static Entry> {
-        let same = |entry: &&Entry| {
+        let is_match = |entry: &&Entry| {
             let Scenario { seed, overlays, .. } = self.scenario;
             Scenario { seed, overlays, ..entry.scenario() } == self.scenario
         };
-        GALLERY.iter().filter(|entry| entry.title() == self.scenario.title).filter(|_| self.by_hand() == 0).find(same)
+        GALLERY
+            .iter()
+            .filter(|entry| entry.title() == self.scenario.title)
+            .filter(|_| self.by_hand() == 0)
+            .find(is_match)
     }
 }

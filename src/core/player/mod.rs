@@ -32,24 +32,24 @@ use crate::sim::world::Watched;
 use crate::sim::{Event, EventId, EventKind, Trace, World};
 
 pub use breakpoints::Breakpoint;
-use breakpoints::Stops;
+use breakpoints::StopConditions;
 pub use clock::Clock;
 pub use expectations::{Met, Score};
-use history::abandoned_run::Left;
+use history::abandoned_run::AbandonedRun;
 use history::keyframes::{History, Keyframe};
 pub use history::seek::{Target, is_mark};
+use leadership::LeaderHistory;
 pub use leadership::Reign;
-use leadership::Reigns;
 use script::Timeline;
 
 /// The number of messages in flight at which a run stops, so that a message storm cannot exhaust memory.
 pub const FLIGHTS_MAX: usize = 1 << 15;
 
 /// The number of events at which a run stops, to keep event ids from overflowing.
-const EVENTS_MAX: u32 = u32::MAX - (1 << 20);
+const MAX_EVENTS: u32 = u32::MAX - (1 << 20);
 
 /// How long the last of several notes is shown. Every other note lasts until the next one.
-const LAST_NOTE: crate::mon::Span = crate::mon::Span(30_000_000);
+const LAST_NOTE_DURATION: crate::mon::Span = crate::mon::Span(30_000_000);
 
 /// Runs a [`Scenario`] in virtual time. Clone it to try different faults from the same state.
 #[derive(Clone, Debug)]
@@ -59,11 +59,11 @@ pub struct Player {
     world: World,
     trace: Trace,
     history: History,
-    reigns: Reigns,
-    stops: Stops,
-    left: Option<Left>,
+    leader_history: LeaderHistory,
+    stops: StopConditions,
+    abandoned_run: Option<AbandonedRun>,
     /// The latest time reached before seeking backward.
-    reached: Time,
+    furthest_time: Time,
     score: Score,
     version: u64,
     forks: u32,
@@ -73,12 +73,12 @@ impl Player {
     /// Creates a player at time zero. No monitor has booted yet.
     pub fn new(scenario: Scenario) -> Self {
         let mut world = World::new(&scenario.cluster());
-        let expected = scenario.expects.iter().flat_map(|expect| &expect.what);
-        expected.filter_map(expectations::stretch).for_each(|stretch| world.count(stretch));
+        let conditions = scenario.expects.iter().flat_map(|expect| &expect.what);
+        conditions.filter_map(expectations::event_filter).for_each(|filter| world.count(filter));
         let timeline = Timeline::new(&scenario);
         let score = Score::new(&scenario.expects);
         let history = History::new(&world, &score);
-        Self { trace: Trace::default(), history, score, ..Self::bare(scenario, world, timeline) }
+        Self { trace: Trace::default(), history, score, ..Self::without_history(scenario, world, timeline) }
     }
 
     /// Returns the current virtual time.
@@ -91,12 +91,12 @@ impl Player {
         while self.next_at().is_some_and(|at| at <= until) {
             self.go_on();
         }
-        self.pass_time(until);
+        self.idle_until(until);
     }
 
     /// Returns whether the simulation has stopped at its limit on events or on messages in flight.
     pub fn is_full(&self) -> bool {
-        self.world.wire().in_flight() >= FLIGHTS_MAX || self.world.last_event() >= EVENTS_MAX
+        self.world.wire().in_flight() >= FLIGHTS_MAX || self.world.last_event() >= MAX_EVENTS
     }
 
     /// Performs an action now, after any events due at this time, and returns the id of its event.
@@ -114,9 +114,9 @@ impl Player {
         let index = self.timeline.insert(Scripted { at: now, action, by: By::User });
         let event = self.world.act(&self.timeline.entries[index].action, index as u32, &mut self.trace)?;
         self.version += 1;
-        self.score.look(&self.world, &self.trace);
-        self.reigns.look(&self.world, &self.trace);
-        self.history.keep(&self.world, self.timeline.done, &self.score);
+        self.score.check_after_step(&self.world, &self.trace);
+        self.leader_history.update(&self.world, &self.trace);
+        self.history.record_if_due(&self.world, self.timeline.applied_count, &self.score);
         Ok(event)
     }
 
@@ -158,10 +158,10 @@ impl Player {
 
     pub fn note(&self) -> Option<&Note> {
         let notes = &self.scenario.notes;
-        let place = notes.iter().rposition(|note| note.at <= self.now())?;
-        let ends = place > 0 && place + 1 == notes.len();
-        let note = &notes[place];
-        (!ends || self.now().since(note.at) < LAST_NOTE).then_some(note)
+        let index = notes.iter().rposition(|note| note.at <= self.now())?;
+        let expires = index > 0 && index + 1 == notes.len();
+        let note = &notes[index];
+        (!expires || self.now().since(note.at) < LAST_NOTE_DURATION).then_some(note)
     }
 
     pub fn starting_rank(&self, mon: MonId) -> Rank {
@@ -175,7 +175,7 @@ impl Player {
 
     /// How many actions of [`Self::script`] have been performed.
     pub(crate) const fn actions_done(&self) -> usize {
-        self.timeline.done
+        self.timeline.applied_count
     }
 
     /// Returns the retained events up to the current position, without gaps. A long run keeps only the latest ones,
@@ -205,7 +205,7 @@ impl Player {
     }
 
     pub fn known_until(&self) -> Time {
-        self.now().max(self.reached)
+        self.now().max(self.furthest_time)
     }
 
     /// Returns how often known events were discarded because the run diverged before them. When the count changes, data
@@ -216,7 +216,7 @@ impl Player {
 
     /// Returns the known history of serving leaders, which starts with no leader at time zero.
     pub fn reigns(&self) -> &[Reign] {
-        &self.reigns.list
+        &self.leader_history.periods
     }
 
     pub fn event(&self, id: EventId) -> Option<&Event> {
@@ -229,8 +229,8 @@ impl Player {
 
     /// Returns the last action other than a boot, and the time with map updates blocked since then.
     pub fn last_deed(&self) -> Option<(&Scripted, crate::mon::Span)> {
-        let (index, leaderless) = self.world.last_deed()?;
-        Some((self.timeline.entries.get(index as usize)?, leaderless))
+        let (index, blocked_time) = self.world.last_deed()?;
+        Some((self.timeline.entries.get(index as usize)?, blocked_time))
     }
 
     pub const fn score(&self) -> &Score {
@@ -248,14 +248,14 @@ impl Player {
             return None;
         }
         let next = self.world.next_at().into_iter().chain(self.timeline.next_at()).min();
-        next.filter(|at| self.stops.question.is_none_or(|asked| *at <= asked))
+        next.filter(|at| self.stops.question_at.is_none_or(|question_at| *at <= question_at))
     }
 
     // Stepping
 
     /// Advances to the next event and returns its id, or `None` if there is none within ten minutes.
     pub fn step(&mut self) -> Option<EventId> {
-        let limit = self.now() + history::seek::SEARCH_SPAN;
+        let limit = self.now() + history::seek::MAX_SEARCH_SPAN;
         loop {
             match self.go_on()? {
                 None if self.now() > limit => return None,
@@ -269,29 +269,29 @@ impl Player {
     /// attempt, and `None` if the run cannot advance.
     pub fn go_on(&mut self) -> Option<Option<EventId>> {
         let at = self.next_at()?;
-        let before = self.world.last_event();
+        let previous_event = self.world.last_event();
         // Resolve the expectations due before this step, while the world is still unchanged.
-        self.score.decide(|due| due < at, &self.world, &self.trace);
-        self.score.look_before(at, &self.world, &self.trace);
+        self.score.resolve_due(|due| due < at, &self.world, &self.trace);
+        self.score.check_leases_before(at, &self.world, &self.trace);
         let event = if self.world.next_at().is_some_and(|next| next <= at) {
             self.world.step(&mut self.trace)
         } else {
-            self.perform(at)
+            self.apply_next_action(at)
         };
         self.version += 1;
-        self.score.look(&self.world, &self.trace);
-        self.reigns.look(&self.world, &self.trace);
-        if !self.stops.list.is_empty() {
-            self.stops.look(self.trace.between(before, self.world.last_event()), &self.world, &self.trace);
+        self.score.check_after_step(&self.world, &self.trace);
+        self.leader_history.update(&self.world, &self.trace);
+        if !self.stops.breakpoints.is_empty() {
+            self.stops.check(self.trace.between(previous_event, self.world.last_event()), &self.world, &self.trace);
         }
-        self.history.keep(&self.world, self.timeline.done, &self.score);
+        self.history.record_if_due(&self.world, self.timeline.applied_count, &self.score);
         Some(event)
     }
 
     /// Applies the script's next action, which is due at `at`.
-    fn perform(&mut self, at: Time) -> Option<EventId> {
+    fn apply_next_action(&mut self, at: Time) -> Option<EventId> {
         self.world.wait_until(at);
-        let index = self.timeline.done as u32;
+        let index = self.timeline.applied_count as u32;
         let scripted = self.timeline.advance()?;
         if scripted.by == By::User {
             self.score.void_from(at);
@@ -301,11 +301,11 @@ impl Player {
     }
 
     /// Advances the time to `until`, or to an earlier open question. No event may be due before then.
-    fn pass_time(&mut self, until: Time) {
-        let until = self.stops.question.map_or(until, |asked| until.min(asked));
+    fn idle_until(&mut self, until: Time) {
+        let until = self.stops.question_at.map_or(until, |question_at| until.min(question_at));
         if until > self.world.now() {
             self.world.wait_until(until);
-            self.score.decide(|due| due <= until, &self.world, &self.trace);
+            self.score.resolve_due(|due| due <= until, &self.world, &self.trace);
         }
     }
 
@@ -313,27 +313,28 @@ impl Player {
 
     /// Returns the user's latest action, which [`Self::undo`] would revert.
     pub fn last_by_user(&self) -> Option<&Scripted> {
-        self.timeline.entries[..self.timeline.done].iter().rev().find(|entry| entry.by == By::User)
+        self.timeline.entries[..self.timeline.applied_count].iter().rev().find(|entry| entry.by == By::User)
     }
 
     /// Reverts the user's latest action, and moves to just before it. Returns `false` if there is none.
     pub fn undo(&mut self) -> bool {
-        let Some(place) = self.timeline.entries[..self.timeline.done].iter().rposition(|entry| entry.by == By::User)
+        let Some(index) =
+            self.timeline.entries[..self.timeline.applied_count].iter().rposition(|entry| entry.by == By::User)
         else {
             return false;
         };
-        let at = self.timeline.entries[place].at;
-        self.travel(|world, done| world.now() <= at && done <= place);
-        while self.timeline.done < place && self.next_at().is_some_and(|next| next <= at) {
+        let at = self.timeline.entries[index].at;
+        self.restore_keyframe(|world, applied_count| world.now() <= at && applied_count <= index);
+        while self.timeline.applied_count < index && self.next_at().is_some_and(|next| next <= at) {
             self.go_on();
         }
-        while self.world.next_at().is_some_and(|next| next <= at) && self.timeline.done == place {
+        while self.world.next_at().is_some_and(|next| next <= at) && self.timeline.applied_count == index {
             self.go_on();
         }
-        self.pass_time(at);
+        self.idle_until(at);
         // The action is now pending, so forking removes it.
         self.fork();
-        self.settle();
+        self.finish_seek();
         true
     }
 
@@ -345,12 +346,12 @@ impl Player {
         if !self.trace.get(id)?.kind.is_handled() {
             return None;
         }
-        let mut past = self.replay(self.history.latest(|frame| frame.world.last_event() < id.get()), Trace::off());
-        past.world.watch(id);
-        while past.world.last_event() < id.get() {
-            past.go_on()?;
+        let mut replay = self.replay(self.history.latest(|frame| frame.world.last_event() < id.get()), Trace::off());
+        replay.world.watch(id);
+        while replay.world.last_event() < id.get() {
+            replay.go_on()?;
         }
-        past.world.watched()
+        replay.world.watched()
     }
 
     /// Returns the events that will occur up to `until` without further user actions.
@@ -360,7 +361,7 @@ impl Player {
 
     /// Returns a copy of the run advanced through the events up to `until`, without its scenario or history.
     pub fn ahead(&self, until: Time) -> Self {
-        let mut future = Self::bare(Scenario::of(0), self.world.clone(), self.timeline.clone());
+        let mut future = Self::without_history(Scenario::of(0), self.world.clone(), self.timeline.clone());
         future.trace = Trace::default();
         while future.next_at().is_some_and(|at| at <= until) {
             future.go_on();
@@ -375,29 +376,29 @@ impl Player {
 
     /// The time of the unanswered question that the run cannot pass.
     pub(crate) const fn question_time(&self) -> Option<Time> {
-        self.stops.question
+        self.stops.question_at
     }
 
     /// Creates a player that resumes from a keyframe. Its scenario is empty, so it has no monitor names.
-    fn replay(&self, from: &Keyframe, trace: Trace) -> Self {
-        let mut past = Self::bare(Scenario::of(0), from.world.clone(), self.timeline.clone());
-        past.timeline.done = from.done;
-        past.trace = trace;
-        past.trace.begin_after(from.world.last_event());
-        past
+    fn replay(&self, keyframe: &Keyframe, trace: Trace) -> Self {
+        let mut replay = Self::without_history(Scenario::of(0), keyframe.world.clone(), self.timeline.clone());
+        replay.timeline.applied_count = keyframe.applied_count;
+        replay.trace = trace;
+        replay.trace.begin_after(keyframe.world.last_event());
+        replay
     }
 
-    fn bare(scenario: Scenario, world: World, timeline: Timeline) -> Self {
+    fn without_history(scenario: Scenario, world: World, timeline: Timeline) -> Self {
         Self {
             scenario,
             timeline,
             world,
             trace: Trace::off(),
             history: History::default(),
-            reigns: Reigns::default(),
-            stops: Stops::default(),
-            left: None,
-            reached: Time::ZERO,
+            leader_history: LeaderHistory::default(),
+            stops: StopConditions::default(),
+            abandoned_run: None,
+            furthest_time: Time::ZERO,
             score: Score::default(),
             version: 0,
             forks: 0,

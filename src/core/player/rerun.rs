@@ -5,60 +5,60 @@ use crate::scenario::settings::{Left, Settings};
 use crate::scenario::{Action, By, Scenario, Scripted};
 
 /// The maximum events simulated to validate a story. The longest built-in scenario needs a tenth of this.
-const EVENTS_MOST: u32 = 200_000;
+const MAX_VALIDATION_EVENTS: u32 = 200_000;
 
 #[doc(hidden)]
 impl Player {
     pub fn by_hand(&self) -> usize {
-        self.script().iter().filter(is_by_hand).count()
+        self.script().iter().filter(is_user_action).count()
     }
 
     /// Returns a scenario that restarts this run with new settings, and a summary of the parts that had to be removed.
     /// The story is kept only if its expectations still hold. Returns `None` if the settings are invalid.
-    pub fn again(&self, settings: &Settings, with_deeds: bool) -> Option<(Scenario, Left)> {
-        let (mut scenario, mut left) = settings.apply(&self.begun_anew(with_deeds))?;
-        if !story_holds(&scenario) {
-            left.story |= scenario.forget_story();
+    pub fn again(&self, settings: &Settings, keep_user_actions: bool) -> Option<(Scenario, Left)> {
+        let (mut scenario, mut removed) = settings.apply(&self.begun_anew(keep_user_actions))?;
+        if !is_story_valid(&scenario) {
+            removed.story |= scenario.forget_story();
         }
-        Some((scenario, left))
+        Some((scenario, removed))
     }
 
     /// Returns this run's scenario, with or without the user's actions.
-    pub fn begun_anew(&self, with_deeds: bool) -> Scenario {
-        let boots = |deed: &&Scripted| is_by_hand(deed) && matches!(deed.action, Action::Boot(_));
-        if with_deeds && self.script().iter().any(|deed| boots(&deed)) {
+    pub fn begun_anew(&self, keep_user_actions: bool) -> Scenario {
+        let is_user_boot = |entry: &&Scripted| is_user_action(entry) && matches!(entry.action, Action::Boot(_));
+        if keep_user_actions && self.script().iter().any(|entry| is_user_boot(&entry)) {
             // A `boot` action disables the implicit boot of all monitors, so write out the full script.
             return self.document();
         }
         let mut scenario = self.scenario.clone();
-        scenario.script.retain(|one| one.by == By::Author);
-        if with_deeds {
-            scenario.script.extend(self.script().iter().filter(is_by_hand).cloned());
-            scenario.script.sort_by_cached_key(|one| one.at.0);
+        scenario.script.retain(|entry| entry.by == By::Author);
+        if keep_user_actions {
+            scenario.script.extend(self.script().iter().filter(is_user_action).cloned());
+            scenario.script.sort_by_cached_key(|entry| entry.at.0);
         }
         scenario
     }
 }
 
-fn is_by_hand(one: &&Scripted) -> bool {
-    one.by == By::User
+fn is_user_action(entry: &&Scripted) -> bool {
+    entry.by == By::User
 }
 
 /// Returns whether no expectation of the story fails. Those that user actions void do not count.
-fn story_holds(scenario: &Scenario) -> bool {
+fn is_story_valid(scenario: &Scenario) -> bool {
     if scenario.notes.is_empty() && scenario.asks.is_empty() {
         return true;
     }
-    let Some(last) = scenario.expects.iter().map(|expect| expect.when.time()).max() else {
+    let Some(last_deadline) = scenario.expects.iter().map(|expect| expect.when.time()).max() else {
         return true;
     };
     let mut player = Player::new(scenario.clone());
-    while player.next_at().is_some_and(|at| at <= last) {
+    while player.next_at().is_some_and(|at| at <= last_deadline) {
         player.go_on();
-        if player.world.last_event() > EVENTS_MOST {
+        if player.world.last_event() > MAX_VALIDATION_EVENTS {
             return false;
         }
     }
-    player.advance_to(last);
-    player.score().rows().iter().all(|(_, met)| *met != Met::No)
+    player.advance_to(last_deadline);
+    player.score().rows().iter().all(|(_, status)| *status != Met::No)
 }

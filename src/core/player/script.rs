@@ -8,38 +8,38 @@ use crate::scenario::{By, Scenario, Scripted};
 pub struct Timeline {
     pub(crate) entries: Vec<Scripted>,
     /// The number of entries applied so far.
-    pub(crate) done: usize,
+    pub(crate) applied_count: usize,
     /// Changes whenever the entries do.
     pub(super) revision: u32,
 }
 
 impl Timeline {
     pub fn new(scenario: &Scenario) -> Self {
-        Self { entries: scenario.timeline(), done: 0, revision: 0 }
+        Self { entries: scenario.timeline(), applied_count: 0, revision: 0 }
     }
 
     pub fn next_at(&self) -> Option<Time> {
-        self.entries.get(self.done).map(|entry| entry.at)
+        self.entries.get(self.applied_count).map(|entry| entry.at)
     }
 
     pub(super) fn advance(&mut self) -> Option<Scripted> {
-        let entry = self.entries.get(self.done)?.clone();
-        self.done += 1;
+        let entry = self.entries.get(self.applied_count)?.clone();
+        self.applied_count += 1;
         Some(entry)
     }
 
     /// Inserts an entry at the current position, marks it as applied, and returns its index.
     pub(super) fn insert(&mut self, entry: Scripted) -> usize {
         self.revision += 1;
-        self.entries.insert(self.done, entry);
-        self.done += 1;
-        self.done - 1
+        self.entries.insert(self.applied_count, entry);
+        self.applied_count += 1;
+        self.applied_count - 1
     }
 
     /// Replaces entries that have not been applied yet.
     pub(super) fn replace_pending(&mut self, old: &[Scripted], new: Vec<Scripted>) {
         self.revision += 1;
-        let mut pending = self.entries.split_off(self.done);
+        let mut pending = self.entries.split_off(self.applied_count);
         for entry in old {
             if let Some(index) = pending.iter().rposition(|other| other == entry) {
                 pending.remove(index);
@@ -51,13 +51,13 @@ impl Timeline {
     }
 
     /// Removes the user's pending actions, and keeps the author's.
-    pub(super) fn drop_later_by_users(&mut self) {
+    pub(super) fn remove_pending_user_actions(&mut self) {
         self.revision += 1;
-        let mut place = 0;
-        let done = self.done;
+        let mut position = 0;
+        let applied_count = self.applied_count;
         self.entries.retain(|entry| {
-            place += 1;
-            place <= done || entry.by == By::Author
+            position += 1;
+            position <= applied_count || entry.by == By::Author
         });
     }
 }

@@ -20,14 +20,14 @@ impl Player {
     /// advance of the clock.
     pub fn wait_at_next_note(&mut self, after: Time) -> Option<Time> {
         let now = self.now().max(after);
-        let asked = self.scenario.asks.iter().map(|ask| ask.at);
-        self.stops.note = self.steps().chain(asked).filter(|at| *at > now).min();
-        self.stops.note
+        let question_times = self.scenario.asks.iter().map(|ask| ask.at);
+        self.stops.note_at = self.steps().chain(question_times).filter(|at| *at > now).min();
+        self.stops.note_at
     }
 
     /// Blocks the run at the first question at or after `from`, so that the answer cannot be revealed.
     pub fn ask_from(&mut self, from: Time) {
-        self.stops.question = self.scenario.asks.iter().map(|ask| ask.at).find(|at| *at >= from);
+        self.stops.question_at = self.scenario.asks.iter().map(|ask| ask.at).find(|at| *at >= from);
     }
 
     /// The current note in `lang`.
@@ -37,12 +37,12 @@ impl Player {
 
     /// Sets or clears the time at which playback pauses.
     pub(crate) const fn pause_at(&mut self, at: Option<Time>) {
-        self.stops.note = at;
+        self.stops.note_at = at;
     }
 
     /// Plays the actions of `answer` in place of the default ones. The run must not be past the question.
-    pub(crate) fn play_answer(&mut self, ask: usize, answer: usize) {
-        let script = |answer| self.scenario.answer_script(ask, answer).to_vec();
+    pub(crate) fn play_answer(&mut self, question: usize, answer: usize) {
+        let script = |answer| self.scenario.answer_script(question, answer).to_vec();
         let (default, chosen) = (script(None), script(Some(answer)));
         if default != chosen {
             self.fork();
@@ -52,15 +52,15 @@ impl Player {
     }
 
     /// Advances to the pending note if it is due by `until` and before the next event. Returns whether it did.
-    pub(super) fn reaches_note(&mut self, until: Time) -> bool {
-        let Some(at) = self.stops.note.filter(|at| *at <= until) else {
+    pub(super) fn advance_to_note(&mut self, until: Time) -> bool {
+        let Some(at) = self.stops.note_at.filter(|at| *at <= until) else {
             return false;
         };
         if self.next_at().is_some_and(|next| next <= at) {
             return false;
         }
-        self.pass_time(at);
-        self.stops.note = None;
+        self.idle_until(at);
+        self.stops.note_at = None;
         self.version += 1;
         true
     }
@@ -87,13 +87,13 @@ mod tests {
     }
 
     #[test]
-    fn playing_stops_at_each_note_with_what_happens_there_done() {
+    fn playback_pauses_at_each_note_after_its_events() {
         let mut player = Player::new(gallery::first());
         let steps: Vec<Time> = player.steps().collect();
         assert!(steps.len() > 3);
-        for (place, at) in steps.iter().enumerate().skip(1) {
+        for (index, at) in steps.iter().enumerate().skip(1) {
             assert_eq!(play(&mut player), *at);
-            assert_eq!(player.step_told(), Some(place));
+            assert_eq!(player.step_told(), Some(index));
             assert!(player.next_at().is_none_or(|next| next > *at));
         }
     }
@@ -110,23 +110,23 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_known_of_the_time_after_a_question() {
+    fn the_run_cannot_pass_an_open_question() {
         let text = "monitors 3\nat 12s kill 0\nask 12s \"Who leads next?\" 0 1*\nask 40s \"And now?\" 1* 2";
         let mut player = Player::new(read(text).expect("a scenario"));
         player.ask_from(Time::ZERO);
-        let asked = Time::from_ms(12_000);
+        let question_at = Time::from_ms(12_000);
         player.seek(Time::from_ms(60_000));
-        assert_eq!((player.now(), player.known_until()), (asked, asked));
+        assert_eq!((player.now(), player.known_until()), (question_at, question_at));
         assert_eq!((player.step(), player.next_of(crate::player::Target::Election)), (None, None));
-        assert_eq!((player.now(), player.next_at()), (asked, None));
+        assert_eq!((player.now(), player.next_at()), (question_at, None));
         assert!(player.world().leader().is_none(), "what is done then is done");
-        player.ask_from(asked + crate::mon::Span(1));
+        player.ask_from(question_at + crate::mon::Span(1));
         assert_eq!(play(&mut player), Time::from_ms(40_000));
         assert_eq!(player.world().leader(), Some(crate::mon::MonId(1)));
     }
 
     #[test]
-    fn nobody_is_kept_waiting_where_no_note_is_left() {
+    fn playback_does_not_pause_without_notes() {
         let mut player = Player::new(read("monitors 3\nat 0s boot").expect("a scenario"));
         player.wait_at_next_note(Time::ZERO);
         let mut clock = Clock::default();

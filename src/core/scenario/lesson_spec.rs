@@ -69,7 +69,7 @@ impl QuestionKind {
     /// Infers the kind of a question. It is a task if its only answer is correct and looks like a condition.
     pub(super) fn infer(ask: &Ask) -> Self {
         match &ask.answers[..] {
-            [only] if only.right && only.text.contains([' ', '_']) => Self::Task,
+            [answer] if answer.right && answer.text.contains([' ', '_']) => Self::Task,
             _ => Self::Choice,
         }
     }
@@ -116,46 +116,46 @@ impl Scenario {
     }
 
     pub fn note_in(&self, note: usize, lang: Lang) -> &str {
-        let written = || self.notes.get(note).map_or("", |note| lang.told(&note.text));
-        translation(self.lesson.notes.get(&note), lang).unwrap_or_else(written)
+        let original = || self.notes.get(note).map_or("", |note| lang.told(&note.text));
+        translation(self.lesson.notes.get(&note), lang).unwrap_or_else(original)
     }
 
-    pub fn question_in(&self, ask: usize, lang: Lang) -> &str {
-        let written = || self.asks.get(ask).map_or("", |ask| &ask.question);
-        translation(self.question_spec(ask).map(|spec| &spec.question), lang).unwrap_or_else(written)
+    pub fn question_in(&self, question: usize, lang: Lang) -> &str {
+        let original = || self.asks.get(question).map_or("", |ask| &ask.question);
+        translation(self.question_spec(question).map(|spec| &spec.question), lang).unwrap_or_else(original)
     }
 
     /// Returns the translated label of an answer, if there is one.
-    pub(crate) fn answer_in(&self, ask: usize, answer: usize, lang: Lang) -> Option<&str> {
-        translation(self.answer_spec(ask, answer).map(|spec| &spec.text), lang)
+    pub(crate) fn answer_in(&self, question: usize, answer: usize, lang: Lang) -> Option<&str> {
+        translation(self.answer_spec(question, answer).map(|spec| &spec.text), lang)
     }
 
-    pub fn because_in(&self, ask: usize, answer: usize, lang: Lang) -> Option<&str> {
-        let written = self.asks.get(ask)?.answers.get(answer)?.because.as_deref()?;
-        Some(translation(self.answer_spec(ask, answer).map(|spec| &spec.because), lang).unwrap_or(written))
+    pub fn because_in(&self, question: usize, answer: usize, lang: Lang) -> Option<&str> {
+        let original = self.asks.get(question)?.answers.get(answer)?.because.as_deref()?;
+        Some(translation(self.answer_spec(question, answer).map(|spec| &spec.because), lang).unwrap_or(original))
     }
 
-    pub fn question_id(&self, ask: usize) -> Option<&str> {
-        self.question_spec(ask)?.id.as_deref()
+    pub fn question_id(&self, question: usize) -> Option<&str> {
+        self.question_spec(question)?.id.as_deref()
     }
 
-    pub fn is_task(&self, ask: usize) -> bool {
-        let stated = self.question_spec(ask).and_then(|spec| spec.kind);
-        stated.or_else(|| self.asks.get(ask).map(QuestionKind::infer)) == Some(QuestionKind::Task)
+    pub fn is_task(&self, question: usize) -> bool {
+        let explicit_kind = self.question_spec(question).and_then(|spec| spec.kind);
+        explicit_kind.or_else(|| self.asks.get(question).map(QuestionKind::infer)) == Some(QuestionKind::Task)
     }
 
-    pub(crate) fn question_spec(&self, ask: usize) -> Option<&QuestionSpec> {
-        self.lesson.questions.get(&ask)
+    pub(crate) fn question_spec(&self, question: usize) -> Option<&QuestionSpec> {
+        self.lesson.questions.get(&question)
     }
 
-    fn answer_spec(&self, ask: usize, answer: usize) -> Option<&AnswerSpec> {
-        self.question_spec(ask)?.answers.get(&answer)
+    fn answer_spec(&self, question: usize, answer: usize) -> Option<&AnswerSpec> {
+        self.question_spec(question)?.answers.get(&answer)
     }
 
     /// Returns the actions of `answer`. Defaults to the first correct answer, which a run plays unless another is
     /// chosen.
-    pub(crate) fn answer_script(&self, ask: usize, answer: Option<usize>) -> &[Scripted] {
-        let answer = answer.or_else(|| self.asks.get(ask)?.answers.iter().position(|answer| answer.right));
-        answer.and_then(|answer| self.answer_spec(ask, answer)).map_or(&[], |spec| &spec.script)
+    pub(crate) fn answer_script(&self, question: usize, answer: Option<usize>) -> &[Scripted] {
+        let answer = answer.or_else(|| self.asks.get(question)?.answers.iter().position(|answer| answer.right));
+        answer.and_then(|answer| self.answer_spec(question, answer)).map_or(&[], |spec| &spec.script)
     }
 }

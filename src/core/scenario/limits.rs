@@ -6,8 +6,8 @@ use crate::text::Phrase;
 
 pub const DOCUMENT_MAX: usize = 1 << 20;
 pub const MONS_MAX: u64 = MONITORS_MAX as u64;
-pub const TIME_MAX: u64 = 10 * 24 * HOUR;
-pub const LATENCY_MAX: u64 = HOUR;
+pub const TIME_MAX: u64 = 10 * 24 * HOUR_US;
+pub const LATENCY_MAX: u64 = HOUR_US;
 pub const ORDINAL_MAX: u64 = 1_000_000_000;
 pub const PERIOD_MIN: u64 = 1_000;
 /// The highest election or monmap epoch. It leaves ample room to increment an epoch without overflow.
@@ -20,16 +20,16 @@ pub const CHANGES_MAX: usize = 8;
 pub const TITLE_MAX: usize = 200;
 pub const NOTE_MAX: usize = 2_000;
 pub const NAME_MAX: usize = 64;
-pub const OPTION_SPAN: (u64, u64) = (10_000, 24 * HOUR);
+pub const OPTION_SPAN: (u64, u64) = (10_000, 24 * HOUR_US);
 pub const OPTION_FACTOR: (u64, u64) = (10, 1_000_000);
 pub const OPTION_COUNT: (u64, u64) = (0, 1_000_000_000);
 /// The minimum and maximum score margin, in millionths.
 pub const OPTION_MARGIN: (u64, u64) = (0, 100_000_000);
 
-const HOUR: u64 = 3_600_000_000;
+const HOUR_US: u64 = 3_600_000_000;
 
 /// Returns the scale from an option's written value to its stored value, and the inclusive range of stored values.
-pub(crate) const fn of_option(unit: Unit) -> (u32, (u64, u64)) {
+pub(crate) const fn option_scale_and_range(unit: Unit) -> (u32, (u64, u64)) {
     match unit {
         Unit::Seconds => (1_000_000, OPTION_SPAN),
         Unit::Factor => (1_000, OPTION_FACTOR),
@@ -41,6 +41,6 @@ pub(crate) const fn of_option(unit: Unit) -> (u32, (u64, u64)) {
     }
 }
 
-pub(crate) const fn in_words(micros: u64) -> Phrase {
+pub(crate) const fn describe_time_limit(micros: u64) -> Phrase {
     if micros == LATENCY_MAX { Phrase::DocHour } else { Phrase::DocDays }
 }

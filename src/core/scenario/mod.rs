@@ -8,26 +8,26 @@
 //! Both formats are parsed into the same value tree, which a single reader converts to a [`Scenario`]. Errors carry a
 //! line and column, and for JSON also a path. Ceph's output is parsed in `input`.
 
+mod anonymize;
+mod ceph_limits;
 pub mod format;
 pub mod gallery;
 pub(crate) mod lesson_spec;
 pub mod limits;
 pub mod links;
 mod model;
-mod neutral;
 mod overlays;
 mod rank_order;
 pub(crate) mod recovery;
-mod refused;
 mod remarks;
 pub mod settings;
 pub mod syntax;
 mod variant;
 
 pub use crate::compat::scenario::*;
+pub(crate) use anonymize::{is_placeholder_name, placeholder_name};
 pub use format::read::read_action;
 pub use model::*;
-pub(crate) use neutral::{is_placeholder_name, placeholder_name};
 pub use overlays::{Overlay, Overlays};
 pub use rank_order::*;
 pub use syntax::error::{DocError, Mistake, Place};
@@ -42,7 +42,7 @@ use crate::text::Phrase;
 /// expanded and the user's actions are added.
 pub const SAVED_MAX: usize = 32 << 20;
 /// The latest time in a saved run, in microseconds. An interactive run can continue far beyond `limits::TIME_MAX`.
-const SAVED_TIME_MAX: u64 = 10_000 * limits::TIME_MAX;
+const MAX_SAVED_TIME_US: u64 = 10_000 * limits::TIME_MAX;
 
 /// Checks the size of a document. Returns its text without a byte order mark, or `None` if it is JSON.
 fn text_format(document: &str) -> Result<Option<&str>, DocError> {
@@ -64,9 +64,9 @@ pub(crate) fn parse(document: &str) -> Result<Scenario, DocError> {
     }
     let mut cursor = Cursor::new(document.trim_start_matches('\u{feff}'));
     let value = syntax::json::parse_value(&mut cursor)?;
-    cursor.skip_blanks();
+    cursor.skip_whitespace();
     if cursor.peek().is_some() {
-        return Err(DocError::expected(cursor.place, Phrase::DocAfterEnd, Phrase::DocItsEnd));
+        return Err(DocError::expected(cursor.position, Phrase::DocAfterEnd, Phrase::DocItsEnd));
     }
     parse_value(&value)
 }
@@ -88,13 +88,13 @@ pub(crate) fn first_statement(document: &str) -> Option<&str> {
 /// with `never`, and the conditions.
 pub fn read_conditions(text: &str, scenario: &Scenario) -> Result<(bool, Vec<Condition>), DocError> {
     let line = ["expect by 0s ", &text.replace('\n', " ")].concat();
-    let read = format::text::parse(&line).and_then(|value| format::read::conditions(&value, scenario));
-    read.map_err(|error| error.without_path().at(Place::NOWHERE))
+    let result = format::text::parse(&line).and_then(|value| format::read::conditions(&value, scenario));
+    result.map_err(|error| error.without_path().at(Place::NOWHERE))
 }
 
 /// Parses the arguments of a `compare` line, such as `option mon_lease 2s` or `at 12s kill 0`.
 pub fn read_change(text: &str, scenario: &Scenario) -> Result<Change, DocError> {
     let line = ["compare ", &text.replace('\n', " ")].concat();
-    let read = format::text::parse(&line).and_then(|value| format::read::change(&value, scenario));
-    read.map_err(|error| error.without_path().at(Place::NOWHERE))
+    let result = format::text::parse(&line).and_then(|value| format::read::change(&value, scenario));
+    result.map_err(|error| error.without_path().at(Place::NOWHERE))
 }

@@ -108,8 +108,8 @@ named! {
 }
 
 impl From<BadAction> for Said {
-    fn from(bad: BadAction) -> Self {
-        let (phrase, mon) = match bad {
+    fn from(error: BadAction) -> Self {
+        let (phrase, mon) = match error {
             BadAction::Unknown(mon) => (Phrase::BadUnknown, mon),
             BadAction::SelfLink(mon) => (Phrase::BadSelfLink, mon),
             BadAction::Twice(mon) => (Phrase::BadTwice, mon),
@@ -163,18 +163,18 @@ impl Every {
     }
 
     pub(crate) fn expand_into(&self, script: &mut Vec<Scripted>) {
-        let mut round = self.from;
-        while round <= self.to {
-            let mut at = round;
+        let mut round_start = self.from;
+        while round_start <= self.to {
+            let mut at = round_start;
             let mut push = |at, action: &Action| {
                 script.push(Scripted { at, action: action.clone(), by: By::Author });
             };
             push(at, &self.action);
-            for then in &self.then {
-                at += then.after;
-                push(at, &then.action);
+            for follow_up in &self.then {
+                at += follow_up.after;
+                push(at, &follow_up.action);
             }
-            round += Span(self.period.0.max(1));
+            round_start += Span(self.period.0.max(1));
         }
     }
 }
@@ -356,18 +356,18 @@ impl Scenario {
     /// script boots no initial member, all members boot at 0 s. Each question adds the actions of its first correct
     /// answer.
     pub fn timeline(&self) -> Vec<Scripted> {
-        let mut all = self.script.clone();
-        let seated = |id: &MonId| self.monitors.get(id.index()).is_some_and(|mon| mon.seat);
-        let boots =
-            |action: &Action| matches!(action, Action::Boot(mons) if mons.is_empty() || mons.iter().any(seated));
-        if !all.iter().any(|scripted| boots(&scripted.action)) {
-            all.insert(0, Scripted { at: Time::ZERO, action: Action::Boot(Vec::new()), by: By::Author });
+        let mut actions = self.script.clone();
+        let is_member = |id: &MonId| self.monitors.get(id.index()).is_some_and(|mon| mon.seat);
+        let boots_member =
+            |action: &Action| matches!(action, Action::Boot(mons) if mons.is_empty() || mons.iter().any(is_member));
+        if !actions.iter().any(|scripted| boots_member(&scripted.action)) {
+            actions.insert(0, Scripted { at: Time::ZERO, action: Action::Boot(Vec::new()), by: By::Author });
         }
         for every in &self.every {
-            every.expand_into(&mut all);
+            every.expand_into(&mut actions);
         }
-        all.extend((0..self.asks.len()).flat_map(|ask| self.answer_script(ask, None)).cloned());
-        all.sort_by_cached_key(|scripted| scripted.at.0);
-        all
+        actions.extend((0..self.asks.len()).flat_map(|ask| self.answer_script(ask, None)).cloned());
+        actions.sort_by_cached_key(|scripted| scripted.at.0);
+        actions
     }
 }

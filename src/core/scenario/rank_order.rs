@@ -37,16 +37,16 @@ impl Scenario {
 }
 
 /// Returns the monitors in rank order, with non-members last. Luminous sorts by address, and then by name.
-pub fn rank_order(monitors: &[MonSpec], follows: RankOrder) -> Vec<MonId> {
-    let mut ids = addr_order(monitors, follows);
+pub fn rank_order(monitors: &[MonSpec], order: RankOrder) -> Vec<MonId> {
+    let mut ids = addr_order(monitors, order);
     ids.sort_by_cached_key(|id| u64::from(!monitors[id.index()].seat));
     ids
 }
 
-fn addr_order(monitors: &[MonSpec], follows: RankOrder) -> Vec<MonId> {
+fn addr_order(monitors: &[MonSpec], order: RankOrder) -> Vec<MonId> {
     let mut ids: Vec<MonId> = (0..monitors.len()).map(|i| MonId(i as u8)).collect();
-    if follows == RankOrder::ByAddress {
-        let keys: Vec<_> = monitors.iter().map(|m| (addr_key(&m.addr), &m.name)).collect();
+    if order == RankOrder::ByAddress {
+        let keys: Vec<_> = monitors.iter().map(|mon| (addr_key(&mon.addr), &mon.name)).collect();
         ids.sort_by_cached_key(|id| keys.iter().filter(|key| **key < keys[id.index()]).count() as u64);
     }
     ids

@@ -115,8 +115,9 @@ impl Scenario {
 
     /// Returns the strategy that this scenario has without a `strategy` line.
     fn default_strategy(&self) -> Strategy {
-        let named = Strategy::ALL.into_iter().find(|it| *it as u64 == self.options.mon_election_default_strategy);
-        named.filter(|_| self.is_new() && self.edition == Edition::Modern).unwrap_or_default()
+        let configured =
+            Strategy::ALL.into_iter().find(|strategy| *strategy as u64 == self.options.mon_election_default_strategy);
+        configured.filter(|_| self.is_new() && self.edition == Edition::Modern).unwrap_or_default()
     }
 
     /// The simulator does not read `mon_election_default_strategy`, so the variant has to apply it, as the parser does.
@@ -141,9 +142,9 @@ impl Scenario {
         let removed = count..self.seats();
         for groups in self.partitions_mut() {
             let remaining =
-                |group: &Vec<MonId>| group.iter().copied().filter(|it| !removed.contains(&it.index())).collect();
+                |group: &Vec<MonId>| group.iter().copied().filter(|mon| !removed.contains(&mon.index())).collect();
             let narrowed: Vec<Vec<MonId>> =
-                groups.iter().map(remaining).filter(|it: &Vec<MonId>| !it.is_empty()).collect();
+                groups.iter().map(remaining).filter(|group: &Vec<MonId>| !group.is_empty()).collect();
             if narrowed.len() > 1 {
                 *groups = narrowed;
             }
@@ -152,10 +153,10 @@ impl Scenario {
 
     /// Adds the new monitors to the largest group of each partition that covers all `old_count` original ones. A
     /// monitor in no group would be connected to every side.
-    fn widen_partitions(&mut self, before: usize) {
-        let added = before..self.seats();
+    fn widen_partitions(&mut self, old_count: usize) {
+        let added = old_count..self.seats();
         for groups in self.partitions_mut() {
-            let is_complete = groups.iter().flatten().filter(|mon| mon.index() < before).count() == before;
+            let is_complete = groups.iter().flatten().filter(|mon| mon.index() < old_count).count() == old_count;
             if let Some(largest) = groups.iter_mut().max_by_key(|group| group.len()).filter(|_| is_complete) {
                 largest.extend(added.clone().map(|index| MonId(index as u8)));
             }
@@ -169,7 +170,7 @@ impl Scenario {
         }
         let script = self.timeline();
         self.compare.retain(|change| match change {
-            Change::Without(at, action) => script.iter().any(|it| it.at == *at && it.action == *action),
+            Change::Without(at, action) => script.iter().any(|entry| entry.at == *at && entry.action == *action),
             _ => true,
         });
         if self.second_run().is_err() {
@@ -185,10 +186,10 @@ impl Scenario {
             Change::Edition(edition) => self.apply_setting(Setting::Edition, edition.name())?,
             Change::Strategy(strategy) => self.apply_setting(Setting::Strategy, strategy.name())?,
             Change::Monitors(count) => {
-                let before = self.seats();
+                let old_count = self.seats();
                 self.require_monitors(*count)?;
                 self.apply_setting(Setting::Monitors, &count.to_string())?;
-                self.widen_partitions(before);
+                self.widen_partitions(old_count);
             }
             Change::Option(index, value) => OPTIONS[*index].set(&mut self.options, *value),
             Change::Latency(shortest, longest) => self.network.latency = (*shortest, *longest),
@@ -204,7 +205,7 @@ impl Scenario {
             }
             Change::Without(at, action) => {
                 (self.script, self.every) = (self.timeline(), Vec::new());
-                if let Some(index) = self.script.iter().position(|it| it.at == *at && it.action == *action) {
+                if let Some(index) = self.script.iter().position(|entry| entry.at == *at && entry.action == *action) {
                     self.script.remove(index);
                 }
             }
@@ -215,11 +216,11 @@ impl Scenario {
     fn apply_setting(&mut self, setting: Setting, text: &str) -> Result<(), Said> {
         let mut settings = Settings::of(self);
         settings.set(setting, text);
-        let (changed, left) = settings.apply(self).ok_or(Phrase::VariantTooManyMonitors)?;
-        if left.tiebreaker && setting == Setting::Monitors {
+        let (changed, dropped) = settings.apply(self).ok_or(Phrase::VariantTooManyMonitors)?;
+        if dropped.tiebreaker && setting == Setting::Monitors {
             return Err(Phrase::VariantNoTiebreaker.into());
         }
-        if left.rules || left.tiebreaker || !left.script.is_empty() {
+        if dropped.rules || dropped.tiebreaker || !dropped.script.is_empty() {
             return Err(Phrase::VariantNeedsModern.into());
         }
         *self = changed;

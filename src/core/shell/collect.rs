@@ -7,7 +7,7 @@ use super::{Command, Install, Method, Target};
 
 /// The number of log lines to collect. RocksDB alone logs several hundred at each start.
 const LOG_LINES: u32 = 1_000;
-const TIME_LIMIT: &str = "timeout -s KILL 45";
+const TIMEOUT_COMMAND: &str = "timeout -s KILL 45";
 /// Masks cephx keys, malformed keys that an error quotes, and logged commands, whose arguments can be passwords or
 /// private keys. Commands that change the monmap or the quorum are evidence, and have no secrets.
 const MASK_SECRETS: &str = r#"sed -E -e 's,A[Qg][A-D][A-Za-z0-9+/\\]{13}[A-Za-z0-9+/\\=]*,KEY_REDACTED,g' \
@@ -22,8 +22,8 @@ pub fn collection_script(install: &Install) -> String {
     let target = Target { name: "$name", fsid: "$fsid", ..Target::new(install, "", None, None) };
     let limit = match target.method {
         // `kubectl` may run on macOS, which has no `timeout`.
-        Method::Rook => format!("$(command -v timeout >/dev/null && echo {TIME_LIMIT})"),
-        _ => format!("'{TIME_LIMIT}'"),
+        Method::Rook => format!("$(command -v timeout >/dev/null && echo {TIMEOUT_COMMAND})"),
+        _ => format!("'{TIMEOUT_COMMAND}'"),
     };
     let find_monitors = find_monitors(&target);
     let variable = if target.method == Method::Cephadm { "unit" } else { "name" };
@@ -60,7 +60,7 @@ fn find_monitors(target: &Target<'_>) -> String {
         let list = format!("$limit systemctl list-units --all --plain '{pattern}'");
         format!("monitors=$({list} |\n  sed -En 's/^[* ]*{prefix}(.*)\\.service +(loaded|masked).*/\\1/p')")
     };
-    let stores = format!("monitors=$(ls {} | sed -n 's/^ceph-//p')", target.store("").trim_end_matches("/ceph-"));
+    let stores = format!("monitors=$(ls {} | sed -n 's/^ceph-//p')", target.data_dir("").trim_end_matches("/ceph-"));
     match target.method {
         // systemd does not list a unit that is both stopped and disabled.
         Method::Packages | Method::Proxmox => {
@@ -89,7 +89,7 @@ fn query_monitor(target: &Target<'_>) -> Vec<String> {
             status.clone(),
             // A monitor that fails to start may exit before it flushes its log, but the journal has the error.
             format!("run systemctl status {unit} -n 30 -o short-iso"),
-            run(Command::DiskSpace, target),
+            run_line(Command::DiskSpace, target),
             format!("run tail -n {LOG_LINES} {logs}/ceph-mon.$name.log"),
         ]
     };
@@ -101,7 +101,7 @@ fn query_monitor(target: &Target<'_>) -> Vec<String> {
             r#"enter="cephadm enter --fsid $fsid --name mon.$name --""#.into(),
             status,
             format!("run systemctl status {unit} -n 0"),
-            run(Command::DiskSpace, target),
+            run_line(Command::DiskSpace, target),
             format!("run journalctl -u {unit} -n {LOG_LINES} -o short-iso-precise"),
         ],
         Method::Rook => {
@@ -109,7 +109,7 @@ fn query_monitor(target: &Target<'_>) -> Vec<String> {
             vec![
                 format!(r#"enter="{}""#, target.kubectl(&format!("exec {container} --"))),
                 status,
-                run(Command::ServiceStatus, target),
+                run_line(Command::ServiceStatus, target),
                 "run $enter df -h /var/lib/ceph/mon/ceph-$name".into(),
                 format!("run {}", target.kubectl(&format!("logs {container} --tail={LOG_LINES}"))),
             ]
@@ -125,10 +125,10 @@ fn query_cluster(target: &Target<'_>) -> String {
         Method::Proxmox => Some("run ls /etc/pve/ceph.conf".into()),
         _ => None,
     };
-    let queries = [Command::ClusterStatus, Command::HealthDetail].map(|command| run(command, target));
+    let queries = [Command::ClusterStatus, Command::HealthDetail].map(|command| run_line(command, target));
     precondition.into_iter().chain(queries).collect::<Vec<_>>().join(" &&\n    ")
 }
 
-fn run(command: Command, target: &Target<'_>) -> String {
+fn run_line(command: Command, target: &Target<'_>) -> String {
     format!("run {}", command.lines(target).concat())
 }

@@ -109,8 +109,8 @@ impl<'a> Target<'a> {
         let namespace = install.namespace.as_deref().unwrap_or("rook-ceph");
         Self {
             method: install.method,
-            namespace: if is_name(namespace) { namespace } else { "NAMESPACE" },
-            name: if is_name(name) { name } else { "NAME" },
+            namespace: if is_safe_name(namespace) { namespace } else { "NAMESPACE" },
+            name: if is_safe_name(name) { name } else { "NAME" },
             fsid: fsid.filter(|fsid| is_uuid(fsid)).unwrap_or("FSID"),
             address: address.and_then(|address| address.parse().ok()),
         }
@@ -136,7 +136,7 @@ impl<'a> Target<'a> {
     }
 
     /// The data directory of the monitor `name`, on its host.
-    fn store(&self, name: &str) -> String {
+    fn data_dir(&self, name: &str) -> String {
         match self.method {
             Method::Packages | Method::Proxmox => format!("/var/lib/ceph/mon/ceph-{name}"),
             Method::Cephadm => format!("/var/lib/ceph/{}/mon.{name}", self.fsid),
@@ -214,7 +214,7 @@ impl Command {
     pub(crate) fn lines(self, target: &Target<'_>) -> Vec<String> {
         use Method::*;
         let Target { method, name, .. } = *target;
-        let (unit, store, deployment) = (target.unit(), target.store(name), target.deployment());
+        let (unit, store, deployment) = (target.unit(), target.data_dir(name), target.deployment());
         let line = match (self, method) {
             (Self::ServiceStatus, Rook) => target.kubectl(&format!("get pods -l mon={name}")),
             (Self::ServiceStatus, MicroCeph) => "snap services microceph.mon".into(),
@@ -318,15 +318,15 @@ impl Command {
                 ];
                 return [stop, restore.into(), Self::Start.lines(target)].concat();
             }
-            (Self::RestoreKey | Self::Rebuild, _) => return rebuild(target),
+            (Self::RestoreKey | Self::Rebuild, _) => return rebuild_commands(target),
         };
         vec![line]
     }
 }
 
 /// Returns the commands that replace a monitor's store with an empty one, which then syncs from the quorum.
-fn rebuild(target: &Target<'_>) -> Vec<String> {
-    let (name, store) = (target.name, target.store(target.name));
+fn rebuild_commands(target: &Target<'_>) -> Vec<String> {
+    let (name, store) = (target.name, target.data_dir(target.name));
     let back_up = format!(r#"[ ! -e {store} ] || mv {store} "$(mktemp -d /var/lib/ceph/backup.XXXXXX)""#);
     match target.method {
         Method::Packages => {
@@ -358,7 +358,7 @@ fn rebuild(target: &Target<'_>) -> Vec<String> {
 }
 
 /// Returns whether `name` is safe in a command. Unlike in a scenario, it may not start with `-`, as options do.
-fn is_name(name: &str) -> bool {
+fn is_safe_name(name: &str) -> bool {
     name.starts_with(|c: char| c.is_ascii_alphanumeric())
         && name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.+".contains(c))
 }

@@ -168,7 +168,7 @@ impl Action {
             Self::Loss { share, .. } if *share > Share::ALL => Err(BadAction::Number),
             Self::Loss { share, .. } if *share > Share::NONE && !session.may_lose() => Err(BadAction::Lossless),
             Self::Message { message, .. } if message.ordinal == 0 => Err(BadAction::Number),
-            Self::Latency { range: (shortest, longest), .. } if shortest > longest => Err(BadAction::Range),
+            Self::Latency { range: (min, max), .. } if min > max => Err(BadAction::Range),
             Self::Partition { groups, .. } => {
                 let mut seen = 0_u64;
                 for mon in groups.iter().flatten() {
@@ -184,7 +184,7 @@ impl Action {
     }
 
     /// Calls `visit` on every monitor id in the action. For a link, the sender comes first.
-    pub fn each_mon(&mut self, change: &mut dyn FnMut(&mut MonId)) {
+    pub fn each_mon(&mut self, visit: &mut dyn FnMut(&mut MonId)) {
         match self {
             Self::Boot(mons)
             | Self::Kill(mons)
@@ -193,16 +193,16 @@ impl Action {
             | Self::Resume(mons)
             | Self::Wipe(mons)
             | Self::Terminate(mons)
-            | Self::KillHost(mons) => mons.iter_mut().for_each(change),
-            Self::Partition { groups, .. } => groups.iter_mut().flatten().for_each(change),
+            | Self::KillHost(mons) => mons.iter_mut().for_each(visit),
+            Self::Partition { groups, .. } => groups.iter_mut().flatten().for_each(visit),
             Self::Cut { from, to, .. }
             | Self::Filter { from, to, .. }
             | Self::Heal(Some(HealLink { from, to, .. }))
             | Self::Latency { link: Some((from, to)), .. }
             | Self::Loss { link: Some((from, to)), .. }
             | Self::Message { message: Address { from, to, .. }, .. } => {
-                change(from);
-                change(to);
+                visit(from);
+                visit(to);
             }
             Self::Commit { mon: Some(mon), .. }
             | Self::QuorumExit(mon)
@@ -213,7 +213,7 @@ impl Action {
             | Self::Allow(mon)
             | Self::SetTiebreaker(mon)
             | Self::Clock { mon, .. }
-            | Self::SetLocation { mon, .. } => change(mon),
+            | Self::SetLocation { mon, .. } => visit(mon),
             Self::Heal(None)
             | Self::Latency { link: None, .. }
             | Self::Loss { link: None, .. }
@@ -224,9 +224,9 @@ impl Action {
     }
 
     pub fn monitors(&self) -> impl Iterator<Item = MonId> + use<> {
-        let mut all = Vec::new();
-        self.clone().each_mon(&mut |mon| all.push(*mon));
-        all.into_iter()
+        let mut mons = Vec::new();
+        self.clone().each_mon(&mut |mon| mons.push(*mon));
+        mons.into_iter()
     }
 
     /// Returns the action's single target, or both ends of its link. Other actions yield `(None, None)`.

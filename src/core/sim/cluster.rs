@@ -36,7 +36,7 @@ impl Cluster {
 #[cfg(test)]
 impl Cluster {
     /// Creates an existing cluster of `n` monitors with default settings.
-    pub(super) fn of(n: usize, edition: Edition) -> Self {
+    pub(super) fn with_monitors(n: usize, edition: Edition) -> Self {
         Self {
             monitors: (0..n).map(MonSpec::nth).collect(),
             by_addr: (0..n).map(|i| MonId(i as u8)).collect(),

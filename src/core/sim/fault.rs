@@ -21,20 +21,21 @@ impl World {
     pub fn act(&mut self, action: &Action, index: u32, trace: &mut Trace) -> Result<EventId, BadAction> {
         action.check(self.monitors.len(), self.wire.session())?;
         let (mon, peer) = action.about();
-        let event = self.record(Event { peer, index, ..self.draft(EventKind::User, mon) }, trace);
+        let event = self.record(Event { peer, index, ..self.draft_event(EventKind::User, mon) }, trace);
         if !matches!(action, Action::Boot(_)) {
-            self.last_deed = Some((index, self.unwritable()));
+            self.last_action = Some((index, self.unwritable()));
         }
         self.checker.disturbed(event);
         self.finish_startup();
         match action {
             Action::Boot(mons) => {
-                let starts = |m: &&Monitor| {
-                    let process = self.process(m.id);
+                let boots_by_default = |monitor: &&Monitor| {
+                    let process = self.process(monitor.id);
                     process.seat && process.starts == Starts::Up
                 };
-                let all: Vec<MonId> = self.monitors.iter().filter(starts).map(|m| m.id).collect();
-                self.boot(if mons.is_empty() { &all } else { mons }, event, trace);
+                let default_mons: Vec<MonId> =
+                    self.monitors.iter().filter(boots_by_default).map(|monitor| monitor.id).collect();
+                self.boot(if mons.is_empty() { &default_mons } else { mons }, event, trace);
             }
             Action::Kill(mons) => self.kill(mons, End::Broken, event, trace),
             Action::KillHost(mons) => self.kill(mons, End::Silent, event, trace),
@@ -51,7 +52,7 @@ impl World {
             Action::Pause(mons) => mons.iter().for_each(|mon| self.pause(*mon, event)),
             Action::Resume(mons) => mons.iter().for_each(|mon| self.resume(*mon, trace)),
             Action::Cut { from, to, both, how } => self.cut((*from, *to, *both), *how, event, trace),
-            Action::Partition { groups, how } => self.part(groups, *how, event, trace),
+            Action::Partition { groups, how } => self.apply_partition(groups, *how, event, trace),
             Action::Filter { from, to, both, kinds } => {
                 self.checker.distrust_sessions();
                 self.wire.filter(*from, *to, kinds, event);
@@ -66,48 +67,50 @@ impl World {
                 self.checker.distrust_sessions();
                 let order = Order { message: *message, deed: *deed, by: event };
                 if let Some(flight) = self.wire.meddle(self.now, order, &mut self.queue) {
-                    self.lose_flight(&flight, Loss::ByHand, event, trace);
+                    self.record_lost_flight(&flight, Loss::ByHand, event, trace);
                 }
             }
             Action::Commit { count, mon } => {
                 let first = self.next_value;
                 self.next_value = first.wrapping_add(*count);
                 let count = *count;
-                self.ask(*mon, Request::Commit { first, count }, event, trace);
+                self.submit_request(*mon, Request::Commit { first, count }, event, trace);
             }
             Action::Add(mon) => {
                 let added = self.monitor(*mon);
                 let (name, addr, site) = (added.name, added.addr, added.settings.site);
-                self.ask(None, Request::Add { name, addr, site }, event, trace);
+                self.submit_request(None, Request::Add { name, addr, site }, event, trace);
             }
-            Action::Remove(mon) => self.ask(None, Request::Remove { name: self.monitor(*mon).name }, event, trace),
-            Action::SetStrategy(strategy) => self.ask(None, Request::SetStrategy(*strategy), event, trace),
+            Action::Remove(mon) => {
+                self.submit_request(None, Request::Remove { name: self.monitor(*mon).name }, event, trace)
+            }
+            Action::SetStrategy(strategy) => self.submit_request(None, Request::SetStrategy(*strategy), event, trace),
             Action::Disallow(mon) | Action::Allow(mon) => {
                 let (name, allow) = (self.monitor(*mon).name, matches!(action, Action::Allow(_)));
-                self.ask(None, Request::Disallow { name, allow }, event, trace);
+                self.submit_request(None, Request::Disallow { name, allow }, event, trace);
             }
             Action::SetTiebreaker(mon) => {
-                self.ask(None, Request::SetTiebreaker(self.monitor(*mon).name), event, trace);
+                self.submit_request(None, Request::SetTiebreaker(self.monitor(*mon).name), event, trace);
             }
             Action::SetLocation { mon, location } => {
-                let site = self.site(location);
-                let m = &mut self.monitors[mon.index()];
+                let site = self.intern_site(location);
+                let monitor = &mut self.monitors[mon.index()];
                 // Update the daemon's own setting too, or it would request the old location after each election.
-                m.settings.site = Some(site);
-                let name = m.name;
-                self.ask(None, Request::SetLocation { name, site }, event, trace);
+                monitor.settings.site = Some(site);
+                let name = monitor.name;
+                self.submit_request(None, Request::SetLocation { name, site }, event, trace);
             }
-            Action::DisableStretch => self.ask(None, Request::DisableStretch, event, trace),
+            Action::DisableStretch => self.submit_request(None, Request::DisableStretch, event, trace),
             Action::Clock { mon, offset } => self.set_clock(*mon, *offset, event),
-            Action::QuorumExit(mon) => self.command(*mon, Input::QuorumExit, event, trace),
-            Action::QuorumEnter(mon) => self.command(*mon, Input::QuorumEnter, event, trace),
+            Action::QuorumExit(mon) => self.run_command(*mon, Input::QuorumExit, event, trace),
+            Action::QuorumEnter(mon) => self.run_command(*mon, Input::QuorumEnter, event, trace),
         }
-        self.find_serving();
-        self.settle();
+        self.update_serving_leader();
+        self.skip_to_runnable();
         Ok(event)
     }
 
-    pub(super) fn boot(&mut self, mons: &[MonId], because: EventId, trace: &mut Trace) {
+    pub(super) fn boot(&mut self, mons: &[MonId], cause: EventId, trace: &mut Trace) {
         // Mark every process as listening before any of them sends a message.
         let mut started = Vec::with_capacity(mons.len());
         for mon in mons {
@@ -122,57 +125,63 @@ impl World {
             self.wire.started(*mon);
         }
         for mon in started {
-            let draft = Event { cause: Some(because), ..self.draft(EventKind::Boot, Some(mon)) };
+            let draft = Event { cause: Some(cause), ..self.draft_event(EventKind::Boot, Some(mon)) };
             self.handle(mon, Input::Boot, draft, trace);
         }
     }
 
-    fn kill(&mut self, mons: &[MonId], end: End, because: EventId, trace: &mut Trace) {
+    fn kill(&mut self, mons: &[MonId], end: End, cause: EventId, trace: &mut Trace) {
         for mon in mons {
             if self.process(*mon).up {
-                self.end_process(*mon, end, because, trace);
+                self.end_process(*mon, end, cause, trace);
             }
         }
     }
 
     /// Recreates the store of a stopped monitor, seeded with its latest monmap.
     fn wipe(&mut self, mon: MonId) {
-        let m = &mut self.monitors[mon.index()];
-        let mut seed = MonMap::clone(m.store.latest_map());
+        let monitor = &mut self.monitors[mon.index()];
+        let mut seed = MonMap::clone(monitor.store.latest_map());
         seed.epoch = 0;
-        m.store = Store { monmap: Arc::new(seed), ..Store::default() };
-        m.end();
+        monitor.store = Store { monmap: Arc::new(seed), ..Store::default() };
+        monitor.end();
         self.checker.disk_wiped(mon);
     }
 
     /// Sends SIGTERM. A paused process handles the signal when it resumes.
-    fn terminate(&mut self, mon: MonId, because: EventId, trace: &mut Trace) {
+    fn terminate(&mut self, mon: MonId, cause: EventId, trace: &mut Trace) {
         let process = &mut self.processes[mon.index()];
         if process.paused_by.is_some() {
-            process.terminated_by.get_or_insert(because);
+            process.terminated_by.get_or_insert(cause);
         } else {
-            self.command(mon, Input::Terminate, because, trace);
+            self.run_command(mon, Input::Terminate, cause, trace);
         }
     }
 
     /// Submits a client request to `mon`. Defaults to the leader, or else to the first running monitor.
-    fn ask(&mut self, mon: Option<MonId>, request: Request, because: EventId, trace: &mut Trace) {
-        let leading = self.monitors.iter().filter(|m| m.state == State::Leader).max_by_key(|m| m.elector.epoch());
-        let answers = |mon: &MonId| {
+    fn submit_request(&mut self, mon: Option<MonId>, request: Request, cause: EventId, trace: &mut Trace) {
+        let latest_leader = self
+            .monitors
+            .iter()
+            .filter(|monitor| monitor.state == State::Leader)
+            .max_by_key(|monitor| monitor.elector.epoch());
+        let is_running = |mon: &MonId| {
             let process = self.process(*mon);
             process.up && process.paused_by.is_none()
         };
-        let mon =
-            mon.or(self.leader()).or(leading.map(|m| m.id).filter(answers)).or_else(|| self.by_addr().find(answers));
+        let mon = mon
+            .or(self.leader())
+            .or(latest_leader.map(|monitor| monitor.id).filter(is_running))
+            .or_else(|| self.by_addr().find(is_running));
         if let Some(mon) = mon {
-            self.command(mon, Input::Request(request), because, trace);
+            self.run_command(mon, Input::Request(request), cause, trace);
         }
     }
 
-    fn pause(&mut self, mon: MonId, because: EventId) {
+    fn pause(&mut self, mon: MonId, cause: EventId) {
         let process = &mut self.processes[mon.index()];
         if process.up && process.paused_by.is_none() {
-            process.paused_by = Some(because);
+            process.paused_by = Some(cause);
             process.since = self.now;
             self.wire.paused(self.now, mon, true, &mut self.queue);
         }
@@ -181,47 +190,47 @@ impl World {
     fn resume(&mut self, mon: MonId, trace: &mut Trace) {
         let now = self.now;
         let process = &mut self.processes[mon.index()];
-        let Some(by) = process.paused_by.take() else {
+        let Some(paused_by) = process.paused_by.take() else {
             return;
         };
-        process.last_pause = Some((by, now));
+        process.last_pause = Some((paused_by, now));
         process.since = now;
         self.wire.paused(now, mon, false, &mut self.queue);
-        let mut waiting = std::mem::take(&mut process.waiting);
+        let mut waiting = std::mem::take(&mut process.deferred);
         // Requeue by due time, keeping the order of ties. With messenger sessions, timers go first: a real daemon fires
         // them before it reads its sockets, even if a pending message would have canceled them.
         let timers_first = self.wire.session() == Session::Messenger;
-        let last = |due: &Due| u64::from(timers_first && matches!(due, Due::Arrival { .. }));
-        waiting.sort_by_cached_key(|(at, due)| last(due) << 63 | at.0);
+        let priority = |due: &Due| u64::from(timers_first && matches!(due, Due::Arrival { .. }));
+        waiting.sort_by_cached_key(|(at, due)| priority(due) << 63 | at.0);
         let terminated_by = process.terminated_by.take();
         for (at, due) in waiting {
             self.queue.push(at.max(now), due);
         }
-        if let Some(because) = terminated_by {
-            self.command(mon, Input::Terminate, because, trace);
+        if let Some(cause) = terminated_by {
+            self.run_command(mon, Input::Terminate, cause, trace);
         }
     }
 
-    fn cut(&mut self, (from, to, both): (MonId, MonId, bool), how: How, because: EventId, trace: &mut Trace) {
-        let back = both.then_some((to, from));
-        for (from, to) in [(from, to)].into_iter().chain(back) {
-            for flight in self.wire.cut(self.now, (from, to), how, because, &mut self.queue) {
-                self.lose_flight(&flight, Loss::Cut, because, trace);
+    fn cut(&mut self, (from, to, both): (MonId, MonId, bool), how: How, cause: EventId, trace: &mut Trace) {
+        let reverse = both.then_some((to, from));
+        for (from, to) in [(from, to)].into_iter().chain(reverse) {
+            for flight in self.wire.cut(self.now, (from, to), how, cause, &mut self.queue) {
+                self.record_lost_flight(&flight, Loss::Cut, cause, trace);
             }
         }
     }
 
-    fn part(&mut self, groups: &[Vec<MonId>], how: How, because: EventId, trace: &mut Trace) {
+    fn apply_partition(&mut self, groups: &[Vec<MonId>], how: How, cause: EventId, trace: &mut Trace) {
         for (i, group) in groups.iter().enumerate() {
             for other in &groups[i + 1..] {
                 for a in group {
                     for b in other {
-                        self.cut((*a, *b, true), how, because, trace);
+                        self.cut((*a, *b, true), how, cause, trace);
                     }
                 }
             }
         }
-        self.groups = groups.to_vec();
+        self.partition_groups = groups.to_vec();
     }
 
     fn heal(&mut self, link: Option<HealLink>) {
@@ -236,16 +245,16 @@ impl World {
         for (from, to) in all_links(self.monitors.len()) {
             self.wire.heal(now, from, to, &mut self.queue);
         }
-        self.groups.clear();
+        self.partition_groups.clear();
     }
 
-    fn command(&mut self, mon: MonId, input: Input<'_>, because: EventId, trace: &mut Trace) {
+    fn run_command(&mut self, mon: MonId, input: Input<'_>, cause: EventId, trace: &mut Trace) {
         let process = self.process(mon);
         if process.up && process.paused_by.is_none() {
-            let draft = Event { cause: Some(because), ..self.draft(EventKind::Command, Some(mon)) };
+            let draft = Event { cause: Some(cause), ..self.draft_event(EventKind::Command, Some(mon)) };
             let event = self.handle(mon, input, draft, trace);
-            let out = !self.monitor(mon).elector.participating();
-            self.processes[mon.index()].exited_by = out.then_some(event);
+            let has_exited = !self.monitor(mon).elector.participating();
+            self.processes[mon.index()].exited_by = has_exited.then_some(event);
         }
     }
 }
@@ -259,8 +268,8 @@ mod tests {
 
     /// A daemon whose protocols differ from its monmap entry respawns and rejoins the quorum (BOOT-5b).
     #[test]
-    fn a_process_starts_again_in_its_own_place() {
-        let mut world = World::new(&Cluster::of(3, Edition::Modern));
+    fn a_daemon_respawns_on_a_protocol_mismatch() {
+        let mut world = World::new(&Cluster::with_monitors(3, Edition::Modern));
         let mut trace = Trace::default();
         world.monitors[2].settings.protocols = Protocols::V1;
         assert!(world.act(&Action::Boot(Vec::new()), 0, &mut trace).is_ok());
@@ -274,8 +283,8 @@ mod tests {
     }
 
     #[test]
-    fn a_filter_loses_kinds_of_messages_until_it_is_healed() {
-        let mut world = World::new(&Cluster::of(3, Edition::Luminous));
+    fn a_filter_drops_matching_messages_until_healed() {
+        let mut world = World::new(&Cluster::with_monitors(3, Edition::Luminous));
         let mut trace = Trace::default();
         let [a, b] = [MonId(0), MonId(1)];
         let filter = Action::Filter { from: a, to: b, both: false, kinds: vec![Kind::Lease] };
@@ -286,12 +295,12 @@ mod tests {
         }
         world.run_until(Time::from_ms(30_000), &mut trace);
         let events = trace.events().iter();
-        let by = events.clone().find(|event| event.index == 1).map(|event| event.id);
+        let filter_event = events.clone().find(|event| event.index == 1).map(|event| event.id);
         let lost: Vec<&Event> = events.filter(|event| event.kind == EventKind::Drop).collect();
         assert!(lost.len() >= 2, "a lease is renewed every 3 s");
         for event in lost {
             assert_eq!((event.mon, event.peer), (Some(a), Some(b)));
-            assert_eq!((event.message, event.missing), (Some(Kind::Lease), by));
+            assert_eq!((event.message, event.missing), (Some(Kind::Lease), filter_event));
             assert!(event.at < Time::from_ms(16_000));
         }
         assert_eq!(world.leader(), Some(a));

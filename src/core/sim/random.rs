@@ -28,14 +28,14 @@ pub struct Chance(Pcg32);
 impl Chance {
     /// Creates the stream for a link and a purpose.
     pub fn of_link(seed: u64, purpose: Purpose, from: MonId, to: MonId) -> Self {
-        let label = (purpose as u64) << 32 | u64::from(from.0) << 16 | u64::from(to.0);
-        Self(Pcg32::new(scatter(seed ^ scatter(label)), label))
+        let stream = (purpose as u64) << 32 | u64::from(from.0) << 16 | u64::from(to.0);
+        Self(Pcg32::new(mix_bits(seed ^ mix_bits(stream)), stream))
     }
 
     /// The stream for one run of an experiment. It is independent of the streams of all links.
-    pub(crate) fn of_run(seed: u64, run: u32) -> Self {
-        let label = u64::from(u32::MAX) << 32 | u64::from(run);
-        Self(Pcg32::new(scatter(seed ^ scatter(label)), label))
+    pub(crate) fn for_run(seed: u64, run: u32) -> Self {
+        let stream = u64::from(u32::MAX) << 32 | u64::from(run);
+        Self(Pcg32::new(mix_bits(seed ^ mix_bits(stream)), stream))
     }
 
     /// Creates one stream per link, in the order of [`all_links`].
@@ -49,28 +49,28 @@ impl Chance {
             return 0;
         }
         // Use rejection sampling to avoid modulo bias.
-        let fair = u64::MAX - u64::MAX % n;
+        let limit = u64::MAX - u64::MAX % n;
         loop {
-            let drawn = u64::from(self.0.next_u32()) << 32 | u64::from(self.0.next_u32());
-            if drawn < fair {
-                return drawn % n;
+            let sample = u64::from(self.0.next_u32()) << 32 | u64::from(self.0.next_u32());
+            if sample < limit {
+                return sample % n;
             }
         }
     }
 
     /// Returns `true` with the given probability.
-    pub fn hits(&mut self, share: Share) -> bool {
-        share > Share::NONE && self.below(Share::ALL.0.into()) < share.0.into()
+    pub fn hits(&mut self, probability: Share) -> bool {
+        probability > Share::NONE && self.below(Share::ALL.0.into()) < probability.0.into()
     }
 
     /// Returns a uniformly distributed duration in `min..=max`, in whole microseconds.
-    pub fn span(&mut self, shortest: Span, longest: Span) -> Span {
-        shortest + Span(self.below((longest - shortest).0 + 1))
+    pub fn span(&mut self, min: Span, max: Span) -> Span {
+        min + Span(self.below((max - min).0 + 1))
     }
 }
 
 /// Mixes the bits of `x` with the SplitMix64 finalizer.
-const fn scatter(x: u64) -> u64 {
+const fn mix_bits(x: u64) -> u64 {
     let x = (x ^ (x >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     let x = (x ^ (x >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
     x ^ (x >> 31)
@@ -83,19 +83,19 @@ mod tests {
     /// Changing these values would change how shared runs replay.
     #[test]
     fn the_first_values_of_a_stream_are_pinned() {
-        let mut chance = Chance::of_link(42, Purpose::Latency, MonId(0), MonId(1));
-        assert_eq!((0..4).map(|_| chance.below(1_000_000)).collect::<Vec<u64>>(), PINNED);
+        let mut rng = Chance::of_link(42, Purpose::Latency, MonId(0), MonId(1));
+        assert_eq!((0..4).map(|_| rng.below(1_000_000)).collect::<Vec<u64>>(), EXPECTED_VALUES);
     }
 
-    const PINNED: [u64; 4] = [522_686, 15_929, 124_215, 53_043];
+    const EXPECTED_VALUES: [u64; 4] = [522_686, 15_929, 124_215, 53_043];
 
     #[test]
-    fn a_span_keeps_its_bounds() {
-        let mut chance = Chance::of_link(7, Purpose::Latency, MonId(2), MonId(1));
-        let drawn: Vec<Span> = (0..500).map(|_| chance.span(Span(3), Span(5))).collect();
-        for wanted in 3..=5 {
-            assert!(drawn.contains(&Span(wanted)));
+    fn sampled_spans_cover_the_inclusive_range() {
+        let mut rng = Chance::of_link(7, Purpose::Latency, MonId(2), MonId(1));
+        let samples: Vec<Span> = (0..500).map(|_| rng.span(Span(3), Span(5))).collect();
+        for expected in 3..=5 {
+            assert!(samples.contains(&Span(expected)));
         }
-        assert!(drawn.iter().all(|span| (3..=5).contains(&span.0)));
+        assert!(samples.iter().all(|span| (3..=5).contains(&span.0)));
     }
 }

@@ -74,7 +74,7 @@ named! {
 pub const PATH_MAX: usize = 8;
 
 /// The number of branches packed into one word of the rolling hash. Only longer paths add a second word.
-const PATH_WORD: usize = 4;
+const BRANCHES_PER_WORD: usize = 4;
 
 /// An entry in the trace. To keep it small, branch values and full monitor states are recomputed on demand.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -140,10 +140,10 @@ impl Event {
     }
 
     /// Packs the event into words for the run's rolling hash.
-    fn words(&self) -> [u64; 6] {
+    fn hash_words(&self) -> [u64; 6] {
         let id = |event: Option<EventId>| event.map_or(0, |event| u64::from(event.get()));
         let mon = |mon: Option<MonId>| mon.map_or(255, |mon| u64::from(mon.0));
-        let path = path_word(&self.path[..PATH_WORD]);
+        let path = path_word(&self.path[..BRANCHES_PER_WORD]);
         let kinds = (self.kind as u64) << 32
             | self.message.map_or(255, |kind| kind as u64) << 24
             | self.timer.map_or(255, |timer| timer as u64) << 16
@@ -161,9 +161,9 @@ impl Event {
 
     /// Folds the event into a rolling hash that identifies the run's history.
     pub fn fold(&self, hash: u64) -> u64 {
-        let more = path_word(&self.path[PATH_WORD..]);
-        let words = self.words().into_iter();
-        words.chain((more > 0).then_some(more)).fold(hash, |hash, word| {
+        let path_tail = path_word(&self.path[BRANCHES_PER_WORD..]);
+        let words = self.hash_words().into_iter();
+        words.chain((path_tail > 0).then_some(path_tail)).fold(hash, |hash, word| {
             let mixed = (hash ^ word).wrapping_mul(0x9e37_79b9_7f4a_7c15);
             mixed ^ (mixed >> 29)
         })
@@ -171,7 +171,7 @@ impl Event {
 }
 
 fn path_word(path: &[Option<Branch>]) -> u64 {
-    path.iter().fold(0, |all, branch| all << 16 | branch.map_or(0, |branch| branch as u64 + 1))
+    path.iter().fold(0, |word, branch| word << 16 | branch.map_or(0, |branch| branch as u64 + 1))
 }
 
 /// The maximum number of consecutive events kept. At the limit, the oldest quarter is evicted. A ten-minute run with
@@ -186,35 +186,35 @@ pub const MARKS_KEPT: usize = 1 << 15;
 #[derive(Clone, Debug, Default)]
 pub struct Trace {
     /// The number of events before the window.
-    pub(crate) before: u32,
+    pub(crate) window_offset: u32,
     events: Vec<Event>,
     /// The marks of the whole run in order, including those inside the window.
     pub(crate) marks: Vec<Event>,
     /// The highest event id recorded and not truncated, or 0 if there is none.
-    pub(crate) last: u32,
-    off: bool,
+    pub(crate) last_id: u32,
+    is_disabled: bool,
 }
 
 impl Trace {
     /// Creates a trace that discards all events, for replays.
     pub fn off() -> Self {
-        Self { off: true, ..Self::default() }
+        Self { is_disabled: true, ..Self::default() }
     }
 
     /// Appends an event. Replayed events in or before the window are ignored, and a gap in ids starts a new window.
     pub fn record(&mut self, event: Event) {
-        let (id, end) = (event.id.get(), self.before + self.events.len() as u32);
-        if self.off || id <= end {
+        let (id, end) = (event.id.get(), self.window_offset + self.events.len() as u32);
+        if self.is_disabled || id <= end {
             return;
         }
         if id > end + 1 || self.events.len() == self.events.capacity() {
             self.make_room(id);
         }
         self.events.push(event);
-        if id > self.last {
-            self.last = id;
+        if id > self.last_id {
+            self.last_id = id;
             if event.is_kept() {
-                self.mark(event);
+                self.push_mark(event);
             }
         }
     }
@@ -222,53 +222,55 @@ impl Trace {
     /// Restarts, trims or grows the window so that event `id` can be appended.
     #[cold]
     fn make_room(&mut self, id: u32) {
-        let kept = self.events.len();
-        if id > self.before + kept as u32 + 1 {
+        let len = self.events.len();
+        if id > self.window_offset + len as u32 + 1 {
             self.begin_after(id - 1);
-        } else if kept >= EVENTS_KEPT {
+        } else if len >= EVENTS_KEPT {
             self.events.drain(..EVENTS_KEPT / 4);
-            self.before += EVENTS_KEPT as u32 / 4;
+            self.window_offset += EVENTS_KEPT as u32 / 4;
         } else {
             // Double the capacity, up to the limit.
-            self.events.reserve_exact(kept.max(64).min(EVENTS_KEPT - kept));
+            self.events.reserve_exact(len.max(64).min(EVENTS_KEPT - len));
         }
     }
 
     #[inline(never)]
-    fn mark(&mut self, event: Event) {
+    fn push_mark(&mut self, event: Event) {
         if self.marks.len() >= MARKS_KEPT {
-            self.shed_marks();
+            self.evict_marks();
         }
         self.marks.push(event);
     }
 
     /// Evicts old marks, keeping each monitor's last state change before the cutoff if there is room.
-    fn shed_marks(&mut self) {
-        let old = self.marks[MARKS_KEPT / 2].id;
-        let mut latest = [None; MONITORS_MAX];
-        for mark in self.marks.iter().take_while(|mark| mark.id < old) {
+    fn evict_marks(&mut self) {
+        let cutoff = self.marks[MARKS_KEPT / 2].id;
+        let mut last_state_changes = [None; MONITORS_MAX];
+        for mark in self.marks.iter().take_while(|mark| mark.id < cutoff) {
             if let (EventKind::State, Some(mon)) = (mark.kind, mark.mon) {
-                latest[mon.index()] = Some(mark.id);
+                last_state_changes[mon.index()] = Some(mark.id);
             }
         }
-        self.marks.retain(|mark| mark.id >= old || mark.kind != EventKind::State || latest.contains(&Some(mark.id)));
+        self.marks.retain(|mark| {
+            mark.id >= cutoff || mark.kind != EventKind::State || last_state_changes.contains(&Some(mark.id))
+        });
         if self.marks.len() > MARKS_KEPT / 4 * 3 {
-            self.marks.retain(|mark| mark.id >= old || mark.kind == EventKind::User);
+            self.marks.retain(|mark| mark.id >= cutoff || mark.kind == EventKind::User);
         }
     }
 
-    pub fn begin_after(&mut self, event: u32) {
+    pub fn begin_after(&mut self, last_id: u32) {
         self.events.clear();
-        self.before = event;
+        self.window_offset = last_id;
     }
 
     /// Discards all events after `last_id`.
-    pub fn truncate(&mut self, last: u32) {
-        self.events.truncate(last.saturating_sub(self.before) as usize);
-        self.before = self.before.min(last);
-        let marks = self.marks.partition_point(|mark| mark.id.get() <= last);
-        self.marks.truncate(marks);
-        self.last = self.last.min(last);
+    pub fn truncate(&mut self, last_id: u32) {
+        self.events.truncate(last_id.saturating_sub(self.window_offset) as usize);
+        self.window_offset = self.window_offset.min(last_id);
+        let mark_count = self.marks.partition_point(|mark| mark.id.get() <= last_id);
+        self.marks.truncate(mark_count);
+        self.last_id = self.last_id.min(last_id);
     }
 
     /// Returns the events in the window, in order and without gaps.
@@ -278,17 +280,17 @@ impl Trace {
 
     /// Returns the events in the window with ids greater than `after`, up to and including `until`.
     pub fn between(&self, after: u32, until: u32) -> &[Event] {
-        let place = |event: u32| self.events.len().min(event.saturating_sub(self.before) as usize);
-        let until = place(until);
-        &self.events[place(after).min(until)..until]
+        let index_after = |event: u32| self.events.len().min(event.saturating_sub(self.window_offset) as usize);
+        let until = index_after(until);
+        &self.events[index_after(after).min(until)..until]
     }
 
     pub fn get(&self, id: EventId) -> Option<&Event> {
-        match (id.get() - 1).checked_sub(self.before) {
-            Some(place) if (place as usize) < self.events.len() => self.events.get(place as usize),
+        match (id.get() - 1).checked_sub(self.window_offset) {
+            Some(index) if (index as usize) < self.events.len() => self.events.get(index as usize),
             _ => {
-                let place = self.marks.binary_search_by_key(&id, |mark| mark.id);
-                place.ok().map(|place| &self.marks[place])
+                let index = self.marks.binary_search_by_key(&id, |mark| mark.id);
+                index.ok().map(|index| &self.marks[index])
             }
         }
     }

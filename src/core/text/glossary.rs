@@ -166,7 +166,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_term_is_short_and_found_by_each_of_its_forms_alone() {
+    fn terms_are_short_sorted_and_found_by_every_form() {
         for term in TERMS {
             let sentences = term.meaning.matches(['.', '?']).count();
             assert!((1..=3).contains(&sentences), "{}", term.name);

@@ -70,7 +70,7 @@ pub use catalog::parse_catalog;
 pub use lang::Lang;
 pub(crate) use strings::Strings;
 pub use template::{Arg, Said, decimal, push_decimal};
-pub(crate) use template::{Piece, pieces};
+pub(crate) use template::{Piece, parse_template};
 
 #[doc(hidden)]
 #[allow(deprecated, reason = "released paths")]

@@ -35,18 +35,18 @@ impl Said {
     }
 
     /// Renders the text before and after the unbound placeholder `slot`, where the caller shows something else.
-    pub(crate) fn text_around(&self, slot: &str, lang: Lang) -> (String, String) {
+    pub(crate) fn text_around(&self, placeholder: &str, lang: Lang) -> (String, String) {
         let (mut before, mut after) = (String::new(), None);
         self.render(lang, &mut |piece| match piece {
             Piece::Text(part) => after.as_mut().unwrap_or(&mut before).push_str(part),
-            Piece::Name(name) if name == slot => after = Some(String::new()),
+            Piece::Name(name) if name == placeholder => after = Some(String::new()),
             Piece::Name(_) => {}
         });
         (before, after.unwrap_or_default())
     }
 
     pub(crate) fn value(&self, name: &str) -> Option<&Arg> {
-        self.values.iter().find_map(|(known, value)| (*known == name).then_some(value))
+        self.values.iter().find_map(|(key, value)| (*key == name).then_some(value))
     }
 
     /// Emits the text with its values substituted. Style marks and unbound placeholders are passed on as names.
@@ -55,7 +55,7 @@ impl Said {
     }
 
     pub(crate) fn substitute(&self, template: &str, lang: Lang, emit: &mut dyn FnMut(Piece<'_>)) {
-        pieces(template, &mut |piece| match piece {
+        parse_template(template, &mut |piece| match piece {
             Piece::Text(_) => emit(piece),
             Piece::Name(name) => match self.value(name) {
                 Some(Arg::Text(value)) => emit(Piece::Text(value)),
@@ -73,9 +73,9 @@ impl From<Phrase> for Said {
 }
 
 macro_rules! args {
-    ($($of:ty: $value:ident => $arg:expr;)*) => {
-        $(impl From<$of> for Arg {
-            fn from($value: $of) -> Self {
+    ($($type:ty: $value:ident => $arg:expr;)*) => {
+        $(impl From<$type> for Arg {
+            fn from($value: $type) -> Self {
                 $arg
             }
         })*
@@ -84,7 +84,7 @@ macro_rules! args {
 
 args! {
     Phrase: phrase => Self::Said(phrase.into());
-    Said: said => Self::Said(said);
+    Said: message => Self::Said(message);
     &str: text => Self::Text(text.to_owned());
     &String: text => Self::Text(text.clone());
     String: text => Self::Text(text);
@@ -104,17 +104,17 @@ pub(crate) enum Piece<'a> {
     Name(&'a str),
 }
 
-pub(crate) fn pieces<'a>(template: &'a str, each: &mut dyn FnMut(Piece<'a>)) {
+pub(crate) fn parse_template<'a>(template: &'a str, emit: &mut dyn FnMut(Piece<'a>)) {
     let mut rest = template;
-    while let Some((words, after)) = rest.split_once('{') {
-        each(Piece::Text(words));
+    while let Some((literal, after)) = rest.split_once('{') {
+        emit(Piece::Text(literal));
         rest = after;
         if let Some((name, after)) = after.split_once('}') {
-            each(Piece::Name(name));
+            emit(Piece::Name(name));
             rest = after;
         }
     }
-    each(Piece::Text(rest));
+    emit(Piece::Text(rest));
 }
 
 #[cfg(test)]
@@ -123,9 +123,9 @@ mod tests {
 
     #[test]
     fn a_phrase_can_be_a_value_of_another() {
-        let said = Phrase::DocExpected
+        let message = Phrase::DocExpected
             .with("expected", Phrase::DocCommaOrBrace)
             .with("found", Phrase::DocWord.with("word", "{found}"));
-        assert_eq!(said.text(Lang::En), "expected `,` or `}`, found `{found}`");
+        assert_eq!(message.text(Lang::En), "expected `,` or `}`, found `{found}`");
     }
 }

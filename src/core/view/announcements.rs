@@ -15,86 +15,88 @@ use crate::scenario::{By, StateName};
 use crate::sim::{Event, EventKind};
 
 /// An outage this long gets its own announcement. A cluster that can recover unaided has done so by then.
-const LONG: Span = Span::from_secs(30);
+const LONG_OUTAGE_THRESHOLD: Span = Span::from_secs(30);
 
 /// The state of the cluster, at the level of detail that is announced.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-enum Known {
+enum ClusterStatus {
     /// No status has been announced yet.
     #[default]
-    Nothing,
+    Unknown,
     /// The leader and its epoch.
-    Leads(MonId, Option<u32>),
+    Leader(MonId, Option<u32>),
     /// Map updates are blocked, and no election has started.
-    Nobody,
+    NoLeader,
     /// Map updates are blocked, and an election is in progress.
-    Election,
+    Electing,
     /// Map updates have been blocked for at least `LONG_OUTAGE_THRESHOLD`.
-    Long,
+    LongOutage,
 }
 
-impl Known {
-    fn of(scene: &Scene) -> Self {
-        let electing = |state| state == Some(StateName::Electing);
+impl ClusterStatus {
+    fn from_scene(scene: &Scene) -> Self {
+        let is_electing = |state| state == Some(StateName::Electing);
         match scene.leader.and_then(|id| scene.mon(id)) {
-            Some(leader) => Self::Leads(leader.id, leader.epoch),
-            None if scene.monitors.iter().any(|m| electing(m.state)) => Self::Election,
-            None => Self::Nobody,
+            Some(leader) => Self::Leader(leader.id, leader.epoch),
+            None if scene.monitors.iter().any(|m| is_electing(m.state)) => Self::Electing,
+            None => Self::NoLeader,
         }
     }
 
-    const fn leads(self) -> bool {
-        matches!(self, Self::Leads(..))
+    const fn has_leader(self) -> bool {
+        matches!(self, Self::Leader(..))
     }
 }
 
 /// Generates screen reader announcements, omitting what has already been announced.
 #[derive(Clone, Debug, Default)]
 pub struct Aloud {
-    known: Known,
+    last_status: ClusterStatus,
     /// The time of the most recently announced scenario note.
-    note: Option<Time>,
+    last_note_time: Option<Time>,
     /// The time of the most recently announced action.
-    deed: Option<Time>,
+    last_action_time: Option<Time>,
 }
 
 impl Aloud {
     /// Returns the announcement for the current time during playback, if any. States that came and went between two
     /// calls are not announced.
     pub fn passes(&mut self, player: &Player, scene: &Scene, lang: Lang) -> Option<String> {
-        let news = self.news(scene, player.now(), lang);
-        let mut said: Vec<String> = self.deed(scene, news.is_some(), lang).into_iter().collect();
-        said.extend(news);
-        said.extend(self.note(player, lang));
-        (!said.is_empty()).then(|| said.join(" "))
+        let status_change = self.announce_status(scene, player.now(), lang);
+        let mut sentences: Vec<String> =
+            self.announce_action(scene, status_change.is_some(), lang).into_iter().collect();
+        sentences.extend(status_change);
+        sentences.extend(self.announce_note(player, lang));
+        (!sentences.is_empty()).then(|| sentences.join(" "))
     }
 
     /// Returns the announcement after a pause, seek or user action: the time, the latest event, and the leader if it
     /// has changed.
     pub fn arrives(&mut self, player: &Player, scene: &Scene, lang: Lang) -> String {
         let now = player.now();
-        let mut said = vec![Phrase::AloudAt.with("at", thousandths(now.0)).text(lang)];
-        said.extend(last_event(player, lang));
-        self.deed = scene.last_deed.as_ref().map(|deed| deed.at);
-        let (before, is) = (self.known, Known::of(scene));
-        if is != before && (is.leads() || before.leads() || before == Known::Nothing) {
-            said.push(who_leads(scene, now, lang));
-            self.known = is;
+        let mut sentences = vec![Phrase::AloudAt.with("at", thousandths(now.0)).text(lang)];
+        sentences.extend(describe_last_event(player, lang));
+        self.last_action_time = scene.last_deed.as_ref().map(|action| action.at);
+        let (previous, current) = (self.last_status, ClusterStatus::from_scene(scene));
+        if current != previous && (current.has_leader() || previous.has_leader() || previous == ClusterStatus::Unknown)
+        {
+            sentences.push(describe_leadership(scene, now, lang));
+            self.last_status = current;
         }
-        said.extend(self.note(player, lang));
-        said.join(" ")
+        sentences.extend(self.announce_note(player, lang));
+        sentences.join(" ")
     }
 
-    fn news(&mut self, scene: &Scene, now: Time, lang: Lang) -> Option<String> {
-        let (before, is) = (self.known, Known::of(scene));
+    fn announce_status(&mut self, scene: &Scene, now: Time, lang: Lang) -> Option<String> {
+        let (previous, current) = (self.last_status, ClusterStatus::from_scene(scene));
         let outage = scene.unwritable_since.map(|since| now.since(since));
-        if is.leads() {
-            self.known = is;
-            return (is != before).then(|| who_leads(scene, now, lang));
+        if current.has_leader() {
+            self.last_status = current;
+            return (current != previous).then(|| describe_leadership(scene, now, lang));
         }
-        if let Some(outage) = outage.filter(|outage| *outage >= LONG) {
-            self.known = Known::Long;
-            let long = || {
+        if let Some(outage) = outage.filter(|outage| *outage >= LONG_OUTAGE_THRESHOLD) {
+            self.last_status = ClusterStatus::LongOutage;
+            let describe_outage = || {
                 [
                     &Phrase::AloudLong.with("n", outage.0 / Span::from_secs(1).0).text(lang),
                     " ",
@@ -102,52 +104,52 @@ impl Aloud {
                 ]
                 .concat()
             };
-            return (before != Known::Long).then(long);
+            return (previous != ClusterStatus::LongOutage).then(describe_outage);
         }
-        match (before, is) {
-            (Known::Nothing, Known::Nobody) => {
-                self.known = is;
+        match (previous, current) {
+            (ClusterStatus::Unknown, ClusterStatus::NoLeader) => {
+                self.last_status = current;
                 None
             }
-            (Known::Leads(..), Known::Nobody) => {
-                self.known = is;
-                Some(who_leads(scene, now, lang))
+            (ClusterStatus::Leader(..), ClusterStatus::NoLeader) => {
+                self.last_status = current;
+                Some(describe_leadership(scene, now, lang))
             }
-            (Known::Nothing | Known::Leads(..) | Known::Nobody, Known::Election) => {
-                let begins = begins(scene, lang)?;
-                self.known = is;
-                Some(begins)
+            (ClusterStatus::Unknown | ClusterStatus::Leader(..) | ClusterStatus::NoLeader, ClusterStatus::Electing) => {
+                let announcement = describe_election_start(scene, lang)?;
+                self.last_status = current;
+                Some(announcement)
             }
             _ => None,
         }
     }
 
     /// Announces a new action if the user performed it or it caused the current outage.
-    fn deed(&mut self, scene: &Scene, news: bool, lang: Lang) -> Option<String> {
-        let cost = |deed: &&DeedScene| news && scene.unwritable_since == Some(deed.at);
-        let by_user = |deed: &&DeedScene| deed.by == By::User;
-        let because = scene.because.as_ref().filter(cost);
-        let deed = because.or_else(|| scene.last_deed.as_ref().filter(by_user))?;
-        if self.deed >= Some(deed.at) {
+    fn announce_action(&mut self, scene: &Scene, has_status_changed: bool, lang: Lang) -> Option<String> {
+        let started_outage = |action: &&DeedScene| has_status_changed && scene.unwritable_since == Some(action.at);
+        let is_by_user = |action: &&DeedScene| action.by == By::User;
+        let cause = scene.because.as_ref().filter(started_outage);
+        let action = cause.or_else(|| scene.last_deed.as_ref().filter(is_by_user))?;
+        if self.last_action_time >= Some(action.at) {
             return None;
         }
-        self.deed = Some(deed.at);
-        let what = did(deed, scene, lang);
-        Some(Phrase::AloudSentence.with("what", &what).text(lang))
+        self.last_action_time = Some(action.at);
+        let description = did(action, scene, lang);
+        Some(Phrase::AloudSentence.with("what", &description).text(lang))
     }
 
     /// Announces the current scenario note, unless it has already been announced.
-    fn note(&mut self, player: &Player, lang: Lang) -> Option<String> {
+    fn announce_note(&mut self, player: &Player, lang: Lang) -> Option<String> {
         let notes = player.scenario().notes.iter();
         let note = notes.rev().find(|note| note.at <= player.now());
-        let new = note.map(|note| note.at) != self.note;
-        self.note = note.map(|note| note.at);
-        note.filter(|_| new).map(|said| super::note::line(lang.told(&said.text)).text())
+        let is_new = note.map(|note| note.at) != self.last_note_time;
+        self.last_note_time = note.map(|note| note.at);
+        note.filter(|_| is_new).map(|note| super::note::line(lang.told(&note.text)).text())
     }
 }
 
 /// Returns the verdict as sentences: `mon.b leads in epoch 6. Quorum b c d e. mon.a is out of quorum.`
-fn who_leads(scene: &Scene, now: Time, lang: Lang) -> String {
+fn describe_leadership(scene: &Scene, now: Time, lang: Lang) -> String {
     let verdict = verdict(scene, now, lang);
     let sentence = |line: &Line| {
         let text = line.text();
@@ -161,42 +163,44 @@ fn who_leads(scene: &Scene, now: Time, lang: Lang) -> String {
 }
 
 /// Returns `An election begins, called by mon.b, epoch 5.`, or `None` if there is no candidate yet.
-fn begins(scene: &Scene, lang: Lang) -> Option<String> {
-    let stands = |m: &&MonScene| m.state == Some(StateName::Electing) && m.electing_me && m.participating;
-    let candidates = || scene.monitors.iter().filter(stands);
-    let epoch = candidates().filter_map(|m| m.epoch).max()?;
-    let name = |m: &MonScene| Phrase::Mon.with("mon", &m.name).text(lang);
+fn describe_election_start(scene: &Scene, lang: Lang) -> Option<String> {
+    let is_candidate = |monitor: &&MonScene| {
+        monitor.state == Some(StateName::Electing) && monitor.electing_me && monitor.participating
+    };
+    let candidates = || scene.monitors.iter().filter(is_candidate);
+    let epoch = candidates().filter_map(|monitor| monitor.epoch).max()?;
+    let name = |monitor: &MonScene| Phrase::Mon.with("mon", &monitor.name).text(lang);
     let names = lang.list(&candidates().map(name).collect::<Vec<_>>());
     Some(Phrase::AloudBegins.with("mons", &names).with("epoch", u64::from(epoch)).text(lang))
 }
 
 /// Describes the latest event: `mon.e: propose 5 from b, acked.` or `you killed mon.a.`
-fn last_event(player: &Player, lang: Lang) -> Option<String> {
+fn describe_last_event(player: &Player, lang: Lang) -> Option<String> {
     let names = Names { player, lang };
-    let event = player.events().iter().rev().find(|event| tells(player, event))?;
-    let said = match event.mon.filter(|_| event.kind != EventKind::User) {
+    let event = player.events().iter().rev().find(|event| is_primary_event(player, event))?;
+    let description = match event.mon.filter(|_| event.kind != EventKind::User) {
         Some(mon) => {
-            let what = with_pauses(&log::line(player, event, lang).words);
-            Phrase::WhyDid.with("mon", names.mon(mon)).with("what", &what).text(lang)
+            let log_text = to_speech_text(&log::line(player, event, lang).words);
+            Phrase::WhyDid.with("mon", names.mon(mon)).with("what", &log_text).text(lang)
         }
         None => names.deed(event),
     };
-    Some(Phrase::AloudSentence.with("what", &said).text(lang))
+    Some(Phrase::AloudSentence.with("what", &description).text(lang))
 }
 
 /// Whether an event is worth announcing. Sends, state changes and immediate drops are only side effects of another
 /// event.
-fn tells(player: &Player, event: &Event) -> bool {
-    let sent = || event.cause.and_then(|cause| player.event(cause));
+fn is_primary_event(player: &Player, event: &Event) -> bool {
+    let send_event = || event.cause.and_then(|cause| player.event(cause));
     match event.kind {
         EventKind::Send | EventKind::State | EventKind::Epoch => false,
-        EventKind::Drop => sent().is_some_and(|sent| sent.at < event.at),
+        EventKind::Drop => send_event().is_some_and(|send_event| send_event.at < event.at),
         _ => true,
     }
 }
 
 /// Converts a line to speech text. Dimmed runs are set off by a comma, so that the screen reader pauses.
-fn with_pauses(line: &Line) -> String {
+fn to_speech_text(line: &Line) -> String {
     let mut out = String::new();
     for run in &line.0 {
         if run.role == Role::Dim && !out.is_empty() {

@@ -18,7 +18,7 @@ pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
     let (mut first, mut second) = (Vec::new(), Vec::new());
     for change in &scenario.compare {
         if let Change::Real(recording) = change {
-            let version = RealRun::version_in(recording).unwrap_or_default();
+            let version = RealRun::parse_version(recording).unwrap_or_default();
             return [lang.owned(Strings::RealSimulated), Strings::RealLabel.with("version", version).text(lang)];
         }
         if let Some(counterpart) = change.counterpart(scenario) {
@@ -38,9 +38,9 @@ pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
         }
     }
     let has_actions = scenario.compare.iter().any(|change| change.action().is_some());
-    let nothing = if has_actions { Phrase::CompareNoAction } else { Phrase::CompareUnchanged };
+    let fallback = if has_actions { Phrase::CompareNoAction } else { Phrase::CompareUnchanged };
     let [first, second] =
-        [first, second].map(|parts| if parts.is_empty() { lang.owned(nothing) } else { parts.join(" + ") });
+        [first, second].map(|parts| if parts.is_empty() { lang.owned(fallback) } else { parts.join(" + ") });
     if first != second {
         return [first, second];
     }
@@ -55,9 +55,9 @@ fn label(scenario: &Scenario, change: &Change, lang: Lang) -> String {
         Change::Strategy(strategy) => strategy.name().to_owned(),
         Change::Monitors(1) => lang.owned(Phrase::PageFactMonitor),
         Change::Monitors(count) => Phrase::PageFactMonitors.with("n", *count as u64).text(lang),
-        Change::With(_, it) | Change::Without(_, it) => {
+        Change::With(_, changed_action) | Change::Without(_, changed_action) => {
             let name = |id: &MonId| scenario.monitors.get(id.index()).map_or("?", |mon| mon.name.as_str());
-            action(it, &name, Telling::Command, lang)
+            action(changed_action, &name, Telling::Command, lang)
         }
         _ => scenario.change_words(change).trim_start_matches("option ").to_owned(),
     }
@@ -88,7 +88,7 @@ impl Difference {
             Some(Strings::CompareStopped.with("run", &row.label).with("at", at).text(lang))
         };
         let stop = [first, second].into_iter().zip(&rows).find_map(stop);
-        Self { sentence: stop.unwrap_or_else(|| sentence(&rows, lang)), rows }
+        Self { sentence: stop.unwrap_or_else(|| describe_difference(&rows, lang)), rows }
     }
 }
 
@@ -113,23 +113,25 @@ pub(super) fn leader_name(scenario: &Scenario, leader: Option<MonId>, lang: Lang
 }
 
 /// States the most important difference.
-fn sentence([first, second]: &[Row; 2], lang: Lang) -> String {
-    let ordered = |is_first_more: bool| if is_first_more { (first, second) } else { (second, first) };
+fn describe_difference([first, second]: &[Row; 2], lang: Lang) -> String {
+    let ordered = |is_first_greater: bool| if is_first_greater { (first, second) } else { (second, first) };
     let (longer, shorter) = ordered(first.blocked > second.blocked);
     let (more, fewer) = ordered(first.elections > second.elections);
-    let both = |phrase: Phrase, one: &Row, other: &Row| phrase.with("one", &one.label).with("other", &other.label);
+    let with_labels =
+        |phrase: Phrase, subject: &Row, other: &Row| phrase.with("one", &subject.label).with("other", &other.label);
     let has_leader = |row: &Row| row.leader != lang.say(Phrase::CompareNoLeader);
-    let said = if longer.blocked - shorter.blocked >= MIN_BLOCKED_DIFFERENCE {
-        both(Phrase::CompareBlocked, longer, shorter).with("span", lang.span_left(longer.blocked - shorter.blocked))
+    let message = if longer.blocked - shorter.blocked >= MIN_BLOCKED_DIFFERENCE {
+        with_labels(Phrase::CompareBlocked, longer, shorter)
+            .with("span", lang.span_left(longer.blocked - shorter.blocked))
     } else if more.elections > fewer.elections {
-        both(Phrase::CompareMoreElections, more, fewer)
+        with_labels(Phrase::CompareMoreElections, more, fewer)
     } else if first.leader != second.leader && has_leader(first) && has_leader(second) {
-        both(Phrase::CompareLeaders, first, second).with("first", &first.leader).with("second", &second.leader)
+        with_labels(Phrase::CompareLeaders, first, second).with("first", &first.leader).with("second", &second.leader)
     } else if first.leader != second.leader {
-        let (with, without) = ordered(has_leader(first));
-        both(Phrase::CompareOneBlocked, without, with)
+        let (with_leader, leaderless) = ordered(has_leader(first));
+        with_labels(Phrase::CompareOneBlocked, leaderless, with_leader)
     } else {
         Phrase::CompareSame.into()
     };
-    said.text(lang)
+    message.text(lang)
 }

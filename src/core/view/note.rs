@@ -17,75 +17,76 @@ pub enum Piece<'a> {
 
 /// Splits a note into tokens. An unmatched backtick is treated as text. `names` are the monitor names without `mon.`.
 pub fn pieces<'a>(text: &'a str, names: &[&str]) -> Vec<Piece<'a>> {
-    let mut found = Vec::new();
+    let mut tokens = Vec::new();
     let mut rest = text;
     while let Some((before, after)) = rest.split_once('`') {
         let Some((code, after)) = after.split_once('`').filter(|(code, _)| !code.is_empty()) else {
             break;
         };
-        split_words(before, names, &mut found);
-        found.push(Piece::Code(code));
+        split_words(before, names, &mut tokens);
+        tokens.push(Piece::Code(code));
         rest = after;
     }
-    split_words(rest, names, &mut found);
-    found
+    split_words(rest, names, &mut tokens);
+    tokens
 }
 
-fn split_words<'a>(text: &'a str, names: &[&str], found: &mut Vec<Piece<'a>>) {
-    let is_word = |letter: char| letter.is_alphanumeric() || "-_.+".contains(letter);
-    let (mut begin, mut at) = (0, 0);
-    while at < text.len() {
-        let length = text[at..].find(|letter| !is_word(letter));
-        let word = &text[at..at + length.unwrap_or(text.len() - at)];
+fn split_words<'a>(text: &'a str, names: &[&str], tokens: &mut Vec<Piece<'a>>) {
+    let is_word_char = |c: char| c.is_alphanumeric() || "-_.+".contains(c);
+    let (mut text_start, mut offset) = (0, 0);
+    while offset < text.len() {
+        let length = text[offset..].find(|c| !is_word_char(c));
+        let word = &text[offset..offset + length.unwrap_or(text.len() - offset)];
         // Prefer two-word terms, such as "lease timeout".
-        let next_word = text[at + word.len()..].strip_prefix(' ').and_then(|rest| rest.split(|c| !is_word(c)).next());
-        let pair = next_word.map(|next| &text[at..at + word.len() + 1 + next.len()]);
+        let next_word =
+            text[offset + word.len()..].strip_prefix(' ').and_then(|rest| rest.split(|c| !is_word_char(c)).next());
+        let pair = next_word.map(|next| &text[offset..offset + word.len() + 1 + next.len()]);
         let word = pair.filter(|pair| Term::of(pair.trim_end_matches('.')).is_some()).unwrap_or(word);
-        if let Some((piece, taken)) = known(word, names, found) {
-            if begin < at {
-                found.push(Piece::Text(&text[begin..at]));
+        if let Some((piece, consumed)) = recognize_word(word, names, tokens) {
+            if text_start < offset {
+                tokens.push(Piece::Text(&text[text_start..offset]));
             }
-            found.push(piece);
-            at += taken;
-            begin = at;
+            tokens.push(piece);
+            offset += consumed;
+            text_start = offset;
         } else {
-            let next = text[at + word.len()..].chars().next();
-            at += word.len() + next.map_or(0, char::len_utf8);
+            let next = text[offset + word.len()..].chars().next();
+            offset += word.len() + next.map_or(0, char::len_utf8);
         }
     }
-    if begin < text.len() {
-        found.push(Piece::Text(&text[begin..]));
+    if text_start < text.len() {
+        tokens.push(Piece::Text(&text[text_start..]));
     }
 }
 
 /// Recognizes a monitor name or glossary term, and returns it with its length in bytes. Trailing punctuation is
 /// excluded.
-fn known<'a>(word: &'a str, names: &[&str], found: &[Piece<'_>]) -> Option<(Piece<'a>, usize)> {
+fn recognize_word<'a>(word: &'a str, names: &[&str], tokens: &[Piece<'_>]) -> Option<(Piece<'a>, usize)> {
     if let Some(name) = word.strip_prefix("mon.") {
-        let fits = |(_, known): &(usize, &&str)| {
-            let rest = name.strip_prefix(**known);
-            rest.is_some_and(|rest| rest.chars().all(|sign| "-.+".contains(sign)))
+        let is_match = |(_, candidate): &(usize, &&str)| {
+            let rest = name.strip_prefix(**candidate);
+            rest.is_some_and(|rest| rest.chars().all(|c| "-.+".contains(c)))
         };
-        let longest = names.iter().enumerate().filter(fits).max_by_key(|(_, name)| name.len());
+        let longest = names.iter().enumerate().filter(is_match).max_by_key(|(_, name)| name.len());
         let (mon, name) = longest?;
-        let taken = "mon.".len() + name.len();
-        return Some((Piece::Mon(MonId(mon as u8), &word[..taken]), taken));
+        let consumed = "mon.".len() + name.len();
+        return Some((Piece::Mon(MonId(mon as u8), &word[..consumed]), consumed));
     }
     let word = word.trim_end_matches('.');
     let term = Term::of(word)?;
-    let told = |piece: &Piece<'_>| matches!(piece, Piece::Term(told, _) if *told == term);
-    (!found.iter().any(told)).then_some((Piece::Term(term, word), word.len()))
+    let seen = |piece: &Piece<'_>| matches!(piece, Piece::Term(seen, _) if *seen == term);
+    (!tokens.iter().any(seen)).then_some((Piece::Term(term, word), word.len()))
 }
 
 /// Estimates the time needed to read a text: a fixed delay, plus 300 ms per word or 150 ms per Chinese character.
 pub fn reading_ms(text: &str) -> u32 {
-    let pause = |byte| match byte {
+    let byte_ms = |byte| match byte {
         b' ' => 300,
         // The UTF-8 lead bytes of Chinese characters.
         0xe3..=0xef => 150,
         _ => 0,
     };
-    1_800 + text.bytes().map(pause).sum::<u32>()
+    1_800 + text.bytes().map(byte_ms).sum::<u32>()
 }
 
 /// Converts a note to a line in which inline code is emphasized.
@@ -94,7 +95,7 @@ pub fn line(text: &str) -> Line {
     for piece in pieces(text, &[]) {
         match piece {
             Piece::Code(code) => line.push(Role::Strong, code),
-            Piece::Text(words) | Piece::Mon(_, words) | Piece::Term(_, words) => line.push(Role::Plain, words),
+            Piece::Text(text) | Piece::Mon(_, text) | Piece::Term(_, text) => line.push(Role::Plain, text),
         }
     }
     line
@@ -104,26 +105,26 @@ pub fn line(text: &str) -> Line {
 mod tests {
     use super::*;
 
-    fn kinds(text: &str) -> Vec<(char, &str)> {
-        let kind = |piece| match piece {
-            Piece::Text(words) => (' ', words),
+    fn tagged_pieces(text: &str) -> Vec<(char, &str)> {
+        let tag = |piece| match piece {
+            Piece::Text(text) => (' ', text),
             Piece::Code(code) => ('`', code),
             Piece::Mon(mon, name) => (char::from(b'0' + mon.0), name),
             Piece::Term(_, word) => ('?', word),
         };
-        pieces(text, &["a", "a.b", "c"]).into_iter().map(kind).collect()
+        pieces(text, &["a", "a.b", "c"]).into_iter().map(tag).collect()
     }
 
     #[test]
     fn a_term_of_two_words_takes_precedence() {
         let expected = [('?', "Lease timeout"), (' ', ", then a "), ('?', "lease"), (' ', " and the lease timeout.")];
-        assert_eq!(kinds("Lease timeout, then a lease and the lease timeout."), expected);
+        assert_eq!(tagged_pieces("Lease timeout, then a lease and the lease timeout."), expected);
     }
 
     #[test]
     fn commands_monitors_and_terms_are_found() {
         assert_eq!(
-            kinds("`quorum exit` takes mon.a.b out; mon.a's epoch, the Epoch of mon.c."),
+            tagged_pieces("`quorum exit` takes mon.a.b out; mon.a's epoch, the Epoch of mon.c."),
             [
                 ('`', "quorum exit"),
                 (' ', " takes "),
@@ -140,11 +141,11 @@ mod tests {
     }
 
     #[test]
-    fn all_else_stays_text() {
-        for odd in ["one ` alone", "``", "<b>{x}</b> & *y*", "mon.x, mon.ab", "mon.", "选举 é…"] {
-            assert_eq!(kinds(odd), [(' ', odd)], "{odd}");
+    fn unrecognized_input_stays_text() {
+        for input in ["one ` alone", "``", "<b>{x}</b> & *y*", "mon.x, mon.ab", "mon.", "选举 é…"] {
+            assert_eq!(tagged_pieces(input), [(' ', input)], "{input}");
         }
-        assert_eq!(kinds(""), []);
+        assert_eq!(tagged_pieces(""), []);
         assert_eq!(line("`a` b").text(), "a b");
     }
 }

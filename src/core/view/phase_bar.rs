@@ -10,13 +10,13 @@ use crate::player::phases::{PhaseKind, Phases};
 use crate::text::Strings;
 
 /// The nominal screen time of a steady phase, which determines its width in the bar.
-const STEADY_WEIGHT: u64 = 800_000;
+const STEADY_WEIGHT_US: u64 = 800_000;
 
 /// The axis of a phase without a known end doubles from this length, so that the timeline is rarely repainted.
-const FIRST_OPEN_LENGTH: Span = Span::from_secs(8);
+const INITIAL_OPEN_PHASE_LENGTH: Span = Span::from_secs(8);
 
 /// With more rounds than this, one bar is not enough to navigate the run.
-const FEW_ROUNDS: usize = 3;
+const MAX_ROUNDS_WITHOUT_OVERVIEW: usize = 3;
 
 /// One phase in the bar.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -47,41 +47,42 @@ impl PhaseBar {
     /// Builds the bar for the current round and the steady phases around it. A steady phase shows the preceding round.
     ///
     /// Phases after the next unanswered question are left out.
-    pub fn of(player: &Player, phases: &Phases) -> Self {
-        let (all, current) = (phases.all(), phases.current(player));
+    pub fn new(player: &Player, phases: &Phases) -> Self {
+        let (all_phases, current) = (phases.all(), phases.current(player));
         let question = player.question_time();
-        let is_hidden = |index: usize| index > current && question.is_some_and(|at| all[index].start >= at);
-        let shown = shown_range(player, phases).filter(|index| !is_hidden(*index));
-        let is_asked = question == Some(player.now());
+        let is_hidden = |index: usize| index > current && question.is_some_and(|at| all_phases[index].start >= at);
+        let visible = shown_range(player, phases).filter(|index| !is_hidden(*index));
+        let is_question_open = question == Some(player.now());
         // The names Detect and Wait imply a timeout, which could reveal the answer to an open question.
-        let kind = |index: usize| match all[index].kind {
-            PhaseKind::Detect | PhaseKind::Wait if is_asked && index == current => {
+        let kind = |index: usize| match all_phases[index].kind {
+            PhaseKind::Detect | PhaseKind::Wait if is_question_open && index == current => {
                 if player.world().serving().is_some() { PhaseKind::Quorum } else { PhaseKind::Blocked }
             }
             kind => kind,
         };
-        let weight = |index: usize| all[index].kind.screen_us().unwrap_or(STEADY_WEIGHT) as f32;
-        let total: f32 = shown.clone().map(weight).sum();
+        let weight = |index: usize| all_phases[index].kind.screen_us().unwrap_or(STEADY_WEIGHT_US) as f32;
+        let total: f32 = visible.clone().map(weight).sum();
         let segment = |index: usize| {
-            let phase = all[index];
-            let elapsed = player.now().since(phase.start).0 / FIRST_OPEN_LENGTH.0 + 1;
-            let open_end = phase.start + Span(FIRST_OPEN_LENGTH.0 * elapsed.next_power_of_two());
+            let phase = all_phases[index];
+            let elapsed = player.now().since(phase.start).0 / INITIAL_OPEN_PHASE_LENGTH.0 + 1;
+            let open_end = phase.start + Span(INITIAL_OPEN_PHASE_LENGTH.0 * elapsed.next_power_of_two());
             // A steady phase does not reveal when the script's next fault comes.
             let end =
                 phase.end.filter(|end| !kind(index).is_steady() || *end <= player.known_until()).unwrap_or(open_end);
             PhaseSegment { index, kind: kind(index), start: phase.start, end, share: weight(index) / total }
         };
-        let known = all.iter().take_while(|phase| phase.start <= player.known_until());
-        let mut rounds: Vec<u32> = known.filter(|phase| !phase.kind.is_steady()).map(|phase| phase.round).collect();
+        let known_phases = all_phases.iter().take_while(|phase| phase.start <= player.known_until());
+        let mut rounds: Vec<u32> =
+            known_phases.filter(|phase| !phase.kind.is_steady()).map(|phase| phase.round).collect();
         rounds.dedup();
         // Before the first ack, naming the leading candidate would reveal the answer.
-        let is_undecided = is_asked && all[current].kind == PhaseKind::Propose;
+        let is_undecided = is_question_open && all_phases[current].kind == PhaseKind::Propose;
         Self {
-            candidate: shown.clone().find_map(|index| all[index].candidate).filter(|_| !is_undecided),
-            segments: shown.map(segment).collect(),
+            candidate: visible.clone().find_map(|index| all_phases[index].candidate).filter(|_| !is_undecided),
+            segments: visible.map(segment).collect(),
             current,
-            side: phases.side_in(player.world()).to_vec(),
-            is_long_run: rounds.len() > FEW_ROUNDS,
+            side: phases.followed_side(player.world()).to_vec(),
+            is_long_run: rounds.len() > MAX_ROUNDS_WITHOUT_OVERVIEW,
         }
     }
 
@@ -92,19 +93,19 @@ impl PhaseBar {
 }
 
 fn shown_range(player: &Player, phases: &Phases) -> Range<usize> {
-    let (all, current) = (phases.all(), phases.current(player));
-    let is_steady = |index: usize| all.get(index).is_some_and(|phase| phase.kind.is_steady());
+    let (all_phases, current) = (phases.all(), phases.current(player));
+    let is_steady = |index: usize| all_phases.get(index).is_some_and(|phase| phase.kind.is_steady());
     let mut round = phases.round_at(current);
     if is_steady(current) {
         let previous = current.checked_sub(1).filter(|index| !is_steady(*index));
-        let is_settled = player.now().since(all[current].start) >= SETTLE_TIME;
+        let is_settled = player.now().since(all_phases[current].start) >= SETTLE_TIME;
         match previous.map(|index| phases.round_at(index)) {
-            Some(previous) if !(is_settled && all[previous.start].start == Time::ZERO) => round = previous,
+            Some(previous) if !(is_settled && all_phases[previous.start].start == Time::ZERO) => round = previous,
             _ => return round,
         }
     }
     // The steady phase before the first boot has no length.
-    let has_lead_in = round.start > 0 && is_steady(round.start - 1) && all[round.start].start > Time::ZERO;
+    let has_lead_in = round.start > 0 && is_steady(round.start - 1) && all_phases[round.start].start > Time::ZERO;
     round.start - usize::from(has_lead_in)..round.end + usize::from(is_steady(round.end))
 }
 

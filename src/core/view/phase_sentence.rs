@@ -31,7 +31,7 @@ pub enum Claim {
     Undetected {
         mon: MonId,
         timer: Timer,
-        left: Span,
+        remaining: Span,
     },
     Probing {
         mon: MonId,
@@ -39,7 +39,7 @@ pub enum Claim {
     },
     ProbingAgain {
         mon: MonId,
-        left: Span,
+        remaining: Span,
     },
     Synchronizing {
         mon: MonId,
@@ -63,17 +63,17 @@ pub enum Claim {
     AwaitingVotes {
         mon: MonId,
         missing: Vec<MonId>,
-        left: Span,
+        remaining: Span,
     },
     TooFewVotes {
         mon: MonId,
         votes: usize,
         needed: usize,
-        left: Span,
+        remaining: Span,
     },
     AwaitingVictory {
         mon: MonId,
-        left: Span,
+        remaining: Span,
     },
     Won {
         mon: MonId,
@@ -91,10 +91,10 @@ pub enum Claim {
 }
 
 impl Claim {
-    pub fn of(player: &Player, phases: &Phases) -> Self {
+    pub fn current(player: &Player, phases: &Phases) -> Self {
         let side = phases.focus(player).side;
         let frame = Frame { player, phase: phases.all()[phases.current(player)], side: &side };
-        let on_topic = match frame.phase.kind {
+        let phase_claim = match frame.phase.kind {
             PhaseKind::Quorum | PhaseKind::Blocked => None,
             PhaseKind::Detect => frame.undetected(),
             PhaseKind::Probe => frame.synchronizing().or_else(|| frame.probing()).or_else(|| frame.proposing()),
@@ -105,7 +105,7 @@ impl Claim {
             PhaseKind::Recover => frame.two_leaders().or_else(|| frame.recovering()),
             PhaseKind::Commit => frame.committing(),
         };
-        on_topic.unwrap_or_else(|| frame.steady())
+        phase_claim.unwrap_or_else(|| frame.steady())
     }
 
     pub fn sentence(&self, player: &Player, lang: Lang) -> Line {
@@ -113,35 +113,38 @@ impl Claim {
             let name = player.scenario().monitors.get(mon.index()).map_or("", |spec| spec.name.as_str());
             Phrase::Mon.with("mon", name).text(lang)
         };
-        let about = |phrase: Phrase, mon| phrase.with("mon", name(mon));
+        let with_mon = |phrase: Phrase, mon| phrase.with("mon", name(mon));
         // A timer that is still running never shows as zero.
-        let timed =
-            |phrase, mon, left: &Span| about(phrase, mon).with("left", lang.span_left(Span(left.0.max(100_000))));
-        let (said, tone) = match self {
-            Self::Leading { mon, total: 1, .. } => (about(Strings::ClaimLeadingAlone, mon), Tone::Leader),
+        let with_timer = |phrase, mon, remaining: &Span| {
+            with_mon(phrase, mon).with("left", lang.span_left(Span(remaining.0.max(100_000))))
+        };
+        let (message, tone) = match self {
+            Self::Leading { mon, total: 1, .. } => (with_mon(Strings::ClaimLeadingAlone, mon), Tone::Leader),
             Self::Leading { mon, size, total } => (
-                about(Strings::ClaimLeading, mon).with("size", *size as u64).with("total", *total as u64),
+                with_mon(Strings::ClaimLeading, mon).with("size", *size as u64).with("total", *total as u64),
                 Tone::Leader,
             ),
             Self::NoneRunning { is_one_side: false } => (Strings::ClaimNoneRunning.into(), Tone::Down),
             Self::NoneRunning { is_one_side: true } => (Strings::ClaimNoneRunningHere.into(), Tone::Down),
             Self::Blocked { is_one_side: false } => (Strings::ClaimBlocked.into(), Tone::Fault),
             Self::Blocked { is_one_side: true } => (Strings::ClaimBlockedHere.into(), Tone::Fault),
-            Self::Undetected { mon, timer, left } => {
+            Self::Undetected { mon, timer, remaining } => {
                 let phrase = match timer {
                     Timer::LeaseTimeout => Strings::ClaimDetectLease,
                     Timer::LeaseAck => Strings::ClaimDetectLeaseAck,
                     _ => Strings::ClaimDetectOther,
                 };
-                (timed(phrase, mon, left), Tone::Fault)
+                (with_timer(phrase, mon, remaining), Tone::Fault)
             }
-            Self::Probing { mon, count: 1 } => (about(Strings::ClaimProbing, mon), Tone::Probing),
+            Self::Probing { mon, count: 1 } => (with_mon(Strings::ClaimProbing, mon), Tone::Probing),
             Self::Probing { count, .. } => (Strings::ClaimManyProbing.with("count", *count as u64), Tone::Probing),
-            Self::ProbingAgain { mon, left } => (timed(Strings::ClaimProbingAgain, mon, left), Tone::Probing),
-            Self::Synchronizing { mon } => (about(Strings::ClaimSynchronizing, mon), Tone::Sync),
-            Self::Nak { mon, peer } => (about(Strings::ClaimNak, mon).with("peer", name(peer)), Tone::Fault),
+            Self::ProbingAgain { mon, remaining } => {
+                (with_timer(Strings::ClaimProbingAgain, mon, remaining), Tone::Probing)
+            }
+            Self::Synchronizing { mon } => (with_mon(Strings::ClaimSynchronizing, mon), Tone::Sync),
+            Self::Nak { mon, peer } => (with_mon(Strings::ClaimNak, mon).with("peer", name(peer)), Tone::Fault),
             Self::Proposing { mon, epoch } => {
-                (about(Strings::ClaimProposing, mon).with("epoch", u64::from(*epoch)), Tone::Electing)
+                (with_mon(Strings::ClaimProposing, mon).with("epoch", u64::from(*epoch)), Tone::Electing)
             }
             Self::Voting { mon, votes, needed, total, strategy } => {
                 let rule = match strategy {
@@ -152,36 +155,42 @@ impl Claim {
                 };
                 let count = match votes {
                     _ if votes >= needed => {
-                        about(Strings::ClaimMajority, mon).with("votes", *votes as u64).with("total", *total as u64)
+                        with_mon(Strings::ClaimMajority, mon).with("votes", *votes as u64).with("total", *total as u64)
                     }
-                    1 => about(Strings::ClaimOwnVote, mon).with("needed", *needed as u64),
-                    _ => about(Strings::ClaimVotes, mon).with("votes", *votes as u64).with("needed", *needed as u64),
+                    1 => with_mon(Strings::ClaimOwnVote, mon).with("needed", *needed as u64),
+                    _ => with_mon(Strings::ClaimVotes, mon).with("votes", *votes as u64).with("needed", *needed as u64),
                 };
                 let mut line = Said::from(rule).toned_line(Tone::Peon, lang);
                 line.append(&count.line(lang));
                 return line;
             }
-            Self::AwaitingVotes { mon, missing, left } => {
+            Self::AwaitingVotes { mon, missing, remaining } => {
                 let missing = match missing.len() {
                     ..=MAX_NAMES => lang.list(&missing.iter().map(name).collect::<Vec<_>>()),
                     count => Strings::ClaimManyMissing.with("count", count as u64).text(lang),
                 };
-                (timed(Strings::ClaimAwaitingVotes, mon, left).with("missing", missing), Tone::Electing)
+                (with_timer(Strings::ClaimAwaitingVotes, mon, remaining).with("missing", missing), Tone::Electing)
             }
-            Self::TooFewVotes { mon, votes, needed, left } => (
-                timed(Strings::ClaimTooFewVotes, mon, left).with("votes", *votes as u64).with("needed", *needed as u64),
+            Self::TooFewVotes { mon, votes, needed, remaining } => (
+                with_timer(Strings::ClaimTooFewVotes, mon, remaining)
+                    .with("votes", *votes as u64)
+                    .with("needed", *needed as u64),
                 Tone::Electing,
             ),
-            Self::AwaitingVictory { mon, left } => (timed(Strings::ClaimAwaitingVictory, mon, left), Tone::Electing),
-            Self::Won { mon, epoch } => (about(Strings::ClaimWon, mon).with("epoch", u64::from(*epoch)), Tone::Leader),
+            Self::AwaitingVictory { mon, remaining } => {
+                (with_timer(Strings::ClaimAwaitingVictory, mon, remaining), Tone::Electing)
+            }
+            Self::Won { mon, epoch } => {
+                (with_mon(Strings::ClaimWon, mon).with("epoch", u64::from(*epoch)), Tone::Leader)
+            }
             Self::TwoLeaders { mon, peer, epoch } => (
-                about(Strings::ClaimTwoLeaders, mon).with("peer", name(peer)).with("epoch", u64::from(*epoch)),
+                with_mon(Strings::ClaimTwoLeaders, mon).with("peer", name(peer)).with("epoch", u64::from(*epoch)),
                 Tone::Leader,
             ),
-            Self::Recovering { mon } => (about(Strings::ClaimRecovering, mon), Tone::Leader),
+            Self::Recovering { mon } => (with_mon(Strings::ClaimRecovering, mon), Tone::Leader),
             Self::Committing => (Strings::ClaimCommitting.into(), Tone::Leader),
         };
-        said.toned_line(tone, lang)
+        message.toned_line(tone, lang)
     }
 }
 
@@ -193,7 +202,7 @@ struct Frame<'a> {
 }
 
 impl Frame<'_> {
-    fn has(&self, mon: MonId) -> bool {
+    fn contains(&self, mon: MonId) -> bool {
         self.side.is_empty() || self.side.contains(&mon)
     }
 
@@ -202,7 +211,7 @@ impl Frame<'_> {
         let world = self.player.world();
         world.monitors().iter().filter(move |monitor| {
             monitor.state == state
-                && self.has(monitor.id)
+                && self.contains(monitor.id)
                 && monitor.elector.participating()
                 && world.process(monitor.id).paused_by.is_none()
         })
@@ -215,21 +224,32 @@ impl Frame<'_> {
     /// The phase's candidate if it is one now, and otherwise the candidate with the most votes.
     fn candidate(&self) -> Option<&Monitor> {
         self.in_state(State::Electing).filter(|monitor| monitor.elector.electing_me()).max_by_key(|monitor| {
-            let is_top = self.phase.candidate == Some(monitor.id);
-            (is_top, monitor.elector.epoch(), monitor.elector.voters().len(), std::cmp::Reverse(monitor.rank))
+            let is_phase_candidate = self.phase.candidate == Some(monitor.id);
+            (
+                is_phase_candidate,
+                monitor.elector.epoch(),
+                monitor.elector.voters().len(),
+                std::cmp::Reverse(monitor.rank),
+            )
         })
     }
 
     fn winner(&self) -> Option<&Monitor> {
-        let is_winner = |it: &&Monitor| (Some(it.id), it.elector.epoch()) == (self.phase.candidate, self.phase.epoch);
+        let is_winner = |monitor: &&Monitor| {
+            (Some(monitor.id), monitor.elector.epoch()) == (self.phase.candidate, self.phase.epoch)
+        };
         self.in_state(State::Leader).find(is_winner)
     }
 
     fn steady(&self) -> Claim {
         let (world, is_one_side) = (self.player.world(), !self.side.is_empty());
-        match world.serving().filter(|leader| self.has(*leader)).map(|leader| world.monitor(leader)) {
+        match world.serving().filter(|leader| self.contains(*leader)).map(|leader| world.monitor(leader)) {
             Some(leader) => Claim::Leading { mon: leader.id, size: leader.quorum.len(), total: leader.monmap.len() },
-            None if world.monitors().iter().any(|it| self.has(it.id) && world.process(it.id).up) => {
+            None if world
+                .monitors()
+                .iter()
+                .any(|monitor| self.contains(monitor.id) && world.process(monitor.id).up) =>
+            {
                 Claim::Blocked { is_one_side }
             }
             None => Claim::NoneRunning { is_one_side },
@@ -238,7 +258,7 @@ impl Frame<'_> {
 
     fn undetected(&self) -> Option<Claim> {
         let (mon, timer) = self.phase.timeout?;
-        Some(Claim::Undetected { mon, timer, left: self.phase.end?.since(self.player.now()) })
+        Some(Claim::Undetected { mon, timer, remaining: self.phase.end?.since(self.player.now()) })
     }
 
     fn synchronizing(&self) -> Option<Claim> {
@@ -252,7 +272,9 @@ impl Frame<'_> {
 
     fn nak(&self) -> Option<Claim> {
         let mut flights = self.player.world().wire().flying();
-        let nak = flights.find(|it| it.message.body.kind() == Kind::Nak && it.due.is_some() && self.has(it.to))?;
+        let nak = flights.find(|flight| {
+            flight.message.body.kind() == Kind::Nak && flight.due.is_some() && self.contains(flight.to)
+        })?;
         Some(Claim::Nak { mon: nak.message.from, peer: nak.to })
     }
 
@@ -262,52 +284,57 @@ impl Frame<'_> {
 
     fn voting(&self) -> Option<Claim> {
         let candidate = self.candidate()?;
-        let strategy_of = |it: &Monitor| it.elector.modern().map_or(Strategy::Classic, |owner| owner.logic.strategy);
+        let strategy_of =
+            |monitor: &Monitor| monitor.elector.modern().map_or(Strategy::Classic, |owner| owner.logic.strategy);
         let strategy = strategy_of(candidate);
         Some(Claim::Voting {
             mon: candidate.id,
             votes: candidate.elector.voters().len(),
             needed: candidate.monmap.majority(),
             total: candidate.monmap.len(),
-            strategy: self.in_state(State::Electing).all(|it| strategy_of(it) == strategy).then_some(strategy),
+            strategy: self
+                .in_state(State::Electing)
+                .all(|monitor| strategy_of(monitor) == strategy)
+                .then_some(strategy),
         })
     }
 
     fn waiting(&self) -> Option<Claim> {
-        let acked = || {
-            let monitor = self.in_state(State::Electing).find(|it| it.elector.leader_acked().is_some())?;
-            Some(Claim::AwaitingVictory { mon: monitor.id, left: self.time_left(monitor, Timer::Election)? })
+        let awaiting_victory = || {
+            let monitor = self.in_state(State::Electing).find(|monitor| monitor.elector.leader_acked().is_some())?;
+            Some(Claim::AwaitingVictory { mon: monitor.id, remaining: self.time_left(monitor, Timer::Election)? })
         };
         let probing = || {
-            let next = |it: &Monitor| Some((self.time_left(it, Timer::Probe)?, it.id));
-            let (left, mon) = self.in_state(State::Probing).filter_map(next).min()?;
-            Some(Claim::ProbingAgain { mon, left })
+            let next_probe = |monitor: &Monitor| Some((self.time_left(monitor, Timer::Probe)?, monitor.id));
+            let (remaining, mon) = self.in_state(State::Probing).filter_map(next_probe).min()?;
+            Some(Claim::ProbingAgain { mon, remaining })
         };
-        self.awaiting_votes().or_else(acked).or_else(|| self.synchronizing()).or_else(probing)
+        self.awaiting_votes().or_else(awaiting_victory).or_else(|| self.synchronizing()).or_else(probing)
     }
 
     fn awaiting_votes(&self) -> Option<Claim> {
         let candidate = self.candidate()?;
-        let (mon, left) = (candidate.id, self.time_left(candidate, Timer::Election)?);
+        let (mon, remaining) = (candidate.id, self.time_left(candidate, Timer::Election)?);
         let (voters, needed) = (candidate.elector.voters(), candidate.monmap.majority());
         if voters.len() < needed {
-            return Some(Claim::TooFewVotes { mon, votes: voters.len(), needed, left });
+            return Some(Claim::TooFewVotes { mon, votes: voters.len(), needed, remaining });
         }
         let silent = candidate.monmap.others(None).iter().filter(|rank| !voters.contains(*rank));
         let missing: Vec<_> =
             silent.filter_map(|rank| self.player.world().owner(candidate.monmap.addr(rank)?)).collect();
-        (!missing.is_empty()).then_some(Claim::AwaitingVotes { mon, missing, left })
+        (!missing.is_empty()).then_some(Claim::AwaitingVotes { mon, missing, remaining })
     }
 
     fn two_leaders(&self) -> Option<Claim> {
         let (mon, epoch) = (self.winner()?.id, self.phase.epoch);
-        let peer = self.in_state(State::Leader).find(|it| it.id != mon && it.elector.epoch() == epoch)?.id;
+        let peer =
+            self.in_state(State::Leader).find(|monitor| monitor.id != mon && monitor.elector.epoch() == epoch)?.id;
         Some(Claim::TwoLeaders { mon: mon.min(peer), peer: mon.max(peer), epoch })
     }
 
     fn won(&self) -> Option<Claim> {
         // The only monitor of a monmap wins without an election, and its epoch can be odd.
-        let winner = self.winner().filter(|it| it.monmap.len() > 1)?;
+        let winner = self.winner().filter(|monitor| monitor.monmap.len() > 1)?;
         self.two_leaders().or(Some(Claim::Won { mon: winner.id, epoch: self.phase.epoch }))
     }
 
@@ -319,7 +346,8 @@ impl Frame<'_> {
     }
 
     fn committing(&self) -> Option<Claim> {
-        let mut flights = self.player.world().wire().flying().filter(|it| it.due.is_some() && self.has(it.to));
+        let mut flights =
+            self.player.world().wire().flying().filter(|flight| flight.due.is_some() && self.contains(flight.to));
         let is_writing = self.in_state(State::Leader).any(|leader| leader.paxos.phase.is_writing());
         let is_update = |kind| matches!(kind, Kind::Begin | Kind::Accept | Kind::Commit | Kind::Forward | Kind::Join);
         (is_writing || flights.any(|flight| is_update(flight.message.body.kind()))).then_some(Claim::Committing)

@@ -18,14 +18,15 @@ pub fn real_difference(player: &Player, real: &RealRun, lang: Lang) -> Differenc
     }
     let Outcome { leader, elections, blocked, .. } = real.outcome(player.now());
     let gap = Span(blocked.0.abs_diff(simulated.blocked.0));
-    let has_started = real.periods(|_, state| state.serving().is_some()).iter().any(|(from, _)| *from <= player.now());
+    let has_started =
+        real.periods(|_, state| state.serving_leader().is_some()).iter().any(|(from, _)| *from <= player.now());
     let sentence = match (player.world().serving(), leader) {
         _ if !has_started => Strings::RealStarting,
         _ if gap >= MIN_BLOCKED_DIFFERENCE && blocked > simulated.blocked => Strings::RealBlockedLonger,
         _ if gap >= MIN_BLOCKED_DIFFERENCE => Strings::RealBlockedShorter,
         (Some(_), None) => Strings::RealOnlySimulatedLeader,
         (None, Some(_)) => Strings::RealOnlyRealLeader,
-        (one, other) if one != other => Strings::RealLeadersDiffer,
+        (simulated_leader, real_leader) if simulated_leader != real_leader => Strings::RealLeadersDiffer,
         _ if elections != simulated.elections => Strings::RealElectionsDiffer,
         _ => Phrase::CompareSame,
     };

@@ -145,16 +145,16 @@ pub trait Source: Notes {
 }
 
 /// Picks up to `count` items around the present, and returns how many come from `past`.
-pub(super) fn around<T>(
+pub(super) fn window_around_now<T>(
     past: impl DoubleEndedIterator<Item = T>,
     future: impl Iterator<Item = T>,
     count: usize,
 ) -> (Vec<T>, usize) {
     let mut items: Vec<T> = past.rev().take(count / 2).collect();
     items.reverse();
-    let passed = items.len();
-    items.extend(future.take(count - passed));
-    (items, passed)
+    let past_count = items.len();
+    items.extend(future.take(count - past_count));
+    (items, past_count)
 }
 
 impl Source for Player {
@@ -225,7 +225,8 @@ impl Source for Player {
         let is_wanted = |event: &&Event| is_mark(event) && mon.is_none_or(|mon| event.mon == Some(mon));
         let (past, future) =
             self.known().split_at(self.known().partition_point(|event| event.id.get() <= self.world().last_event()));
-        let (events, passed) = around(past.iter().filter(is_wanted), future.iter().filter(is_wanted), count);
+        let (events, past_count) =
+            window_around_now(past.iter().filter(is_wanted), future.iter().filter(is_wanted), count);
         let row = |event: &Event| {
             let line = log::line(self, event, lang);
             Told {
@@ -237,7 +238,7 @@ impl Source for Player {
                 lines: Vec::new(),
             }
         };
-        (events.into_iter().map(row).collect(), passed)
+        (events.into_iter().map(row).collect(), past_count)
     }
 
     fn caption(&self, lang: Lang) -> (String, String) {

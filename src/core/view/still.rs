@@ -1,7 +1,7 @@
 //! Renders one instant as an image for export: the cluster view, verdict, legend and timeline, without controls.
 
 use super::draw::text_width::{text_width, wrapped};
-use super::draw::{Anchor, Form, Pen, Shape, Type, glyph, hand, svg};
+use super::draw::{Anchor, Form, Pen, Shape, Type, glyph, svg, unit_vector};
 use super::phase_bar::PhaseBar;
 use super::stage::display::{Look, StagePicture};
 use super::stage::emphasis::phased_picture;
@@ -14,7 +14,7 @@ use super::stage::scene_of_player::gather;
 use super::timeline::phase_axis::BAR_HEIGHT;
 use super::timeline::picture::GUTTER;
 use super::timeline::scale::{SUB, ZOOM_ONE};
-use super::timeline::{MARGINS, Scale, Strip};
+use super::timeline::{Scale, Strip, VERTICAL_MARGINS};
 use super::verdict::Verdict;
 use super::wording::template::push_fixed;
 use super::wording::{Lang, Line, Phrase};
@@ -45,20 +45,20 @@ impl Picture {
 pub const OVERLAYS_FROM: f32 = 640.0;
 
 /// A stage narrower than this is a thumbnail and has no overlays.
-const THUMBNAIL: f32 = 200.0;
+const MAX_THUMBNAIL_WIDTH: f32 = 200.0;
 
 /// Returns the areas of the stage that text covers: the verdict and legend, or only the tour link on a narrow stage.
 /// `has_notes` reserves space for the scenario's notes.
-pub fn overlays(width: f32, notes: bool) -> Vec<Rect> {
+pub fn overlays(width: f32, has_notes: bool) -> Vec<Rect> {
     if width < OVERLAYS_FROM {
         let tour = Rect { right: 142.0, bottom: 46.0, ..Rect::default() };
-        return if width < THUMBNAIL { Vec::new() } else { vec![tour] };
+        return if width < MAX_THUMBNAIL_WIDTH { Vec::new() } else { vec![tour] };
     }
     let verdict = Rect {
         left: 0.0,
         top: 0.0,
         right: f32::min(368.0, width * 0.42 + 24.0),
-        bottom: if notes { 164.0 } else { 108.0 },
+        bottom: if has_notes { 164.0 } else { 108.0 },
     };
     let legend = Rect { left: width - 160.0, top: 0.0, right: width, bottom: 170.0 };
     vec![verdict, legend]
@@ -100,20 +100,20 @@ pub struct Still {
 }
 
 /// The height of the caption between the stage and the timeline.
-const CAPTION: f32 = 44.0;
+const CAPTION_HEIGHT: f32 = 44.0;
 /// The margin to the right of the timeline.
-const MARGIN: f32 = 16.0;
+const RIGHT_MARGIN: f32 = 16.0;
 /// The normal height of a timeline lane, and the compact height for large clusters.
-const LANES: (f32, f32) = (24.0, 13.0);
+const LANE_HEIGHTS: (f32, f32) = (24.0, 13.0);
 
 /// Returns the width of a picture whose timeline lanes are `lane_width` pixels wide.
-pub fn width(lanes: f32) -> f32 {
-    lanes + GUTTER + MARGIN
+pub fn width(lane_width: f32) -> f32 {
+    lane_width + GUTTER + RIGHT_MARGIN
 }
 
-pub(in crate::view) const HEAD: Type = Type::new("ink", 20.0).weight(600);
-const TEXT: Type = Type::new("ink-2", 13.0);
-const SMALL: Type = Type::new("ink-2", 12.0);
+pub(in crate::view) const HEADLINE_STYLE: Type = Type::new("ink", 20.0).weight(600);
+const BODY_STYLE: Type = Type::new("ink-2", 13.0);
+const SMALL_STYLE: Type = Type::new("ink-2", 12.0);
 
 /// Returns the scenario's title, or a default that depends on its origin.
 pub fn title(scenario: &Scenario, lang: Lang) -> &str {
@@ -125,22 +125,22 @@ pub fn title(scenario: &Scenario, lang: Lang) -> &str {
 }
 
 /// Returns the file name for an export of the current instant: `leader-dies-25.482s.svg`.
-pub fn file_name(player: &Player, ending: &str, lang: Lang) -> String {
+pub fn file_name(player: &Player, extension: &str, lang: Lang) -> String {
     let mut name = run_name(player, lang);
     name.push('-');
     push_fixed(&mut name, player.now().0 / 1_000, 3);
-    [&name, "s.", ending].concat()
+    [&name, "s.", extension].concat()
 }
 
 /// Returns the file name for an export of the whole run, without the extension.
 pub fn run_name(player: &Player, lang: Lang) -> String {
     let scenario = player.scenario();
-    let known = GALLERY.iter().find(|entry| entry.title() == scenario.title);
-    known.map_or_else(|| slug(title(scenario, lang)), |entry| entry.slug.to_owned())
+    let built_in = GALLERY.iter().find(|entry| entry.title() == scenario.title);
+    built_in.map_or_else(|| slugify(title(scenario, lang)), |entry| entry.slug.to_owned())
 }
 
 /// Converts a title for use in a file name. Keeps letters and digits of any script, and replaces the rest with hyphens.
-fn slug(title: &str) -> String {
+fn slugify(title: &str) -> String {
     let mut slug = String::new();
     for c in title.chars().take(60) {
         if c.is_alphanumeric() {
@@ -164,7 +164,7 @@ pub fn facts(scenario: &Scenario, lang: Lang) -> [String; 4] {
 }
 
 pub fn picture(player: &Player, still: &Still) -> Picture {
-    phased_picture(player, &Phases::of(player), still)
+    phased_picture(player, &Phases::new(player), still)
 }
 
 pub fn picture_of(source: &dyn Source, still: &Still) -> Picture {
@@ -173,49 +173,49 @@ pub fn picture_of(source: &dyn Source, still: &Still) -> Picture {
 
 pub(super) fn picture_of_scene(source: &dyn Source, scene: &Scene, bar: Option<&PhaseBar>, still: &Still) -> Picture {
     let provenance = source.provenance();
-    let is_instant = !provenance.is_empty() && source.end() == Time::ZERO;
-    let lanes = scene.monitors.len() as f32;
-    let lane = if lanes > 10.0 { LANES.1 } else { LANES.0 };
-    let margins = if bar.is_some() { BAR_HEIGHT + 8.0 } else { MARGINS };
-    let strip_height = if is_instant { 0.0 } else { margins + lanes * lane };
-    let height = still.height + CAPTION + strip_height + 8.0;
+    let is_snapshot = !provenance.is_empty() && source.end() == Time::ZERO;
+    let lane_count = scene.monitors.len() as f32;
+    let lane_height = if lane_count > 10.0 { LANE_HEIGHTS.1 } else { LANE_HEIGHTS.0 };
+    let margins = if bar.is_some() { BAR_HEIGHT + 8.0 } else { VERTICAL_MARGINS };
+    let timeline_height = if is_snapshot { 0.0 } else { margins + lane_count * lane_height };
+    let height = still.height + CAPTION_HEIGHT + timeline_height + 8.0;
     let verdict = source.verdict(scene, still.lang);
     let (name, facts) = source.caption(still.lang);
-    let at = source.clock_text(still.lang);
-    let head = [verdict.headline.text(), verdict.count.text()].concat();
-    let title = [name.as_str(), if at.is_empty() { "" } else { ", " }, &at, ": ", &head].concat();
+    let clock_text = source.clock_text(still.lang);
+    let headline = [verdict.headline.text(), verdict.count.text()].concat();
+    let title = [name.as_str(), if clock_text.is_empty() { "" } else { ", " }, &clock_text, ": ", &headline].concat();
 
-    let mut out = stage(scene, &provenance, overlays(still.width, false), still);
-    let room = f32::min(344.0, still.width * 0.42);
-    out.extend(words_of(&verdict, room, still.text));
-    out.extend(if provenance.is_empty() { legend(scene, still) } else { provenance_legend(still) });
+    let mut shapes = stage_shapes(scene, &provenance, overlays(still.width, false), still);
+    let verdict_width = f32::min(344.0, still.width * 0.42);
+    shapes.extend(verdict_shapes(&verdict, verdict_width, still.text));
+    shapes.extend(if provenance.is_empty() { legend(scene, still) } else { provenance_legend(still) });
 
-    let ground = [0.0, still.height, still.width, height - still.height];
-    out.push(Shape::filled_box("panel", ground));
-    out.push(Shape::filled_box("line", [0.0, still.height, still.width, 1.0]));
-    let foot = still.height + 29.0;
-    let left = if at.is_empty() { 20.0 } else { 40.0 + text_width(&at, 20.0, true, still.text) };
-    out.push(Shape::text(Line::plain(at), (20.0, foot), HEAD));
+    let panel_rect = [0.0, still.height, still.width, height - still.height];
+    shapes.push(Shape::filled_box("panel", panel_rect));
+    shapes.push(Shape::filled_box("line", [0.0, still.height, still.width, 1.0]));
+    let baseline = still.height + 29.0;
+    let left = if clock_text.is_empty() { 20.0 } else { 40.0 + text_width(&clock_text, 20.0, true, still.text) };
+    shapes.push(Shape::text(Line::plain(clock_text), (20.0, baseline), HEADLINE_STYLE));
 
-    let right = still.width - MARGIN;
-    let room_left = right - text_width(&facts, 12.0, false, still.text) - 20.0 - left;
-    let name = Line::plain(cut(&name, room_left, still.text));
-    out.push(Shape::text(name, (left, foot), Type::new("ink", 13.0)));
-    let look = SMALL.anchor(Anchor::End);
-    out.push(Shape::text(Line::plain(facts), (right, foot), look));
-    let mut time = if is_instant { Vec::new() } else { time(source, bar, still, strip_height) };
-    time.iter_mut().for_each(|shape| shape.move_by(0.0, still.height + CAPTION));
-    out.extend(time);
-    Picture::new((still.width, height), title, out)
+    let right = still.width - RIGHT_MARGIN;
+    let name_width = right - text_width(&facts, 12.0, false, still.text) - 20.0 - left;
+    let name = Line::plain(truncate(&name, name_width, still.text));
+    shapes.push(Shape::text(name, (left, baseline), Type::new("ink", 13.0)));
+    let style = SMALL_STYLE.anchor(Anchor::End);
+    shapes.push(Shape::text(Line::plain(facts), (right, baseline), style));
+    let mut timeline = if is_snapshot { Vec::new() } else { timeline_shapes(source, bar, still, timeline_height) };
+    timeline.iter_mut().for_each(|shape| shape.move_by(0.0, still.height + CAPTION_HEIGHT));
+    shapes.extend(timeline);
+    Picture::new((still.width, height), title, shapes)
 }
 
 /// Draws only the ring of monitors and the verdict.
 pub fn ring(scene: &Scene, still: &Still) -> Picture {
     let verdict = stage_verdict(scene, scene.now, still.lang);
-    let words: Vec<Shape> = words_of(&verdict, f32::MAX, still.text).collect();
-    let clear = words.iter().map(|words| room_of(words, still.text));
-    let mut shapes = stage(scene, &[], clear.collect(), still);
-    shapes.extend(words);
+    let labels: Vec<Shape> = verdict_shapes(&verdict, f32::MAX, still.text).collect();
+    let reserved = labels.iter().map(|label| text_bounds(label, still.text));
+    let mut shapes = stage_shapes(scene, &[], reserved.collect(), still);
+    shapes.extend(labels);
     Picture::new((still.width, still.height), String::new(), shapes)
 }
 
@@ -234,16 +234,17 @@ pub(crate) fn thumbnail(scenario: Scenario, at: Time) -> String {
     let mut scene = gather(&player);
     scene.monitors.retain(MonScene::exists);
     let count = scene.monitors.len();
-    let place = |mon: MonId| {
-        let (x, y) = hand(f32::from(mon.0) / count as f32);
+    let position = |mon: MonId| {
+        let (x, y) = unit_vector(f32::from(mon.0) / count as f32);
         let radius = if count > 1 { 17.0 } else { 0.0 };
         (SIGN / 2.0 + x * radius, SIGN / 2.0 + y * radius)
     };
     let mut shapes = Vec::new();
-    for (nth, a) in scene.monitors.iter().enumerate() {
-        for b in &scene.monitors[nth + 1..] {
-            let cut = |(from, to): &(MonId, MonId)| (*from, *to) == (a.id, b.id) || (*from, *to) == (b.id, a.id);
-            let pen = if !scene.cuts.iter().any(cut) {
+    for (index, a) in scene.monitors.iter().enumerate() {
+        for b in &scene.monitors[index + 1..] {
+            let is_this_link =
+                |(from, to): &(MonId, MonId)| (*from, *to) == (a.id, b.id) || (*from, *to) == (b.id, a.id);
+            let pen = if !scene.cuts.iter().any(is_this_link) {
                 Pen::line("link", 1.0)
             } else if scene.groups.is_empty() {
                 Pen::line("fault", 1.5).dashed(2.5, 2.5)
@@ -251,50 +252,51 @@ pub(crate) fn thumbnail(scenario: Scenario, at: Time) -> String {
                 continue;
             };
             if a.down.is_none() && b.down.is_none() {
-                shapes.push(Shape::line(pen, place(a.id), place(b.id)));
+                shapes.push(Shape::line(pen, position(a.id), position(b.id)));
             }
         }
     }
     shapes.extend(scene.monitors.iter().map(|mon| {
         let pen = Look::of(mon).pen(true);
-        Shape::circle(pen, place(mon.id), 5.0)
+        Shape::circle(pen, position(mon.id), 5.0)
     }));
     shapes.iter().map(svg::element).collect()
 }
 
 /// Lays out the verdict as text shapes, wrapping the lines below the headline at `max_width`.
-pub(crate) fn words_of(verdict: &Verdict, room: f32, text: f32) -> impl Iterator<Item = Shape> {
+pub(crate) fn verdict_shapes(verdict: &Verdict, max_width: f32, text_scale: f32) -> impl Iterator<Item = Shape> {
     let mut headline = verdict.headline.clone();
     headline.append(&verdict.count);
-    let below = [&verdict.line, &verdict.since].into_iter();
-    let below = below.flat_map(move |line| wrapped(line, room, 13.0, text));
-    let below = below.zip(0_u8..).map(|(line, place)| Shape::text(line, (20.0, 56.0 + 20.0 * f32::from(place)), TEXT));
-    let headline = Shape::text(headline, (20.0, 34.0), HEAD);
-    std::iter::once(headline).chain(below.collect::<Vec<_>>())
+    let details = [&verdict.line, &verdict.since].into_iter();
+    let details = details.flat_map(move |line| wrapped(line, max_width, 13.0, text_scale));
+    let details =
+        details.zip(0_u8..).map(|(line, row)| Shape::text(line, (20.0, 56.0 + 20.0 * f32::from(row)), BODY_STYLE));
+    let headline = Shape::text(headline, (20.0, 34.0), HEADLINE_STYLE);
+    std::iter::once(headline).chain(details.collect::<Vec<_>>())
 }
 
 /// Returns the bounding box of a text shape.
-pub(crate) fn room_of(words: &Shape, text: f32) -> Rect {
-    let [left, base, size, _] = words.at[0];
-    let wide = match &words.form {
-        Form::Text(line, weight, _) => text_width(&line.text(), size, *weight > 400, text),
+pub(crate) fn text_bounds(shape: &Shape, text_scale: f32) -> Rect {
+    let [left, baseline, size, _] = shape.at[0];
+    let width = match &shape.form {
+        Form::Text(line, weight, _) => text_width(&line.text(), size, *weight > 400, text_scale),
         _ => 0.0,
     };
-    Rect { left, top: base - size, right: left + wide, bottom: base + 4.0 }
+    Rect { left, top: baseline - size, right: left + width, bottom: baseline + 4.0 }
 }
 
 /// Truncates `text` to `width` pixels, appending an ellipsis if it was too long.
-fn cut(text: &str, width: f32, scale: f32) -> String {
-    let mut used = 0.0;
-    let fits = text.char_indices().find(|(at, c)| {
-        used += text_width(&text[*at..*at + c.len_utf8()], 13.0, false, scale);
-        used > width
+fn truncate(text: &str, width: f32, scale: f32) -> String {
+    let mut used_width = 0.0;
+    let overflow = text.char_indices().find(|(offset, c)| {
+        used_width += text_width(&text[*offset..*offset + c.len_utf8()], 13.0, false, scale);
+        used_width > width
     });
-    fits.map_or_else(|| text.to_owned(), |(at, _)| [&text[..at], "…"].concat())
+    overflow.map_or_else(|| text.to_owned(), |(offset, _)| [&text[..offset], "…"].concat())
 }
 
-fn stage(scene: &Scene, provenance: &[Provenance], clear: Vec<Rect>, still: &Still) -> Vec<Shape> {
-    let room = Room { width: still.width, height: still.height, text: still.text, clear };
+fn stage_shapes(scene: &Scene, provenance: &[Provenance], reserved: Vec<Rect>, still: &Still) -> Vec<Shape> {
+    let room = Room { width: still.width, height: still.height, text: still.text, clear: reserved };
     let layout = Layout::new(&room, scene, still.lang);
     let mut moving = Moving::default();
     moving.update(scene, &layout, scene.now, still.calm);
@@ -309,7 +311,10 @@ fn provenance_legend(still: &Still) -> Vec<Shape> {
             Known::Concluded => Pen::line("ink-2", 4.0).dashed(1.5, 2.0),
             Known::Unknown => Look::Unknown.pen(true),
         };
-        [Shape::circle(pen, (x, y - 4.0), 6.0), Shape::text(still.lang.plain(known.phrase()), (x + 14.0, y), SMALL)]
+        [
+            Shape::circle(pen, (x, y - 4.0), 6.0),
+            Shape::text(still.lang.plain(known.phrase()), (x + 14.0, y), SMALL_STYLE),
+        ]
     };
     (0..).zip(Known::ALL).flat_map(row).collect()
 }
@@ -318,25 +323,26 @@ fn legend(scene: &Scene, still: &Still) -> Vec<Shape> {
     let (left, right) = (still.width - 152.0, still.width - 20.0);
     let counts = counts(scene);
     let number = |n: u32| Line::plain(n.to_string());
-    let head = Type::new("ink-3", 12.0).weight(600);
-    let say = |phrase| still.lang.plain(phrase);
-    let all = number(counts.iter().sum());
-    let mut out = vec![
-        Shape::text(say(Phrase::PageInFlight), (left, 30.0), head),
-        Shape::text(all, (right, 30.0), head.anchor(Anchor::End)),
+    let heading_style = Type::new("ink-3", 12.0).weight(600);
+    let label = |phrase| still.lang.plain(phrase);
+    let total = number(counts.iter().sum());
+    let mut shapes = vec![
+        Shape::text(label(Phrase::PageInFlight), (left, 30.0), heading_style),
+        Shape::text(total, (right, 30.0), heading_style.anchor(Anchor::End)),
         Shape::filled_box("line", [left, 36.0, right - left, 1.0]),
     ];
     for (row, (kind, count)) in ROWS.into_iter().zip(counts).filter(|(_, count)| *count > 0).enumerate() {
         let (y, glyph) = (54.0 + 20.0 * row as f32, glyph::of(kind));
-        out.push(Shape::path(glyph.pen(), glyph.path, [left + 7.0, y - 4.0, 0.0, 0.7]));
-        out.push(Shape::text(Line::plain(word(kind, still.lang)), (left + 20.0, y), SMALL));
-        out.push(Shape::text(number(count), (right, y), Type::new("ink", 12.0).weight(600).anchor(Anchor::End)));
+        shapes.push(Shape::path(glyph.pen(), glyph.path, [left + 7.0, y - 4.0, 0.0, 0.7]));
+        shapes.push(Shape::text(Line::plain(word(kind, still.lang)), (left + 20.0, y), SMALL_STYLE));
+        shapes.push(Shape::text(number(count), (right, y), Type::new("ink", 12.0).weight(600).anchor(Anchor::End)));
     }
-    out
+    shapes
 }
 
-fn time(source: &dyn Source, bar: Option<&PhaseBar>, still: &Still, height: f32) -> Vec<Shape> {
-    let room = super::timeline::Room { width: still.width - GUTTER - MARGIN, height, text: still.text, bare: false };
+fn timeline_shapes(source: &dyn Source, bar: Option<&PhaseBar>, still: &Still, height: f32) -> Vec<Shape> {
+    let room =
+        super::timeline::Room { width: still.width - GUTTER - RIGHT_MARGIN, height, text: still.text, bare: false };
     let mut facts = source.new_facts();
     source.update_facts(&mut facts);
     if let Some(bar) = bar {
@@ -354,8 +360,8 @@ fn time(source: &dyn Source, bar: Option<&PhaseBar>, still: &Still, height: f32)
     let scale = Scale::new(facts.folding(), !real_time, zoom, facts.until);
     let left = left.unwrap_or_else(|| {
         // Keep the current time in view, near the right edge.
-        let (now, wide) = (scale.x(facts.now), (room.width * SUB as f32) as i64);
-        if now > wide { now - wide * 6 / 7 } else { 0 }
+        let (now_x, view_width) = (scale.x(facts.now), (room.width * SUB as f32) as i64);
+        if now_x > view_width { now_x - view_width * 6 / 7 } else { 0 }
     });
     Strip::new(source, &facts, scale, left, room, still.lang).shapes("panel")
 }
@@ -389,17 +395,18 @@ mod tests {
     };
 
     #[test]
-    fn a_picture_says_what_the_page_says() {
+    fn picture_contains_the_text_of_the_page() {
         let mut player = Player::new(gallery::first());
         player.advance_to(Time::from_ms(25_482));
         let text = svg(&player);
-        for said in ["mon.a</text>", "The leader dies", "mon.b leads in epoch 6", "25.482 s", "killed at 12.000 s"] {
-            assert!(text.contains(said), "{said}");
+        for expected in ["mon.a</text>", "The leader dies", "mon.b leads in epoch 6", "25.482 s", "killed at 12.000 s"]
+        {
+            assert!(text.contains(expected), "{expected}");
         }
     }
 
     #[test]
-    fn a_hostile_title_stays_text() {
+    fn markup_in_title_is_escaped() {
         let title = "<script>alert(1)</script>\"]]>&lt; ".repeat(40);
         let text = svg(&player(&title, 3));
         assert!(!text.contains("<script") && !text.contains("]]>"));
@@ -408,7 +415,7 @@ mod tests {
     }
 
     #[test]
-    fn every_number_of_monitors_has_a_picture() {
+    fn renders_any_cluster_size() {
         for monitors in [1, 2, 9, 31] {
             assert!(svg(&player("", monitors)).ends_with("</svg>"));
         }
@@ -426,16 +433,16 @@ mod tests {
     }
 
     #[test]
-    fn the_scenario_that_is_saved_gives_the_same_run() {
+    fn saved_scenario_reproduces_the_run() {
         let mut player = Player::new(gallery::first());
         player.advance_to(Time::from_ms(9_000));
         let mon = MonId(2);
-        let killed = player.apply(crate::scenario::Action::Kill(vec![mon]));
-        assert!(killed.is_ok());
+        let result = player.apply(crate::scenario::Action::Kill(vec![mon]));
+        assert!(result.is_ok());
         player.advance_to(Time::from_ms(30_000));
-        let again = read(&player.document().to_text()).map(Player::new);
-        let mut again = again.expect("what is printed can be read");
-        again.advance_to(Time::from_ms(30_000));
-        assert_eq!(again.lines().collect::<String>(), player.lines().collect::<String>());
+        let replay = read(&player.document().to_text()).map(Player::new);
+        let mut replay = replay.expect("what is printed can be read");
+        replay.advance_to(Time::from_ms(30_000));
+        assert_eq!(replay.lines().collect::<String>(), player.lines().collect::<String>());
     }
 }

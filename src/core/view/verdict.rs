@@ -9,10 +9,10 @@ use crate::scenario::{Action, Address, By, Deed, How, Share, StateName};
 use crate::text::Strings;
 
 /// A first election that takes longer than this counts as an outage.
-pub(super) const MAX_STARTUP: Time = Time(15_000_000);
+pub(super) const STARTUP_DEADLINE: Time = Time(15_000_000);
 
 /// By this time, the monitors that start together have booted.
-const BOOTED_BY: Time = Time(1_000_000);
+const BOOT_DEADLINE: Time = Time(1_000_000);
 
 /// A longer list of names is replaced by a count.
 const MAX_QUORUM_CHARS: usize = 60;
@@ -32,18 +32,18 @@ pub struct Verdict {
 
 /// Returns the verdict for a scene at `now`, which must not precede the scene's time.
 pub fn verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
-    let look = Look { scene, lang };
+    let builder = VerdictBuilder { scene, lang };
     let mut verdict = Verdict {
         since: match scene.leader {
-            Some(_) => look.warning(),
-            None => look.because(now),
+            Some(_) => builder.warning(),
+            None => builder.describe_cause(now),
         },
         ..Verdict::default()
     };
     if let Some(leader) = scene.leader.and_then(|id| scene.mon(id)) {
-        (verdict.headline, verdict.line) = look
+        (verdict.headline, verdict.line) = builder
             .double_victory(leader)
-            .unwrap_or_else(|| (look.line_of(Phrase::VerdictLeader, leader), look.quorum(leader)));
+            .unwrap_or_else(|| (builder.leader_line(Phrase::VerdictLeader, leader), builder.quorum(leader)));
         return verdict;
     }
     let since = scene.unwritable_since.filter(|t| *t > Time::ZERO);
@@ -59,7 +59,7 @@ pub fn verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
     };
     verdict.headline = Said::from(phrase).line(lang);
     verdict.count = blocked_for(since, now, lang);
-    verdict.line = look.why_none();
+    verdict.line = builder.blocked_reason();
     verdict
 }
 
@@ -71,9 +71,9 @@ pub(super) enum Startup {
 
 /// Returns the progress of a leaderless cluster's first election, or `None` once something has gone wrong.
 pub(super) fn startup(scene: &Scene, now: Time) -> Option<Startup> {
-    let is_first = scene.unwritable_since.is_none_or(|since| since == Time::ZERO) && now <= MAX_STARTUP;
-    let has_fault = scene.last_deed.as_ref().is_some_and(|deed| !matches!(deed.action, Action::Boot(_)));
-    if !is_first || has_fault || !scene.cuts.is_empty() || now >= BOOTED_BY && lacks_majority(scene) {
+    let is_first = scene.unwritable_since.is_none_or(|since| since == Time::ZERO) && now <= STARTUP_DEADLINE;
+    let has_fault = scene.last_deed.as_ref().is_some_and(|last| !matches!(last.action, Action::Boot(_)));
+    if !is_first || has_fault || !scene.cuts.is_empty() || now >= BOOT_DEADLINE && lacks_majority(scene) {
         return None;
     }
     let is_down = scene.monitors.iter().all(|mon| mon.state == Some(StateName::Down));
@@ -82,48 +82,48 @@ pub(super) fn startup(scene: &Scene, now: Time) -> Option<Startup> {
 
 /// Whether too few monitors are running, or connected to each other, for any election to succeed.
 pub(super) fn lacks_majority(scene: &Scene) -> bool {
-    let members = scene.monitors.iter().filter(|m| m.rank.is_some());
-    let running = members.clone().filter(|m| m.state != Some(StateName::Down));
-    let reach = |from: MonId| running.clone().filter(|to| !scene.cuts.contains(&(from, to.id))).count();
+    let members = scene.monitors.iter().filter(|mon| mon.rank.is_some());
+    let running = members.clone().filter(|mon| mon.state != Some(StateName::Down));
+    let reachable_count = |from: MonId| running.clone().filter(|to| !scene.cuts.contains(&(from, to.id))).count();
     let half = members.count() / 2;
-    running.clone().all(|m| reach(m.id) <= half)
+    running.clone().all(|mon| reachable_count(mon.id) <= half)
 }
 
 /// Formats the duration of an outage: `for 3.0 s`.
 pub(super) fn blocked_for(since: Option<Time>, now: Time, lang: Lang) -> Line {
-    let span = since.and_then(|since| worth_saying(now.since(since), lang));
+    let span = since.and_then(|since| format_nonzero_span(now.since(since), lang));
     span.map(|span| Phrase::VerdictFor.with("span", &span).line(lang)).unwrap_or_default()
 }
 
 /// Lists the quorum and the monitors that are out of it.
 pub(super) fn quorum_line(scene: &Scene, leader: &MonScene, lang: Lang) -> Line {
-    Look { scene, lang }.quorum(leader)
+    VerdictBuilder { scene, lang }.quorum(leader)
 }
 
-struct Look<'a> {
+struct VerdictBuilder<'a> {
     scene: &'a Scene,
     lang: Lang,
 }
 
 /// Formats a duration, or returns `None` if it would be displayed as zero.
-fn worth_saying(span: Span, lang: Lang) -> Option<String> {
+fn format_nonzero_span(span: Span, lang: Lang) -> Option<String> {
     (span >= Span::from_ms(10)).then(|| lang.span(span))
 }
 
 /// Formats a number, or `?` if it is unknown.
-fn number(n: Option<u32>) -> String {
+fn format_optional(n: Option<u32>) -> String {
     n.map_or_else(|| "?".to_owned(), |n| n.to_string())
 }
 
-impl Look<'_> {
-    fn line_of(&self, phrase: Phrase, mon: &MonScene) -> Line {
-        phrase.with("mon", &mon.name).with("epoch", number(mon.epoch)).toned_line(Tone::Leader, self.lang)
+impl VerdictBuilder<'_> {
+    fn leader_line(&self, phrase: Phrase, mon: &MonScene) -> Line {
+        phrase.with("mon", &mon.name).with("epoch", format_optional(mon.epoch)).toned_line(Tone::Leader, self.lang)
     }
 
     /// The headline and the line below it, if another monitor has won the leader's epoch too.
     fn double_victory(&self, leader: &MonScene) -> Option<(Line, Line)> {
         let epoch = leader.epoch?;
-        let has_won = |m: &&MonScene| m.state == Some(StateName::Leader) && m.epoch == Some(epoch);
+        let has_won = |mon: &&MonScene| mon.state == Some(StateName::Leader) && mon.epoch == Some(epoch);
         let winners: Vec<&MonScene> = self.scene.monitors.iter().filter(has_won).collect();
         (winners.len() == 2).then(|| {
             let headline = Strings::VerdictBothWon.with("mons", self.names(&winners)).with("epoch", u64::from(epoch));
@@ -135,49 +135,49 @@ impl Look<'_> {
 
     /// Lists the quorum, followed by either a stale leader or the monitors that are out of quorum.
     fn quorum(&self, leader: &MonScene) -> Line {
-        let others = |m: &&MonScene| m.rank.is_some_and(|r| !leader.quorum.contains(r));
-        let outside: Vec<&MonScene> = self.scene.monitors.iter().filter(others).collect();
+        let is_out_of_quorum = |mon: &&MonScene| mon.rank.is_some_and(|r| !leader.quorum.contains(r));
+        let absent: Vec<&MonScene> = self.scene.monitors.iter().filter(is_out_of_quorum).collect();
         let names = self.scene.names_of(leader.quorum);
         let phrase = if names.len() <= MAX_QUORUM_CHARS { Phrase::VerdictQuorum } else { Phrase::VerdictQuorumOf };
         let mut line = phrase.with("quorum", names).with("n", leader.quorum.len() as u64).line(self.lang);
-        let stale = outside.iter().find(|m| m.state == Some(StateName::Leader) && m.epoch.is_some());
-        let more = match stale {
-            Some(mon) => self.line_of(Phrase::VerdictLost, mon),
-            None if outside.is_empty() => return line,
+        let stale_leader = absent.iter().find(|mon| mon.state == Some(StateName::Leader) && mon.epoch.is_some());
+        let detail = match stale_leader {
+            Some(mon) => self.leader_line(Phrase::VerdictLost, mon),
+            None if absent.is_empty() => return line,
             None => {
-                let phrase = if outside.len() == 1 { Phrase::VerdictOutsideOne } else { Phrase::VerdictOutside };
-                phrase.with("mons", self.names(&outside)).line(self.lang)
+                let phrase = if absent.len() == 1 { Phrase::VerdictOutsideOne } else { Phrase::VerdictOutside };
+                phrase.with("mons", self.names(&absent)).line(self.lang)
             }
         };
         line.push(super::wording::Role::Plain, self.lang.say(Phrase::VerdictStop));
-        line.append(&more);
+        line.append(&detail);
         line
     }
 
     fn names(&self, mons: &[&MonScene]) -> String {
-        let name = |m: &&MonScene| Phrase::Mon.with("mon", &m.name).text(self.lang);
+        let name = |mon: &&MonScene| Phrase::Mon.with("mon", &mon.name).text(self.lang);
         self.lang.list(&mons.iter().map(name).collect::<Vec<_>>())
     }
 
     /// Explains why map updates are blocked.
-    fn why_none(&self) -> Line {
-        let in_state = |state: StateName| self.scene.monitors.iter().filter(move |m| m.state == Some(state));
-        let all = self.scene.monitors.iter().filter(|m| m.rank.is_some()).count();
-        let up = self
+    fn blocked_reason(&self) -> Line {
+        let in_state = |state: StateName| self.scene.monitors.iter().filter(move |mon| mon.state == Some(state));
+        let member_count = self.scene.monitors.iter().filter(|mon| mon.rank.is_some()).count();
+        let running_count = self
             .scene
             .monitors
             .iter()
-            .filter(|m| m.rank.is_some() && m.state != Some(StateName::Down) && !m.paused)
+            .filter(|mon| mon.rank.is_some() && mon.state != Some(StateName::Down) && !mon.paused)
             .count();
-        let candidates = in_state(StateName::Electing).filter(|m| m.electing_me && m.participating).count();
+        let candidates = in_state(StateName::Electing).filter(|mon| mon.electing_me && mon.participating).count();
         let (electing, probing) = (in_state(StateName::Electing).count(), in_state(StateName::Probing).count());
-        if let Some(leaders) = self.leaders() {
+        if let Some(leaders) = self.describe_blocked_leaders() {
             return leaders;
         }
         let (phrase, count) = match (candidates, electing, probing) {
-            _ if up == 0 => (Phrase::VerdictNothingRuns, 0),
-            _ if up < all / 2 + 1 => (Phrase::VerdictTooFew, up),
-            (0, 0, 0) => return self.unnoticed(),
+            _ if running_count == 0 => (Phrase::VerdictNothingRuns, 0),
+            _ if running_count < member_count / 2 + 1 => (Phrase::VerdictTooFew, running_count),
+            (0, 0, 0) => return self.describe_undetected_failure(),
             (1, _, _) => (Phrase::VerdictCandidate, 1),
             (2.., _, _) => (Phrase::VerdictCandidates, candidates),
             (0, 0, 1) => (Phrase::VerdictProbingOne, 1),
@@ -187,19 +187,19 @@ impl Look<'_> {
         };
         phrase
             .with("count", self.lang.number(count))
-            .with("need", all as u64 / 2 + 1)
-            .with("all", all as u64)
-            .with("up", up as u64)
+            .with("need", member_count as u64 / 2 + 1)
+            .with("all", member_count as u64)
+            .with("up", running_count as u64)
             .line(self.lang)
     }
 
     /// Describes the monitors that are in the leader state but lack part of their quorum, if there are any.
-    fn leaders(&self) -> Option<Line> {
-        let leads = |m: &&MonScene| m.state == Some(StateName::Leader) && !m.paused;
-        let leaders: Vec<&MonScene> = self.scene.monitors.iter().filter(leads).collect();
+    fn describe_blocked_leaders(&self) -> Option<Line> {
+        let is_leader = |mon: &&MonScene| mon.state == Some(StateName::Leader) && !mon.paused;
+        let leaders: Vec<&MonScene> = self.scene.monitors.iter().filter(is_leader).collect();
         match leaders[..] {
             [] => None,
-            [leader] => Some(self.without(leader)),
+            [leader] => Some(self.describe_incomplete_quorum(leader)),
             [_, _] => Some(Said::from(Phrase::VerdictTwoLeaders).line(self.lang)),
             _ => {
                 let count = self.lang.number(leaders.len());
@@ -210,47 +210,49 @@ impl Look<'_> {
 
     /// Explains why a leader's quorum is incomplete: its peons are unreachable, have not yet received the victory, or
     /// are in a newer epoch.
-    fn without(&self, leader: &MonScene) -> Line {
+    fn describe_incomplete_quorum(&self, leader: &MonScene) -> Line {
         let members: Vec<&MonScene> = leader.quorum.iter().filter_map(|rank| self.by_rank(rank)).collect();
-        let blocks = |from, to, kind: Kind| {
-            let drops = |&(a, b, kinds): &(MonId, MonId, u32)| (a, b) == (from, to) && kinds & (1 << kind as u32) != 0;
-            self.scene.cuts.contains(&(from, to)) || self.scene.filters.iter().any(drops)
+        let is_blocked = |from, to, kind: Kind| {
+            let drops_kind =
+                |&(a, b, kinds): &(MonId, MonId, u32)| (a, b) == (from, to) && kinds & (1 << kind as u32) != 0;
+            self.scene.cuts.contains(&(from, to)) || self.scene.filters.iter().any(drops_kind)
         };
-        let gone = |m: &&MonScene| {
-            m.paused
-                || m.state == Some(StateName::Down)
-                || blocks(leader.id, m.id, Kind::Begin)
-                || blocks(m.id, leader.id, Kind::Accept)
+        let is_unreachable = |mon: &&MonScene| {
+            mon.paused
+                || mon.state == Some(StateName::Down)
+                || is_blocked(leader.id, mon.id, Kind::Begin)
+                || is_blocked(mon.id, leader.id, Kind::Accept)
         };
-        let follows = |m: &&MonScene| m.epoch == leader.epoch && m.leader == leader.rank && !gone(m);
-        let missing: Vec<&MonScene> = members.iter().copied().filter(|m| !follows(m)).collect();
-        let phrase = if members.iter().any(|m| m.epoch > leader.epoch) {
+        let is_following =
+            |mon: &&MonScene| mon.epoch == leader.epoch && mon.leader == leader.rank && !is_unreachable(mon);
+        let missing: Vec<&MonScene> = members.iter().copied().filter(|mon| !is_following(mon)).collect();
+        let phrase = if members.iter().any(|mon| mon.epoch > leader.epoch) {
             Phrase::VerdictLost
-        } else if !leader.active && !missing.iter().any(gone) {
+        } else if !leader.active && !missing.iter().any(is_unreachable) {
             Phrase::VerdictWon
         } else {
             Phrase::VerdictWithout
         };
         // The winner sends no victory message to itself.
-        let all = leader.quorum.len().saturating_sub(1);
+        let peon_count = leader.quorum.len().saturating_sub(1);
         phrase
             .with("mon", &leader.name)
-            .with("epoch", number(leader.epoch))
-            .with("have", all.saturating_sub(missing.len()) as u64)
-            .with("all", all as u64)
+            .with("epoch", format_optional(leader.epoch))
+            .with("have", peon_count.saturating_sub(missing.len()) as u64)
+            .with("all", peon_count as u64)
             .with("mons", self.names(&missing))
             .line(self.lang)
     }
 
     fn by_rank(&self, rank: Rank) -> Option<&MonScene> {
-        self.scene.monitors.iter().find(|m| m.rank == Some(rank))
+        self.scene.monitors.iter().find(|mon| mon.rank == Some(rank))
     }
 
-    fn unnoticed(&self) -> Line {
-        let peon = self.scene.monitors.iter().find(|m| m.state == Some(StateName::Peon));
+    fn describe_undetected_failure(&self) -> Line {
+        let peon = self.scene.monitors.iter().find(|mon| mon.state == Some(StateName::Peon));
         let leader = peon.and_then(|p| p.leader);
-        match leader.and_then(|r| self.scene.monitors.iter().find(|m| m.rank == Some(r))) {
-            Some(leader) => self.line_of(Phrase::VerdictUnnoticed, leader),
+        match leader.and_then(|r| self.scene.monitors.iter().find(|mon| mon.rank == Some(r))) {
+            Some(leader) => self.leader_line(Phrase::VerdictUnnoticed, leader),
             None => Line::default(),
         }
     }
@@ -263,42 +265,43 @@ impl Look<'_> {
             1 => Phrase::VerdictSplit,
             _ => Phrase::VerdictSplits,
         };
-        let ends = splits.first().map(|(one, other)| [*one, *other]);
+        let ends = splits.first().map(|(a, b)| [*a, *b]);
         let ends = ends.iter().flatten().filter_map(|id| self.scene.mon(*id));
         phrase.with("mons", self.names(&ends.collect::<Vec<_>>())).with("n", splits.len() as u64).line(self.lang)
     }
 
     /// Names the action that caused the outage: `Because you killed mon.a.` Adds the total time blocked since that
     /// action, if it differs from the headline's.
-    fn because(&self, now: Time) -> Line {
-        let everybody = |action: &Action| matches!(action, Action::Boot(mons) if mons.is_empty());
-        let deed = self.scene.because.as_ref();
-        let Some(deed) = deed.filter(|deed| !everybody(&deed.action)) else {
+    fn describe_cause(&self, now: Time) -> Line {
+        let is_initial_boot = |action: &Action| matches!(action, Action::Boot(mons) if mons.is_empty());
+        let cause = self.scene.because.as_ref();
+        let Some(cause) = cause.filter(|cause| !is_initial_boot(&cause.action)) else {
             return Line::default();
         };
-        let running = self.scene.unwritable_since.map(|since| now.since(since));
-        let all = Span(deed.unwritable.0 + now.since(self.scene.now).0);
-        let said = running.map(|running| self.lang.span(running));
-        let all = worth_saying(all, self.lang).filter(|all| said.as_ref() != Some(all));
-        let phrase = match all {
+        let outage = self.scene.unwritable_since.map(|since| now.since(since));
+        let total = Span(cause.unwritable.0 + now.since(self.scene.now).0);
+        let outage_text = outage.map(|outage| self.lang.span(outage));
+        let total_text =
+            format_nonzero_span(total, self.lang).filter(|total_text| outage_text.as_ref() != Some(total_text));
+        let phrase = match total_text {
             Some(_) => Phrase::VerdictBecauseAll,
             None => Phrase::VerdictBecause,
         };
         phrase
-            .with("span", all.as_deref().unwrap_or_default())
-            .with("what", did(deed, self.scene, self.lang))
+            .with("span", total_text.as_deref().unwrap_or_default())
+            .with("what", did(cause, self.scene, self.lang))
             .line(self.lang)
     }
 }
 
 /// Describes a past action as a clause: `you killed mon.a`.
-pub fn did(deed: &DeedScene, scene: &Scene, lang: Lang) -> String {
-    let who = lang.say(match deed.by {
+pub fn did(performed: &DeedScene, scene: &Scene, lang: Lang) -> String {
+    let actor = lang.say(match performed.by {
         By::User => Phrase::WhoYou,
         By::Author => Phrase::WhoScript,
     });
-    let name = |id: &MonId| scene.mon(*id).map_or("?", |m| m.name.as_str());
-    action(&deed.action, &name, Telling::Past { who }, lang)
+    let name = |id: &MonId| scene.mon(*id).map_or("?", |mon| mon.name.as_str());
+    action(&performed.action, &name, Telling::Past { who: actor }, lang)
 }
 
 /// The grammatical form in which an action is described.
@@ -311,18 +314,18 @@ pub enum Telling<'a> {
 }
 
 /// Describes an action. `name` returns a monitor's name without `mon.`.
-pub fn action<'n>(action: &Action, name: &dyn Fn(&MonId) -> &'n str, telling: Telling<'_>, lang: Lang) -> String {
-    let full = |id: &MonId| Phrase::Mon.with("mon", name(id)).text(lang);
+pub fn action<'n>(action: &Action, name: &dyn Fn(&MonId) -> &'n str, form: Telling<'_>, lang: Lang) -> String {
+    let full_name = |id: &MonId| Phrase::Mon.with("mon", name(id)).text(lang);
     let [past, command, _] = action.told();
-    let what = match action {
-        Action::Partition { groups, .. } => parts(groups, name),
+    let target = match action {
+        Action::Partition { groups, .. } => format_groups(groups, name),
         Action::Latency { range, .. } => range_words(*range, lang),
         Action::Loss { share, .. } => loss_words(*share, lang),
-        Action::Message { message, .. } => one_message(message, name, lang),
+        Action::Message { message, .. } => format_message(message, name, lang),
         Action::SetStrategy(strategy) => strategy.name().to_owned(),
-        _ => lang.list(&action.monitors().map(|id| full(&id)).collect::<Vec<_>>()),
+        _ => lang.list(&action.monitors().map(|id| full_name(&id)).collect::<Vec<_>>()),
     };
-    let (phrase, who) = match telling {
+    let (phrase, actor) = match form {
         Telling::Past { who } => (past, who),
         Telling::Command => (command, ""),
     };
@@ -335,10 +338,10 @@ pub fn action<'n>(action: &Action, name: &dyn Fn(&MonId) -> &'n str, telling: Te
     };
     let [from, to] = [action.about().0, action.about().1].map(|end| end.map_or("", |end| name(&end)));
     let text = phrase
-        .with("who", who)
+        .with("who", actor)
         .with("count", &count)
-        .with("mons", &what)
-        .with("groups", &what)
+        .with("mons", &target)
+        .with("groups", &target)
         .with("from", from)
         .with("to", to)
         .text(lang);
@@ -351,7 +354,7 @@ pub fn action<'n>(action: &Action, name: &dyn Fn(&MonId) -> &'n str, telling: Te
 }
 
 /// Identifies a message as scenarios do, by its type, ordinal and link: `propose #3 a → b`.
-fn one_message<'n>(message: &Address, name: &dyn Fn(&MonId) -> &'n str, lang: Lang) -> String {
+fn format_message<'n>(message: &Address, name: &dyn Fn(&MonId) -> &'n str, lang: Lang) -> String {
     Phrase::OneMessage
         .with("kind", lang.kind(message.kind))
         .with("n", u64::from(message.ordinal))
@@ -367,27 +370,27 @@ pub fn range_words((shortest, longest): (Span, Span), lang: Lang) -> String {
     }
     let (phrase, unit) =
         if longest.0 < 1_000_000 { (Phrase::RangeMillis, 1_000) } else { (Phrase::RangeSeconds, 1_000_000) };
-    let (from, to) = (part_of(shortest.0, unit), part_of(longest.0, unit));
+    let (from, to) = (format_in_units(shortest.0, unit), format_in_units(longest.0, unit));
     phrase.with("from", &from).with("to", &to).text(lang)
 }
 
 /// Formats a loss rate: `10 %`, `0.5 %`.
 pub fn loss_words(share: Share, lang: Lang) -> String {
-    let n = part_of(share.0.into(), 10_000);
-    Phrase::Percent.with("n", &n).text(lang)
+    let percent = format_in_units(share.0.into(), 10_000);
+    Phrase::Percent.with("n", &percent).text(lang)
 }
 
 /// Formats `n / unit` with up to three decimals and no trailing zeros.
-fn part_of(n: u64, unit: u64) -> String {
+fn format_in_units(n: u64, unit: u64) -> String {
     let mut out = String::new();
     push_fixed(&mut out, n * 1_000 / unit, 3);
-    let kept = out.trim_end_matches('0').trim_end_matches('.').len();
-    out.truncate(kept);
+    let trimmed_len = out.trim_end_matches('0').trim_end_matches('.').len();
+    out.truncate(trimmed_len);
     out
 }
 
 /// Formats the groups of a partition: `a b | c d e`.
-fn parts<'n>(groups: &[Vec<MonId>], name: &dyn Fn(&MonId) -> &'n str) -> String {
+fn format_groups<'n>(groups: &[Vec<MonId>], name: &dyn Fn(&MonId) -> &'n str) -> String {
     let mut out = String::new();
     for (i, group) in groups.iter().enumerate() {
         if i > 0 {

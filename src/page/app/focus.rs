@@ -16,17 +16,18 @@ const SUCCESSORS: [(&str, &str); 5] = [
 ];
 
 #[derive(Clone)]
-struct Focused {
+struct FocusedControl {
     element: Element,
     /// Looked up in advance, because a removed element has no ancestors.
     successor: Option<&'static str>,
 }
 
-impl Focused {
+impl FocusedControl {
     fn new(element: Element) -> Self {
         // After a click, the space bar should play or pause rather than press the successor.
-        let is_by_keyboard = element.matches(":focus-visible").unwrap_or_default();
-        let part = SUCCESSORS.iter().find(|(part, _)| is_by_keyboard && matches!(element.closest(part), Ok(Some(_))));
+        let is_keyboard_focus = element.matches(":focus-visible").unwrap_or_default();
+        let part =
+            SUCCESSORS.iter().find(|(part, _)| is_keyboard_focus && matches!(element.closest(part), Ok(Some(_))));
         Self { successor: part.map(|(_, successor)| *successor), element }
     }
 }
@@ -34,18 +35,18 @@ impl Focused {
 /// Moves the focus to a successor, or else to `root`, when the focused control is removed, disabled or hidden. Returns
 /// the handlers for `focusin` and `focusout`. `layout` must change whenever a style sheet may hide a control.
 #[hook]
-pub fn use_kept_focus<T: PartialEq + 'static>(
+pub fn use_focus_retention<T: PartialEq + 'static>(
     root: &NodeRef,
     layout: T,
 ) -> (Callback<FocusEvent>, Callback<FocusEvent>) {
     // Firefox and Safari fire no `focusout` for an element that is removed, so this is set on `focusin`.
-    let focused = use_mut_ref(|| None::<Focused>);
+    let focused = use_mut_ref(|| None::<FocusedControl>);
     {
         let (root, focused) = (root.clone(), focused.clone());
         use_effect(move || {
             let last = focused.borrow().clone();
-            if let Some(last) = last.filter(|last| is_gone(&last.element)) {
-                reclaim(&root, last.successor);
+            if let Some(last) = last.filter(|last| is_removed_or_disabled(&last.element)) {
+                restore_focus(&root, last.successor);
             }
         });
     }
@@ -61,24 +62,26 @@ pub fn use_kept_focus<T: PartialEq + 'static>(
     }
     let onfocusin = {
         let focused = focused.clone();
-        Callback::from(move |event: FocusEvent| *focused.borrow_mut() = event.target_dyn_into().map(Focused::new))
+        Callback::from(move |event: FocusEvent| {
+            *focused.borrow_mut() = event.target_dyn_into().map(FocusedControl::new)
+        })
     };
     let root = root.clone();
     let onfocusout = Callback::from(move |event: FocusEvent| {
         let Some(element) = event.target_dyn_into::<Element>() else { return };
-        let (root, focused, is_dropped) = (root.clone(), focused.clone(), event.related_target().is_none());
+        let (root, focused, is_focus_lost) = (root.clone(), focused.clone(), event.related_target().is_none());
         // Chromium fires this just before it removes the element.
         wasm_bindgen_futures::spawn_local(async move {
             let last = focused.borrow_mut().take_if(|last| last.element == element);
-            if is_dropped && (is_gone(&element) || is_hidden(&element)) {
-                reclaim(&root, last.and_then(|last| last.successor));
+            if is_focus_lost && (is_removed_or_disabled(&element) || is_hidden(&element)) {
+                restore_focus(&root, last.and_then(|last| last.successor));
             }
         });
     });
     (onfocusin, onfocusout)
 }
 
-fn is_gone(element: &Element) -> bool {
+fn is_removed_or_disabled(element: &Element) -> bool {
     !element.is_connected() || element.matches(":disabled").unwrap_or_default()
 }
 
@@ -90,11 +93,13 @@ fn is_hidden(element: &Element) -> bool {
 }
 
 /// Focuses the successor or the root, unless a component has already passed the focus on.
-fn reclaim(root: &NodeRef, successor: Option<&str>) {
+fn restore_focus(root: &NodeRef, successor: Option<&str>) {
     let Some(root) = root.cast::<HtmlElement>() else { return };
     let active = root.get_root_node().dyn_into::<ShadowRoot>().ok().and_then(|shadow| shadow.active_element());
-    if active.as_ref().is_none_or(is_gone) {
+    if active.as_ref().is_none_or(is_removed_or_disabled) {
         let successor = successor.and_then(|selector| root.query_selector(selector).ok()?);
-        focus(successor.filter(|it| !is_gone(it) && !is_hidden(it)).or(Some(root.into())));
+        focus(
+            successor.filter(|element| !is_removed_or_disabled(element) && !is_hidden(element)).or(Some(root.into())),
+        );
     }
 }

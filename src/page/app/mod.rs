@@ -13,37 +13,37 @@ use monscope_core::view::wording::Phrase;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::browser::{SightWatch, icon, into_sight, prefers_less_motion, use_element};
-use super::controls::bar::Bar;
+use super::browser::{VisibilityObserver, icon, prefers_reduced_motion, scroll_into_view, use_element};
+use super::controls::bar::TopBar;
 use super::controls::presenter::PresenterHelp;
 use super::controls::toolbar::Toolbar;
 use super::controls::transport::{Transport, clock_state, use_clock};
 use super::controls::{breakpoints, context_menu, keyboard, timeline_options};
-use super::dialogs::export::Sheet;
-use super::dialogs::share::{EmbedView, ShareView};
+use super::dialogs::export::PrintSheet;
+use super::dialogs::share::{EmbedDialog, ShareDialog};
 use super::dialogs::{help, notifications, share};
 use super::editor::use_editor;
 use super::experiments::Experiments;
-use super::navigation::{SavedRun, mode_of, use_history};
-use super::panels::reference::ReferenceView;
+use super::navigation::{SavedRun, mode_name, use_history};
+use super::panels::reference::ReferenceDialog;
 use super::panels::settings::SettingsView;
 use super::panels::{self, Panels};
-use super::stage::announcements::AloudLine;
+use super::stage::announcements::LiveRegion;
 use super::stage::ring::Ring;
 use super::stage::{Stage, comparison, legend, verdict};
 
 use super::phases::PhaseButtons;
-use super::state::{Change, Dialog, EDITOR_TAB, Menu, PageHandle, RunHandle, Tool, Ui, View, use_run};
+use super::state::{Change, Dialog, EDITOR_TAB, Menu, PageHandle, RunHandle, Tool, UiState, View, use_run};
 use super::story::{self, Course, Story, TimelineCover};
 use super::timeline::{Timeline, has_phase_axis};
 use super::troubleshoot::{self, SimulationBanner, Troubleshoot};
 
 /// The state that the page starts with.
-pub struct Opening {
+pub struct InitialState {
     pub run: RunHandle,
     pub ring: Ring,
-    pub ui: Ui,
-    pub plays: bool,
+    pub ui: UiState,
+    pub autoplay: bool,
     /// Whether this is the standalone page rather than an embedded element.
     pub standalone: bool,
     /// Whether the run comes from storage rather than from the URL.
@@ -51,10 +51,10 @@ pub struct Opening {
     /// The run to offer to a returning visitor.
     pub last_run: Option<Rc<SavedRun>>,
     /// Dispatches UI changes from outside yew. Set on the first render.
-    pub dispatch: OnceCell<UseReducerDispatcher<Ui>>,
+    pub dispatch: OnceCell<UseReducerDispatcher<UiState>>,
 }
 
-impl PartialEq for Opening {
+impl PartialEq for InitialState {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)
     }
@@ -62,7 +62,7 @@ impl PartialEq for Opening {
 
 #[derive(PartialEq, Properties)]
 pub struct AppProps {
-    pub opening: Rc<Opening>,
+    pub initial: Rc<InitialState>,
 }
 
 /// The content of the text column, which determines the layout.
@@ -81,7 +81,7 @@ enum Column {
 }
 
 impl Column {
-    fn of(page: &PageHandle) -> Self {
+    fn from_page(page: &PageHandle) -> Self {
         match page.view {
             View::Lessons => Self::Learn,
             View::Troubleshoot if page.case.has_cluster() => Self::Report,
@@ -119,52 +119,54 @@ impl Column {
 
 #[component]
 pub fn App(props: &AppProps) -> Html {
-    let opening = &props.opening;
-    let standalone = opening.standalone;
-    let ui = use_reducer(|| opening.ui.clone());
-    opening.dispatch.get_or_init(|| ui.dispatcher());
-    let page = PageHandle::new(&opening.run, &ui);
+    let initial = &props.initial;
+    let standalone = initial.standalone;
+    let ui = use_reducer(|| initial.ui.clone());
+    initial.dispatch.get_or_init(|| ui.dispatcher());
+    let page = PageHandle::new(&initial.run, &ui);
     let (run, story, parts) = (&page.run, page.run.story(), &page.parts);
     let (root, clock) = (use_node_ref(), use_node_ref());
     let (revision, _) = use_run(run, |run| (run.revision(), run.export_progress()));
     let loads = revision.loads;
-    let column = Column::of(&page);
-    let (is_run, quiet, asks) = (page.view == View::Run, column == Column::Story, story.question_open());
-    let has_panels = is_run && panels::there(&page).next().is_some();
+    let column = Column::from_page(&page);
+    let (is_run, in_story, is_question_open) =
+        (page.view == View::Run, column == Column::Story, story.is_question_open());
+    let has_panels = is_run && panels::available(&page).next().is_some();
     let shows_editor = is_run && page.tab == EDITOR_TAB;
     let has_duration = run.recording().is_none_or(|recording| recording.has_duration());
     let has_cluster = !matches!(column, Column::Learn | Column::Symptoms);
-    let has_time = (parts.has(Panel::Transport) || parts.has(Panel::Timeline)) && has_cluster && has_duration;
+    let has_time_bar = (parts.has(Panel::Transport) || parts.has(Panel::Timeline)) && has_cluster && has_duration;
 
-    use_playback(opening, &root);
+    use_playback(initial, &root);
     let (second, inspected) = (page.second(), page.inspected());
-    let second_ring = comparison::use_second_ring(second.as_ref(), &opening.ring);
-    comparison::use_room_for_two(&root, &page);
-    let inspected_ring = second_ring.as_ref().filter(|_| inspected.run.is_second()).unwrap_or(&opening.ring);
-    use_clock(run, page.lang, &clock, has_time && parts.has(Panel::Transport));
+    let second_ring = comparison::use_second_ring(second.as_ref(), &initial.ring);
+    comparison::use_comparison_height(&root, &page);
+    let inspected_ring = second_ring.as_ref().filter(|_| inspected.run.is_second()).unwrap_or(&initial.ring);
+    use_clock(run, page.lang, &clock, has_time_bar && parts.has(Panel::Transport));
     troubleshoot::use_case(&page, standalone);
     use_editor(&page);
-    use_history(&page, standalone, opening.restored);
+    use_history(&page, standalone, initial.restored);
     transfer::use_paste(&page, &root, standalone);
-    let (onfocusin, onfocusout) = focus::use_kept_focus(&root, (column, asks, page.presents, page.sheet(), page.blank));
-    use_reveal(&root, ".tools", page.all_tools);
-    use_reveal(&root, ".transport", page.time_controls);
-    use_reveal(&root, ".stops", page.stops);
+    let (onfocusin, onfocusout) =
+        focus::use_focus_retention(&root, (column, is_question_open, page.is_presenting, page.sheet(), page.is_blank));
+    use_scroll_on_open(&root, ".tools", page.shows_all_tools);
+    use_scroll_on_open(&root, ".transport", page.shows_time_controls);
+    use_scroll_on_open(&root, ".stops", page.shows_breakpoints);
     // An embedded element that starts with one of these panels open must not scroll its host page.
-    use_reveal(&root, ".body", standalone && (panels::shows_sequence(&page) || shows_editor));
+    use_scroll_on_open(&root, ".body", standalone && (panels::shows_sequence(&page) || shows_editor));
     let first_load = *use_memo((), |()| loads);
-    let last_run = opening.last_run.clone().filter(|_| loads == first_load && quiet);
+    let last_run = initial.last_run.clone().filter(|_| loads == first_load && in_story);
 
     // The style sheet gives the background a transition, as there is no other event for a change of colors.
-    let ontransitionend = page.on(|page, event: TransitionEvent| {
+    let ontransitionend = page.callback(|page, event: TransitionEvent| {
         let target = event.target_dyn_into::<Element>();
         if target.is_some_and(|target| target.matches(".monscope").unwrap_or_default()) {
-            page.dispatch(Change::Colours);
+            page.dispatch(Change::ColorsChanged);
         }
     });
     let verdict = verdict::current(&page);
     let headline = [verdict.headline.text(), verdict.count.text()].concat();
-    let has_notes = is_run && !quiet && run.with_player(|player| !player.scenario().notes.is_empty());
+    let has_notes = is_run && !in_story && run.with_player(|player| !player.scenario().notes.is_empty());
 
     let layout = match (parts.has(Panel::Stage), has_panels || !is_run) {
         (true, true) => "both",
@@ -173,66 +175,66 @@ pub fn App(props: &AppProps) -> Html {
     };
     let by_phase = has_phase_axis(&page);
     // A story hides the button that ends its loops until the time controls are expanded.
-    let is_folded = quiet && !page.time_controls;
-    let flag = |on: bool| on.then_some("");
+    let is_folded = in_story && !page.shows_time_controls;
+    let flag = |is_set: bool| is_set.then_some("");
     let content = html! {
         <section class="monscope" aria-label={page.lang.say(Phrase::PageRegion)} lang={page.lang.tag()} tabindex="-1"
             ref={root} data-theme={page.theme_name()} data-layout={layout} data-column={column.name()}
-            data-view={mode_of(page.view).unwrap_or("run")}
-            data-story={quiet.then(|| if story.is_followed() || story.task_open() { "told" } else { "left" })}
-            data-compares={flag(second.is_some())} data-course={flag(story.has_questions())} data-asks={flag(asks)}
-            data-expanded={flag(quiet && has_panels && panels::is_expanded(&page))}
+            data-view={mode_name(page.view).unwrap_or("run")}
+            data-story={in_story.then(|| if story.is_followed() || story.is_task_open() { "told" } else { "left" })}
+            data-compares={flag(second.is_some())} data-course={flag(story.has_questions())} data-asks={flag(is_question_open)}
+            data-expanded={flag(in_story && has_panels && panels::is_expanded(&page))}
             data-sequence={flag(panels::shows_sequence(&page))} data-editor={flag(shows_editor)}
-            data-over={page.sheet()} data-stops={flag(page.stops)}
-            data-armed={flag(page.tool != Tool::Select)} data-noted={flag(has_notes)} data-blank={flag(page.blank)}
-            data-presents={page.presents.then_some(if page.presents_panel { "panel" } else { "" })}
+            data-over={page.sheet()} data-stops={flag(page.shows_breakpoints)}
+            data-armed={flag(page.tool != Tool::Select)} data-noted={flag(has_notes)} data-blank={flag(page.is_blank)}
+            data-presents={page.is_presenting.then_some(if page.has_presenter_panel { "panel" } else { "" })}
             data-time={if parts.has(Panel::Timeline) { "strip" } else { "row" }}
-            {ontransitionend} {onfocusin} {onfocusout} onkeydown={page.on(keyboard::on_key)}
-            ondragover={page.on(transfer::on_drag_over)} ondragleave={page.on(transfer::on_drag_leave)}
-            ondrop={page.on(transfer::on_drop)}>
-            if parts.bar() {
-                <Bar {standalone} {quiet} {last_run} />
+            {ontransitionend} {onfocusin} {onfocusout} onkeydown={page.callback(keyboard::on_key)}
+            ondragover={page.callback(transfer::on_drag_over)} ondragleave={page.callback(transfer::on_drag_leave)}
+            ondrop={page.callback(transfer::on_drop)}>
+            if parts.has_bar() {
+                <TopBar {standalone} {in_story} {last_run} />
             }
             <>{ column.view(standalone) }</>
             if parts.has(Panel::Stage) {
-                <div class={classes!("stage", (!parts.all()).then_some("beside"))} part="stage">
+                <div class={classes!("stage", (!parts.has_all()).then_some("beside"))} part="stage">
                     if let Some(second) = &second {
                         { comparison::difference(&page, second, has_notes) }
                         { comparison::heading(&page) }
                     } else {
                         { verdict::with_note(&page, has_notes) }
-                        if parts.all() && is_run {
+                        if parts.has_all() && is_run {
                             <legend::Legend />
                         }
                     }
-                    { stage(&page, &opening.ring) }
+                    { stage(&page, &initial.ring) }
                     if let Some((second, ring)) = second.as_ref().zip(second_ring.as_ref()) {
                         { comparison::heading(second) }
-                        { within(second, stage(second, ring)) }
+                        { with_page(second, stage(second, ring)) }
                     }
-                    if column == Column::Sandbox && !run.playing() && run.now() == Time::ZERO {
+                    if column == Column::Sandbox && !run.is_playing() && run.now() == Time::ZERO {
                         { start_button(&page) }
                     }
-                    { share::way_out(&page) }
+                    { share::standalone_link(&page) }
                 </div>
             }
             { notifications::view(&page) }
-            <AloudLine unasked={opening.plays && !standalone} />
-            if parts.all() && is_run {
-                <Toolbar {quiet} />
+            <LiveRegion waits_for_focus={initial.autoplay && !standalone} />
+            if parts.has_all() && is_run {
+                <Toolbar {in_story} />
             }
             if has_panels {
-                { within(&inspected, html! { <Panels {quiet} /> }) }
+                { with_page(&inspected, html! { <Panels {in_story} /> }) }
             }
-            if has_time {
+            if has_time_bar {
                 <div class={classes!("time", by_phase.then_some("by-phase"))} part="time">
                     if parts.has(Panel::Transport) {
                         <Transport {clock} state={clock_state(run, page.lang)} />
                     }
-                    if page.stops && is_run {
+                    if page.shows_breakpoints && is_run {
                         { breakpoints::view(&page) }
                     }
-                    if parts.has(Panel::Transport) && !is_folded && !asks {
+                    if parts.has(Panel::Transport) && !is_folded && !is_question_open {
                         { timeline_options::overlay(&page) }
                     }
                     if by_phase {
@@ -240,35 +242,35 @@ pub fn App(props: &AppProps) -> Html {
                     }
                     <Timeline verdict={headline} cover={html! { <TimelineCover /> }} />
                     if let Some(second) = &second {
-                        { within(second, second_timeline(second)) }
+                        { with_page(second, second_timeline(second)) }
                     }
                 </div>
             }
-            if parts.bar() {
+            if parts.has_bar() {
                 <SettingsView />
             }
             <Experiments />
-            if page.presents {
+            if page.is_presenting {
                 <PresenterHelp />
             }
-            { within(&inspected, context_menu::view(&page, inspected_ring)) }
+            { with_page(&inspected, context_menu::view(&page, inspected_ring)) }
             { dialog(&page, standalone) }
-            <Sheet {standalone} />
-            if page.dragging {
+            <PrintSheet {standalone} />
+            if page.is_dragging {
                 <div class="drop"><p>{ page.lang.say(Phrase::PasteDrop) }</p></div>
             }
         </section>
     };
-    within(&page, content)
+    with_page(&page, content)
 }
 
 /// Makes the components in `content` show the run of `page`.
-fn within(page: &PageHandle, content: Html) -> Html {
+fn with_page(page: &PageHandle, content: Html) -> Html {
     html! { <ContextProvider<PageHandle> context={page.clone()}>{ content }</ContextProvider<PageHandle>> }
 }
 
 fn stage(page: &PageHandle, ring: &Ring) -> Html {
-    html! { <Stage ring={ring.clone()} on_monitor={page.on(on_monitor)} on_link={page.on(on_link)} /> }
+    html! { <Stage ring={ring.clone()} on_monitor={page.callback(on_monitor)} on_link={page.callback(on_link)} /> }
 }
 
 fn second_timeline(page: &PageHandle) -> Html {
@@ -281,19 +283,19 @@ fn on_monitor(page: &PageHandle, id: MonId) {
         View::Troubleshoot => page.dispatch(Change::Select(Some(id))),
         View::Run if page.run.is_recorded() => page.notify(false, page.lang.plain(Strings::RealReadOnly)),
         View::Lessons => {}
-        View::Run if page.run.story().question_open() && page.tool == Tool::Select => {
+        View::Run if page.run.story().is_question_open() && page.tool == Tool::Select => {
             story::answer_with_monitor(&PageHandle::new(&page.run.first(), &page.ui), id);
         }
         View::Run if page.apply_to_monitor(page.tool, id) => {}
-        View::Run => page.dispatch(Change::Open(Menu::Monitor(id))),
+        View::Run => page.dispatch(Change::OpenMenu(Menu::Monitor(id))),
     }
 }
 
 fn on_link(page: &PageHandle, (a, b, x, y): (MonId, MonId, f32, f32)) {
     match page.tool {
         Tool::Cut => page.cut_or_heal(a, b),
-        Tool::Select if page.view == View::Run && !page.run.story().question_open() => {
-            page.dispatch(Change::Open(Menu::Link(a, b, Some((x, y)))));
+        Tool::Select if page.view == View::Run && !page.run.story().is_question_open() => {
+            page.dispatch(Change::OpenMenu(Menu::Link(a, b, Some((x, y)))));
         }
         _ => {}
     }
@@ -302,41 +304,41 @@ fn on_link(page: &PageHandle, (a, b, x, y): (MonId, MonId, f32, f32)) {
 /// Renders the Start button, without which a run that has not started would look like an outage.
 fn start_button(page: &PageHandle) -> Html {
     html! {
-        <button type="button" class="solid start-run" onclick={page.on(|page, _| page.run.set_playing(true))}>
-            { icon::PLAY.node() }{ page.lang.say(Phrase::PageStart) }
+        <button type="button" class="solid start-run" onclick={page.callback(|page, _| page.run.set_playing(true))}>
+            { icon::PLAY.view() }{ page.lang.say(Phrase::PageStart) }
         </button>
     }
 }
 
 /// Scrolls controls into view when they expand, because on a small screen they open below the viewport.
 #[hook]
-fn use_reveal(root: &NodeRef, selector: &'static str, is_open: bool) {
+fn use_scroll_on_open(root: &NodeRef, selector: &'static str, is_open: bool) {
     use_element(root, is_open, move |root: Element| {
-        root.query_selector(selector).ok().flatten().iter().filter(|_| is_open).for_each(into_sight);
+        root.query_selector(selector).ok().flatten().iter().filter(|_| is_open).for_each(scroll_into_view);
     });
 }
 
 /// Starts playback, and suspends it while the page is off screen.
 #[hook]
-fn use_playback(opening: &Opening, root: &NodeRef) {
-    let (run, root) = (opening.run.clone(), root.clone());
+fn use_playback(initial: &InitialState, root: &NodeRef) {
+    let (run, root) = (initial.run.clone(), root.clone());
     // The lesson list focuses its own search field.
-    let (plays, takes_focus) = (opening.plays, opening.standalone && opening.ui.view != View::Lessons);
+    let (autoplay, takes_focus) = (initial.autoplay, initial.standalone && initial.ui.view != View::Lessons);
     use_effect_with((), move |()| {
         if takes_focus && let Some(root) = root.cast::<HtmlElement>() {
             // Make keyboard shortcuts work without an initial click.
-            let _can_always_be_focused = root.focus();
+            let _result = root.focus();
         }
-        if plays && !prefers_less_motion() {
+        if autoplay && !prefers_reduced_motion() {
             run.set_playing(true);
         }
-        let watched = run.clone();
-        let sight = root
+        let observed_run = run.clone();
+        let observer = root
             .cast::<Element>()
-            .and_then(|root| SightWatch::new(&root, move |in_sight| watched.set_visible(in_sight)));
+            .and_then(|root| VisibilityObserver::new(&root, move |is_visible| observed_run.set_visible(is_visible)));
         move || {
             run.set_playing(false);
-            drop(sight);
+            drop(observer);
         }
     });
 }
@@ -344,9 +346,9 @@ fn use_playback(opening: &Opening, root: &NodeRef) {
 fn dialog(page: &PageHandle, standalone: bool) -> Html {
     match page.dialog.clone() {
         Some(Dialog::Help) => help::view(page),
-        Some(Dialog::Share) => html! { <ShareView {standalone} /> },
-        Some(Dialog::Embed) => html! { <EmbedView {standalone} /> },
-        Some(Dialog::Reference(branch)) => html! { <ReferenceView {branch} /> },
+        Some(Dialog::Share) => html! { <ShareDialog {standalone} /> },
+        Some(Dialog::Embed) => html! { <EmbedDialog {standalone} /> },
+        Some(Dialog::Reference(branch)) => html! { <ReferenceDialog {branch} /> },
         None => Html::default(),
     }
 }

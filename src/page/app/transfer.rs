@@ -25,7 +25,7 @@ pub fn on_drop(page: &PageHandle, event: DragEvent) {
     event.prevent_default();
     page.dispatch(Change::Dragging(false));
     if let Some(data) = event.data_transfer() {
-        troubleshoot::take(page, &data);
+        troubleshoot::open_transfer(page, &data);
     }
 }
 
@@ -38,13 +38,13 @@ pub fn use_paste(page: &PageHandle, root: &NodeRef, standalone: bool) {
         let options = EventListenerOptions::enable_prevent_default();
         Some(EventListener::new_with_options(&root.owner_document()?.into(), "paste", options, move |event| {
             let Some(data) = event.dyn_ref::<ClipboardEvent>().and_then(ClipboardEvent::clipboard_data) else { return };
-            let has = |selector| root.query_selector(selector).is_ok_and(|found| found.is_some());
+            let contains = |selector| root.query_selector(selector).is_ok_and(|found| found.is_some());
             let has_files = data.files().is_some_and(|files| files.length() > 0);
-            let is_typing = has("textarea:focus, input:is([type=text], [type=search]):focus") && !has_files;
+            let is_typing = contains("textarea:focus, input:is([type=text], [type=search]):focus") && !has_files;
             let is_active = standalone || root.matches(":focus-within").unwrap_or_default();
-            if is_active && !is_typing && !has("dialog[open]") && !event.default_prevented() {
+            if is_active && !is_typing && !contains("dialog[open]") && !event.default_prevented() {
                 event.prevent_default();
-                troubleshoot::take(&page, &data);
+                troubleshoot::open_transfer(&page, &data);
             }
         }))
     });

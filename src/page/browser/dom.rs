@@ -12,12 +12,12 @@ use web_sys::{
 };
 use yew::prelude::*;
 
-pub struct SizeWatch {
+pub struct SizeObserver {
     observer: ResizeObserver,
     _callback: Closure<dyn FnMut()>,
 }
 
-impl SizeWatch {
+impl SizeObserver {
     /// Calls `callback` once initially, and then whenever `element` is resized.
     pub fn new(element: &Element, callback: impl FnMut() + 'static) -> Option<Self> {
         let closure = Closure::new(callback);
@@ -27,18 +27,18 @@ impl SizeWatch {
     }
 }
 
-impl Drop for SizeWatch {
+impl Drop for SizeObserver {
     fn drop(&mut self) {
         self.observer.disconnect();
     }
 }
 
-pub struct SightWatch {
+pub struct VisibilityObserver {
     observer: IntersectionObserver,
     _callback: Closure<dyn FnMut(Array)>,
 }
 
-impl SightWatch {
+impl VisibilityObserver {
     /// Calls `callback` with the new visibility whenever `element` enters or leaves the viewport.
     pub fn new(element: &Element, callback: impl Fn(bool) + 'static) -> Option<Self> {
         let closure = Closure::new(move |entries: Array| {
@@ -53,7 +53,7 @@ impl SightWatch {
     }
 }
 
-impl Drop for SightWatch {
+impl Drop for VisibilityObserver {
     fn drop(&mut self) {
         self.observer.disconnect();
     }
@@ -61,19 +61,23 @@ impl Drop for SightWatch {
 
 /// Adds listeners directly to `element`, until the result is dropped. This bypasses yew, for events that fire many
 /// times per frame or need `prevent_default`.
-pub fn listen(element: &Element, types: &[&'static str], act: impl Fn(&Event) + 'static) -> Vec<EventListener> {
-    let act = Rc::new(act);
-    let one = |name: &&'static str| {
-        let (act, options) = (act.clone(), EventListenerOptions::enable_prevent_default());
-        EventListener::new_with_options(element, *name, options, move |event| act(event))
+pub fn listen(
+    element: &Element,
+    event_types: &[&'static str],
+    handler: impl Fn(&Event) + 'static,
+) -> Vec<EventListener> {
+    let handler = Rc::new(handler);
+    let add_listener = |name: &&'static str| {
+        let (handler, options) = (handler.clone(), EventListenerOptions::enable_prevent_default());
+        EventListener::new_with_options(element, *name, options, move |event| handler(event))
     };
-    types.iter().map(one).collect()
+    event_types.iter().map(add_listener).collect()
 }
 
 /// Runs `effect` once the element is mounted, and again when `deps` change. Its result is kept alive until the next
 /// run.
 #[hook]
-pub fn use_element<T, D, A, K>(node: &NodeRef, deps: D, act: A)
+pub fn use_element<T, D, A, K>(node: &NodeRef, deps: D, effect: A)
 where
     T: AsRef<Node> + From<JsValue>,
     D: PartialEq + 'static,
@@ -82,8 +86,8 @@ where
 {
     let node = node.clone();
     use_effect_with(deps, move |_| {
-        let kept = node.cast::<T>().map(act);
-        move || drop(kept)
+        let guard = node.cast::<T>().map(effect);
+        move || drop(guard)
     });
 }
 
@@ -92,51 +96,51 @@ pub fn now_ms() -> f64 {
     window().and_then(|window| window.performance()).map_or(0.0, |performance| performance.now())
 }
 
-pub fn prefers_less_motion() -> bool {
-    LESS_MOTION.with(|query| query.as_ref().is_some_and(MediaQueryList::matches))
+pub fn prefers_reduced_motion() -> bool {
+    REDUCED_MOTION_QUERY.with(|query| query.as_ref().is_some_and(MediaQueryList::matches))
 }
 
 /// Whether the primary pointer is imprecise, as on a touchscreen.
 pub fn has_coarse_pointer() -> bool {
-    COARSE.with(|query| query.as_ref().is_some_and(MediaQueryList::matches))
+    COARSE_POINTER_QUERY.with(|query| query.as_ref().is_some_and(MediaQueryList::matches))
 }
 
-fn media(query: &str) -> Option<MediaQueryList> {
+fn match_media(query: &str) -> Option<MediaQueryList> {
     window().and_then(|window: Window| window.match_media(query).ok()?)
 }
 
 thread_local! {
-    static LESS_MOTION: Option<MediaQueryList> = media("(prefers-reduced-motion: reduce)");
-    static COARSE: Option<MediaQueryList> = media("(pointer: coarse)");
+    static REDUCED_MOTION_QUERY: Option<MediaQueryList> = match_media("(prefers-reduced-motion: reduce)");
+    static COARSE_POINTER_QUERY: Option<MediaQueryList> = match_media("(pointer: coarse)");
 }
 
 /// Scrolls by the shortest distance that makes `element` visible.
-pub fn into_sight(element: &Element) {
-    let nearest = ScrollIntoViewOptions::new();
-    nearest.set_block(ScrollLogicalPosition::Nearest);
-    element.scroll_into_view_with_scroll_into_view_options(&nearest);
+pub fn scroll_into_view(element: &Element) {
+    let options = ScrollIntoViewOptions::new();
+    options.set_block(ScrollLogicalPosition::Nearest);
+    element.scroll_into_view_with_scroll_into_view_options(&options);
 }
 
 /// Copies `text`. Returns `false` if the Clipboard API is unavailable.
 pub fn write_to_clipboard(text: &str) -> bool {
     let navigator = window().map(|window| window.navigator());
-    let has_one = |navigator: &Navigator| Reflect::has(navigator, &"clipboard".into()) == Ok(true);
+    let has_clipboard = |navigator: &Navigator| Reflect::has(navigator, &"clipboard".into()) == Ok(true);
     // The promise is not awaited, because there is no way to recover from a rejection.
-    let written = navigator.filter(has_one).map(|navigator| navigator.clipboard().write_text(text));
-    written.is_some()
+    let promise = navigator.filter(has_clipboard).map(|navigator| navigator.clipboard().write_text(text));
+    promise.is_some()
 }
 
 /// Positions the top left corner of `element` in its container, in CSS pixels. Uses the CSSOM, because a content
 /// security policy may forbid `style` attributes.
-pub fn put_at(element: &HtmlElement, x: f32, y: f32) {
-    let px = |v: f32| [&tenths(v), "px"].concat();
+pub fn set_position(element: &HtmlElement, x: f32, y: f32) {
+    let px = |length: f32| [&tenths(length), "px"].concat();
     // Setting a known property to a length cannot fail.
     let _ = element.style().set_property("left", &px(x));
     let _ = element.style().set_property("top", &px(y));
 }
 
 /// Returns the element's CSS zoom. Falls back to 1 without browser support, which leaves canvases slightly blurry.
-pub fn zoom_of(element: &Element) -> f32 {
+pub fn css_zoom(element: &Element) -> f32 {
     let zoom = Reflect::get(element, &"currentCSSZoom".into()).ok();
     zoom.and_then(|zoom| zoom.as_f64()).unwrap_or(1.0) as f32
 }

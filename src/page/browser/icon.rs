@@ -29,7 +29,7 @@ pub const SETTINGS: Icon = Icon(
      M9 9.8A1.8 1.8 0 1 1 5.4 9.8A1.8 1.8 0 1 1 9 9.8Z",
     "",
 );
-pub const DIE: Icon = Icon(
+pub const DICE: Icon = Icon(
     "M3.5 1.8H10.5A1.7 1.7 0 0 1 12.2 3.5V10.5A1.7 1.7 0 0 1 10.5 12.2H3.5A1.7 1.7 0 0 1 1.8 10.5V3.5\
      A1.7 1.7 0 0 1 3.5 1.8Z",
     "M4.8 4.7H4.9M7 7H7.1M9.2 9.3H9.3",
@@ -41,11 +41,11 @@ pub const OPEN: Icon = Icon("M6 3H3V11H11V8M8 2.5H11.5V6M11.5 2.5L6.5 7.5", "");
 
 pub const MORE: Icon = Icon("", "M2 7A.5 .5 0 1 0 2 6.99ZM6.5 7A.5 .5 0 1 0 6.5 6.99ZM11 7A.5 .5 0 1 0 11 6.99Z");
 pub const LAYERS: Icon = Icon("M7 2L12.5 5L7 8L1.5 5ZM1.5 8.5L7 11.5L12.5 8.5", "");
-pub const TICK: Icon = Icon("M2 7.5L5.5 11L12 3.5", "");
+pub const CHECK: Icon = Icon("M2 7.5L5.5 11L12 3.5", "");
 
 impl Icon {
     /// Renders the icon. It is hidden from screen readers, so its button needs a label.
-    pub fn node(self) -> Html {
+    pub fn view(self) -> Html {
         html! {
             <svg class="icon" width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
                 if !self.0.is_empty() { <path d={self.0} /> }

@@ -3,13 +3,13 @@
 mod dom;
 mod fetch;
 pub mod icon;
-mod plain;
+mod js_value;
 pub mod scripts;
 
 pub use dom::{
-    SightWatch, SizeWatch, has_coarse_pointer, into_sight, listen, now_ms, prefers_less_motion, put_at, use_element,
-    write_to_clipboard, zoom_of,
+    SizeObserver, VisibilityObserver, css_zoom, has_coarse_pointer, listen, now_ms, prefers_reduced_motion,
+    scroll_into_view, set_position, use_element, write_to_clipboard,
 };
 pub use fetch::fetch_text;
 pub use icon::Icon;
-pub use plain::{from_js, to_js};
+pub use js_value::{from_js, to_js};

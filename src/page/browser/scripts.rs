@@ -18,7 +18,7 @@ extern "C" {
     fn address(this: &Kit, file: &str) -> String;
 
     #[wasm_bindgen(method)]
-    fn painter(this: &Kit, canvas: &HtmlCanvasElement, at_hand: bool) -> Option<JsValue>;
+    fn painter(this: &Kit, canvas: &HtmlCanvasElement, on_main_thread: bool) -> Option<JsValue>;
 
     #[wasm_bindgen(method)]
     fn catalog(this: &Kit, host: &HtmlElement) -> Option<String>;
@@ -39,19 +39,19 @@ thread_local! {
 }
 
 /// Installs the kit. Call this before any other function in this module.
-pub fn set(kit: Kit) {
+pub fn set_kit(kit: Kit) {
     KIT.replace(Some(kit));
 }
 
 /// Returns the URL of one of the page's files, which a bundler may have renamed. Empty if the URL is unknown.
-pub fn address(file: &str) -> String {
+pub fn asset_url(file: &str) -> String {
     KIT.with_borrow(|kit| kit.as_ref().map(|kit| kit.address(file))).unwrap_or_default()
 }
 
 /// The URL of the folder with the page's own files. `None` if a bundler has renamed them.
 pub fn site_folder() -> Option<String> {
     const FILE: &str = "monscope.sheet.txt";
-    address(FILE).strip_suffix(FILE).map(str::to_owned)
+    asset_url(FILE).strip_suffix(FILE).map(str::to_owned)
 }
 
 /// The catalog for the language of an element, if the script has fetched it.
@@ -60,8 +60,8 @@ pub fn catalog(host: &HtmlElement) -> Option<String> {
 }
 
 /// Creates a `Painter` (see `painter.js`) for `canvas`. Unless `on_main_thread` is set, it may run in a worker.
-pub fn painter<T: JsCast>(canvas: &HtmlCanvasElement, at_hand: bool) -> Option<T> {
-    KIT.with_borrow(|kit| Some(kit.as_ref()?.painter(canvas, at_hand)?.unchecked_into()))
+pub fn painter<T: JsCast>(canvas: &HtmlCanvasElement, on_main_thread: bool) -> Option<T> {
+    KIT.with_borrow(|kit| Some(kit.as_ref()?.painter(canvas, on_main_thread)?.unchecked_into()))
 }
 
 /// Runs a job in the worker. Aborting `controller` asks it to finish early. `None` if the worker cannot be loaded or

@@ -13,60 +13,61 @@ use crate::page::browser::{Icon, icon};
 use crate::page::dialogs::share;
 use crate::page::navigation::{self, Mode, SavedRun};
 use crate::page::state::{Change, Dialog, Menu, PageHandle, Theme, View, use_page, use_run};
-use crate::page::widgets::{MenuButton, icon_button, link, menu_item, with_key};
+use crate::page::widgets::{MenuButton, icon_button, link, menu_item, with_shortcut};
 
 /// Renders a button that summarizes the run and opens its settings.
-fn about_run(page: &PageHandle) -> Html {
+fn settings_button(page: &PageHandle) -> Html {
     let lang = page.lang;
     let facts = page.run.with_player(|player| facts(player.scenario(), lang));
     let name = Phrase::SetOpen.with("facts", facts.join(" · ")).text(lang);
     let [summary @ .., _seed] = facts;
     html! {
         <button type="button" class="facts" aria-label={name.clone()} title={name}
-            aria-expanded={page.settings.to_string()} onclick={page.press(Change::Settings(!page.settings))}>
-            { icon::SETTINGS.node() }<span>{ summary.join(" · ") }</span>
+            aria-expanded={page.shows_settings.to_string()} onclick={page.on_click(Change::Settings(!page.shows_settings))}>
+            { icon::SETTINGS.view() }<span>{ summary.join(" · ") }</span>
         </button>
     }
 }
 
 #[derive(PartialEq, Properties)]
-pub struct BarProps {
+pub struct TopBarProps {
     pub standalone: bool,
     /// Whether a story or lesson is shown, which has its own title.
-    pub quiet: bool,
+    pub in_story: bool,
     /// The run to offer to a returning visitor.
     pub last_run: Option<Rc<SavedRun>>,
 }
 
 #[component]
-pub fn Bar(props: &BarProps) -> Html {
+pub fn TopBar(props: &TopBarProps) -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().commands);
     let lang = page.lang;
-    let has_settings = page.view == View::Run && (!props.quiet || page.all_tools);
+    let has_settings = page.view == View::Run && (!props.in_story || page.shows_all_tools);
     let has_overlays = page.view == View::Run && !page.run.is_recorded();
     let (theme, theme_icon) = theme(page.theme);
-    let next_theme = page.press(Change::Theme(page.next_theme()));
-    let (help, open_help) = (lang.say(Phrase::PageHelp), page.press(Change::Dialog(Dialog::Help)));
-    let other_tag = lang.say(Phrase::PageSwitchTag);
-    let switch_language = page.on(move |page, _: MouseEvent| {
-        spawn_local(navigation::switch_language(page.clone(), other_tag, share::fragment(page)));
+    let next_theme = page.on_click(Change::Theme(page.next_theme()));
+    let (help, open_help) = (lang.say(Phrase::PageHelp), page.on_click(Change::Dialog(Dialog::Help)));
+    let other_lang_tag = lang.say(Phrase::PageSwitchTag);
+    let switch_language = page.callback(move |page, _: MouseEvent| {
+        spawn_local(navigation::switch_language(page.clone(), other_lang_tag, share::fragment(page)));
     });
     let last_run = props.last_run.clone().map(|saved| {
         let label = Phrase::NavLastRun.with("title", title(&saved.scenario, lang)).text(lang);
-        (label, page.on(move |page, _: MouseEvent| navigation::restore(page, &saved, "")))
+        (label, page.callback(move |page, _: MouseEvent| navigation::restore(page, &saved, "")))
     });
-    let home = page.on(|page, ()| gallery::find(gallery::FIRST).into_iter().for_each(|entry| page.tell(entry)));
+    let go_home =
+        page.callback(|page, ()| gallery::find(gallery::FIRST).into_iter().for_each(|entry| page.open_built_in(entry)));
     let brand = html! { <>{ icon::logo() }<span>{ lang.say(Phrase::PageName) }</span></> };
     html! {
         <header class="bar" part="bar">
-            <span class="brand">{ link(share::page_url(props.standalone, ""), None, home, brand) }</span>
-            { modes(page, props.standalone) }
-            if page.view == View::Run && !props.quiet {
+            <span class="brand">{ link(share::page_url(props.standalone, ""), None, go_home, brand) }</span>
+            { mode_links(page, props.standalone) }
+            if page.view == View::Run && !props.in_story {
                 <b class="title">{ page.run.with_player(|player| title(player.scenario(), lang).to_owned()) }</b>
             }
             if has_settings {
-                <span class="wide">{ about_run(page) }</span>
+                <span class="wide">{ settings_button(page) }</span>
             }
             <span class="grow"></span>
             if let Some((label, onclick)) = last_run.clone() {
@@ -79,17 +80,17 @@ pub fn Bar(props: &BarProps) -> Html {
             { share::menu(page) }
             <span class="wide">
                 if props.standalone {
-                    <button type="button" lang={other_tag} onclick={switch_language.clone()}>
+                    <button type="button" lang={other_lang_tag} onclick={switch_language.clone()}>
                         { lang.say(Phrase::PageSwitchName) }</button>
                 }
                 { icon_button(theme_icon, lang.say(theme), next_theme.clone()) }
-                <button type="button" class="icon-only" aria-label={help} title={with_key(lang, help, "?")}
-                    aria-keyshortcuts="?" onclick={open_help.clone()}>{ icon::HELP.node() }</button>
+                <button type="button" class="icon-only" aria-label={help} title={with_shortcut(lang, help, "?")}
+                    aria-keyshortcuts="?" onclick={open_help.clone()}>{ icon::HELP.view() }</button>
             </span>
             <MenuButton menu={Menu::More} name={lang.say(Phrase::NavMore)} icon={icon::MORE} class="narrow">
                 { last_run.map(|(label, onclick)| menu_item(&label, onclick)) }
                 if has_settings {
-                    { menu_item(lang.say(Phrase::SetTitle), page.press(Change::Settings(true))) }
+                    { menu_item(lang.say(Phrase::SetTitle), page.on_click(Change::Settings(true))) }
                 }
                 if props.standalone {
                     { menu_item(lang.say(Phrase::PageSwitchName), switch_language) }
@@ -107,11 +108,11 @@ pub fn Bar(props: &BarProps) -> Html {
     }
 }
 
-fn modes(page: &PageHandle, standalone: bool) -> Html {
-    let current = Mode::of(page);
+fn mode_links(page: &PageHandle, standalone: bool) -> Html {
+    let current = Mode::from_page(page);
     let item = |mode: Mode| {
         let url = share::page_url(standalone, &format!("mode={}", mode.name()));
-        let open = page.on(move |page, ()| mode.open(page));
+        let open = page.callback(move |page, ()| mode.open(page));
         let label = page.lang.say(mode.label()).into();
         html! { <li data-mode={mode.name()}>{ link(url, (mode == current).then_some("page"), open, label) }</li> }
     };

@@ -8,17 +8,17 @@ use yew::prelude::*;
 
 use crate::page::browser::icon;
 use crate::page::state::{Change, PageHandle, RunHandle};
-use crate::page::widgets::{icon_button, with_key};
+use crate::page::widgets::{icon_button, with_shortcut};
 
 /// The label and condition of each common breakpoint.
-const CHOICES: [(Phrase, &str); 3] = [
+const PRESETS: [(Phrase, &str); 3] = [
     (Phrase::StopElected, "never leader none"),
     (Phrase::StopLost, "never leaders >= 1"),
     (Phrase::StopTwo, "leaders >= 2"),
 ];
 
 /// Followed by a monitor's starting rank, this condition matches any decision of that monitor.
-const DECIDES: &str = "branch any mon ";
+const ANY_BRANCH_PREFIX: &str = "branch any mon ";
 
 const EXAMPLES: [&str; 6] = [
     "branch PROPOSE-5a mon 2",
@@ -33,7 +33,7 @@ pub fn button(page: &PageHandle) -> Html {
     let count = page.run.with_player(|player| player.stops().len());
     html! {
         <button type="button" class={classes!("chip", (count > 0).then_some("act"))}
-            aria-expanded={page.stops.to_string()} onclick={page.press(Change::Stops(!page.stops))}>
+            aria-expanded={page.shows_breakpoints.to_string()} onclick={page.on_click(Change::ShowBreakpoints(!page.shows_breakpoints))}>
             { page.lang.say(Phrase::StopWhen) }
             if count > 0 { <b>{ count }</b> }
         </button>
@@ -41,91 +41,91 @@ pub fn button(page: &PageHandle) -> Html {
 }
 
 /// Returns the label of a preset breakpoint, or else the condition as it was typed.
-pub fn in_words(run: &RunHandle, lang: Lang, line: &str) -> String {
-    if let Some((phrase, _)) = CHOICES.iter().find(|(_, known)| *known == line) {
+pub fn breakpoint_label(run: &RunHandle, lang: Lang, condition: &str) -> String {
+    if let Some((phrase, _)) = PRESETS.iter().find(|(_, preset)| *preset == condition) {
         return lang.owned(*phrase);
     }
     let name = run.with_player(|player| {
-        let rank = line.strip_prefix(DECIDES)?;
-        let mut all = player.world().monitors().iter();
-        let mon = all.find(|m| player.starting_rank(m.id).to_string() == rank)?;
-        Some(player.scenario().monitors.get(mon.id.index())?.name.clone())
+        let rank = condition.strip_prefix(ANY_BRANCH_PREFIX)?;
+        let mut monitors = player.world().monitors().iter();
+        let monitor = monitors.find(|monitor| player.starting_rank(monitor.id).to_string() == rank)?;
+        Some(player.scenario().monitors.get(monitor.id.index())?.name.clone())
     });
     match name {
         Some(name) => Phrase::StopDecides.with("mon", &name).text(lang),
-        None => line.to_owned(),
+        None => condition.to_owned(),
     }
 }
 
 /// Returns the conditions that have their own button.
-fn offered(page: &PageHandle) -> Vec<String> {
+fn preset_conditions(page: &PageHandle) -> Vec<String> {
     let selected = page.selected_monitor().unwrap_or_default();
     let rank = page.run.with_player(|player| player.starting_rank(selected));
-    let lines = CHOICES.iter().map(|(_, line)| (*line).to_owned());
-    lines.chain([format!("{DECIDES}{rank}")]).collect()
+    let conditions = PRESETS.iter().map(|(_, condition)| (*condition).to_owned());
+    conditions.chain([format!("{ANY_BRANCH_PREFIX}{rank}")]).collect()
 }
 
 /// Renders a toggle button for each preset breakpoint.
-fn choices(page: &PageHandle, offered: &[String]) -> Html {
-    let choice = |line: &String| {
-        let line = line.clone();
-        let place = page.run.with_player(|player| player.stops().iter().position(|one| one.words == line));
-        let words = in_words(&page.run, page.lang, &line);
-        let onclick = page.on(move |page, _: MouseEvent| match place {
-            Some(place) => page.run.remove_breakpoint(place),
+fn preset_buttons(page: &PageHandle, presets: &[String]) -> Html {
+    let button = |condition: &String| {
+        let condition = condition.clone();
+        let index = page.run.with_player(|player| player.stops().iter().position(|stop| stop.words == condition));
+        let label = breakpoint_label(&page.run, page.lang, &condition);
+        let onclick = page.callback(move |page, _: MouseEvent| match index {
+            Some(index) => page.run.remove_breakpoint(index),
             None => {
-                add(page, &line);
+                add_breakpoint(page, &condition);
             }
         });
         html! {
-            <button type="button" class={classes!("chip", place.map(|_| "act"))}
-                aria-pressed={place.is_some().to_string()} {onclick}>{ words }</button>
+            <button type="button" class={classes!("chip", index.map(|_| "act"))}
+                aria-pressed={index.is_some().to_string()} {onclick}>{ label }</button>
         }
     };
     html! {
         <span class="plain" role="group" aria-label={page.lang.say(Phrase::StopWhen)}>
-            { page.lang.say(Phrase::StopWhen) }{ for offered.iter().map(choice) }</span>
+            { page.lang.say(Phrase::StopWhen) }{ for presets.iter().map(button) }</span>
     }
 }
 
 /// Renders the breakpoint form.
 pub fn view(page: &PageHandle) -> Html {
     let lang = page.lang;
-    let onsubmit = page.on(|page, event: SubmitEvent| {
+    let onsubmit = page.callback(|page, event: SubmitEvent| {
         event.prevent_default();
         let form = event.target_dyn_into::<Element>();
         let field = form.and_then(|form| form.query_selector("input").ok()?);
         if let Some(field) = field {
             // The selector matches only `input` elements.
             let field = field.unchecked_into::<HtmlInputElement>();
-            if add(page, &field.value()) {
+            if add_breakpoint(page, &field.value()) {
                 field.set_value("");
             }
         }
     });
-    let stop = |place: usize, words: &str| {
-        let name = [lang.say(Phrase::StopRemove), " ", words].concat();
-        let remove = page.on(move |page, _| page.run.remove_breakpoint(place));
-        let said = in_words(&page.run, lang, words);
-        html! { <li class="chip"><code>{ said }</code>{ icon_button(icon::CROSS, &name, remove) }</li> }
+    let list_item = |index: usize, condition: &str| {
+        let name = [lang.say(Phrase::StopRemove), " ", condition].concat();
+        let remove = page.callback(move |page, _| page.run.remove_breakpoint(index));
+        let label = breakpoint_label(&page.run, lang, condition);
+        html! { <li class="chip"><code>{ label }</code>{ icon_button(icon::CROSS, &name, remove) }</li> }
     };
-    let offered = offered(page);
+    let presets = preset_conditions(page);
     let stops = page.run.with_player(|player| {
         let stops = player.stops().iter().enumerate();
         stops
-            .filter(|(_, one)| !offered.contains(&one.words))
-            .map(|(place, one)| stop(place, &one.words))
+            .filter(|(_, stop)| !presets.contains(&stop.words))
+            .map(|(index, stop)| list_item(index, &stop.words))
             .collect::<Html>()
     });
-    let bound = |words: Phrase, what: Phrase, key: &'static str, begins: bool| {
+    let bound_button = |label: Phrase, hint: Phrase, key: &'static str, is_start: bool| {
         html! {
-            <button type="button" aria-keyshortcuts={key} title={with_key(lang, lang.say(what), key)}
-                onclick={page.on(move |page, _| set_loop_bound(&page.run, begins))}>{ lang.say(words) }</button>
+            <button type="button" aria-keyshortcuts={key} title={with_shortcut(lang, lang.say(hint), key)}
+                onclick={page.callback(move |page, _| set_loop_bound(&page.run, is_start))}>{ lang.say(label) }</button>
         }
     };
     html! {
         <form class="stops" {onsubmit}>
-            { choices(page, &offered) }
+            { preset_buttons(page, &presets) }
             <input type="text" aria-label={lang.say(Phrase::StopWhen)} list="stop-examples" size="26"
                 placeholder={EXAMPLES[0]} />
             <datalist id="stop-examples">
@@ -136,8 +136,8 @@ pub fn view(page: &PageHandle) -> Html {
             <span class="loop" role="group" aria-label={lang.say(Phrase::TimeLoop)}>
                 { lang.say(Phrase::TimeLoop) }
                 <span class="choice">
-                    { bound(Phrase::TimeLoopFrom, Phrase::TimeLoopBegins, "[", true) }
-                    { bound(Phrase::TimeLoopTo, Phrase::TimeLoopEnds, "]", false) }
+                    { bound_button(Phrase::TimeLoopFrom, Phrase::TimeLoopBegins, "[", true) }
+                    { bound_button(Phrase::TimeLoopTo, Phrase::TimeLoopEnds, "]", false) }
                 </span>
             </span>
         </form>
@@ -145,9 +145,9 @@ pub fn view(page: &PageHandle) -> Html {
 }
 
 /// Adds a breakpoint, or shows an error if `text` is invalid. Returns whether it was added.
-fn add(page: &PageHandle, text: &str) -> bool {
+fn add_breakpoint(page: &PageHandle, text: &str) -> bool {
     match page.run.add_breakpoint(text) {
-        Ok(()) => page.dispatch(Change::Say(None)),
+        Ok(()) => page.dispatch(Change::Notice(None)),
         Err(error) => {
             page.notify(true, Line::plain(error.text(page.lang)));
             return false;
@@ -159,8 +159,8 @@ fn add(page: &PageHandle, text: &str) -> bool {
 /// Moves the start or the end of the loop to the playhead. The other bound is kept if it is still valid.
 pub fn set_loop_bound(run: &RunHandle, is_start: bool) {
     let (now, end) = run.with_source(|source| (source.now(), source.end()));
-    let (from, to) = run.section().unwrap_or((Time::ZERO, end));
-    run.set_section(Some(if is_start {
+    let (from, to) = run.loop_range().unwrap_or((Time::ZERO, end));
+    run.set_loop_range(Some(if is_start {
         (now, if to > now { to } else { end })
     } else {
         (if from < now { from } else { Time::ZERO }, now)

@@ -7,11 +7,11 @@ use yew::prelude::*;
 
 use super::breakpoints;
 use super::toolbar::{HEAL_KEY, TOOLS, UNDO_KEY};
-use super::transport::{SPEEDS, toggle};
+use super::transport::{SPEEDS, toggle_playback};
 use crate::page::dialogs::help::{PASTE_KEY, PRESENT_KEY};
 use crate::page::navigation::Mode;
 use crate::page::panels;
-use crate::page::stage::legend::FLIGHTS_KEY;
+use crate::page::stage::legend::MESSAGE_LIST_KEY;
 use crate::page::stage::monitor_at;
 use crate::page::state::{Change, Dialog, Menu, PageHandle, Tool, View};
 use crate::page::story;
@@ -19,13 +19,13 @@ use crate::page::story;
 pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
     let key = match event.key().as_str() {
         // Some presentation remotes send arrow keys.
-        "ArrowRight" if page.presents => "PageDown".to_owned(),
-        "ArrowLeft" if page.presents => "PageUp".to_owned(),
+        "ArrowRight" if page.is_presenting => "PageDown".to_owned(),
+        "ArrowLeft" if page.is_presenting => "PageUp".to_owned(),
         key => key.to_owned(),
     };
-    let modified = event.ctrl_key() || event.meta_key() || event.alt_key();
-    let undoes = !event.alt_key() && !event.shift_key() && key == "z";
-    if event.default_prevented() || modified && !undoes {
+    let has_modifier = event.ctrl_key() || event.meta_key() || event.alt_key();
+    let is_undo = !event.alt_key() && !event.shift_key() && key == "z";
+    if event.default_prevented() || has_modifier && !is_undo {
         return;
     }
     let Some(target) = event.target_dyn_into::<Element>() else {
@@ -33,14 +33,14 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
     };
     let tag = target.tag_name();
     let input = event.target_dyn_into::<HtmlInputElement>();
-    let types = matches!(tag.as_str(), "TEXTAREA" | "SELECT")
+    let is_typing = matches!(tag.as_str(), "TEXTAREA" | "SELECT")
         || input.is_some_and(|input| matches!(input.type_().as_str(), "text" | "search"));
     // Check the DOM, because `page.dialog` stays set briefly after the browser has closed a dialog.
-    let in_window = target.closest("dialog").is_ok_and(|window| window.is_some());
-    if types && key != "Escape" || in_window || is_of_timeline(&target, &key) {
+    let in_dialog = target.closest("dialog").is_ok_and(|dialog| dialog.is_some());
+    if is_typing && key != "Escape" || in_dialog || is_timeline_key(&target, &key) {
         return;
     }
-    let steps = page.view == View::Run && page.run.story().pauses_at_notes();
+    let has_steps = page.view == View::Run && page.run.story().pauses_at_notes();
     // Views without a cluster leave the other keys to the browser, for scrolling.
     if page.view == View::Lessons || page.view == View::Troubleshoot && !page.case.has_cluster() {
         match key.as_str() {
@@ -51,7 +51,7 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
         return;
     }
     // Any other key could reveal the answer.
-    if page.run.story().question_open()
+    if page.run.story().is_question_open()
         && !matches!(key.as_str(), "PageDown" | "PageUp" | "Escape" | "?" | "v" | "V" | "o" | "O")
     {
         return;
@@ -59,23 +59,23 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
     match key.as_str() {
         // A button that has the focus takes the space bar itself.
         " " if matches!(tag.as_str(), "BUTTON" | "INPUT" | "SUMMARY") => return,
-        " " => toggle(&page.run),
+        " " => toggle_playback(&page.run),
         "Home" if tag != "INPUT" => page.run.restart(),
         "." => page.run.skip(Stride::Event, Direction::Forward),
         "," => page.run.skip(Stride::Event, Direction::Back),
-        "PageDown" if steps => story::next_step(page),
-        "PageUp" if steps => story::previous_step(page),
-        "b" | "B" if page.presents => page.dispatch(Change::Blank(!page.blank)),
+        "PageDown" if has_steps => story::next_step(page),
+        "PageUp" if has_steps => story::previous_step(page),
+        "b" | "B" if page.is_presenting => page.dispatch(Change::Blank(!page.is_blank)),
         "[" => breakpoints::set_loop_bound(&page.run, true),
         "]" => breakpoints::set_loop_bound(&page.run, false),
         // With nothing to close, the key is left to a dialog around the element.
         "Escape" if !page.handles_escape() => return,
         "Escape" => page.dispatch(Change::Escape),
         "?" => page.dispatch(Change::Dialog(Dialog::Help)),
-        "+" | "=" => change_speed(page, SPEEDS.iter().find(|one| **one > page.run.clock().speed_milli())),
+        "+" | "=" => change_speed(page, SPEEDS.iter().find(|speed| **speed > page.run.clock().speed_milli())),
         "-" => {
-            let mut slower = SPEEDS.iter().rev();
-            change_speed(page, slower.find(|one| **one < page.run.clock().speed_milli()));
+            let mut descending = SPEEDS.iter().rev();
+            change_speed(page, descending.find(|speed| **speed < page.run.clock().speed_milli()));
         }
         key => {
             if !on_letter(page, &target, &key.to_ascii_uppercase(), event.shift_key()) {
@@ -87,7 +87,7 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
 }
 
 /// Whether the timeline has the focus and handles `key` itself.
-fn is_of_timeline(target: &Element, key: &str) -> bool {
+fn is_timeline_key(target: &Element, key: &str) -> bool {
     const KEYS: [&str; 9] = ["PageUp", "PageDown", "Home", "End", "Enter", "+", "=", "-", "0"];
     target.matches(".lanes").unwrap_or_default() && (KEYS.contains(&key) || key.starts_with("Arrow"))
 }
@@ -101,13 +101,13 @@ fn on_letter(page: &PageHandle, target: &Element, letter: &str, shift: bool) -> 
         "M" => page.run.skip(Stride::Mark, if shift { Direction::Back } else { Direction::Forward }),
         // The rest act on the simulation, which the report does not show.
         _ if page.view != View::Run => return false,
-        PRESENT_KEY => page.dispatch(Change::Present(!page.presents)),
-        HEAL_KEY => page.act(Action::Heal(None)),
+        PRESENT_KEY => page.dispatch(Change::Present(!page.is_presenting)),
+        HEAL_KEY => page.apply(Action::Heal(None)),
         PASTE_KEY => Mode::Troubleshoot.open(page),
-        UNDO_KEY | "U" => page.take_back(),
-        FLIGHTS_KEY => page.dispatch(Change::Open(Menu::Flights)),
+        UNDO_KEY | "U" => page.undo(),
+        MESSAGE_LIST_KEY => page.dispatch(Change::OpenMenu(Menu::MessageList)),
         _ => {
-            if let Some(panel) = panels::there(page).find(|panel| panel.key == letter) {
+            if let Some(panel) = panels::available(page).find(|panel| panel.key == letter) {
                 page.dispatch(Change::Tab(panel.id));
                 return true;
             }
@@ -116,8 +116,8 @@ fn on_letter(page: &PageHandle, target: &Element, letter: &str, shift: bool) -> 
             };
             // If a monitor has the focus, apply the tool to it immediately.
             let focused = monitor_at(target);
-            let at_once = focused.filter(|_| !matches!(tool, Tool::Cut | Tool::Partition));
-            if !at_once.is_some_and(|id| page.apply_to_monitor(*tool, id)) {
+            let direct_target = focused.filter(|_| !matches!(tool, Tool::Cut | Tool::Partition));
+            if !direct_target.is_some_and(|id| page.apply_to_monitor(*tool, id)) {
                 page.dispatch(Change::Tool(*tool));
             }
         }
@@ -125,6 +125,6 @@ fn on_letter(page: &PageHandle, target: &Element, letter: &str, shift: bool) -> 
     true
 }
 
-fn change_speed(page: &PageHandle, to: Option<&u32>) {
-    to.into_iter().for_each(|speed| page.run.set_clock(|clock| clock.set_speed_milli(*speed)));
+fn change_speed(page: &PageHandle, new_speed: Option<&u32>) {
+    new_speed.into_iter().for_each(|speed| page.run.set_clock(|clock| clock.set_speed_milli(*speed)));
 }

@@ -19,7 +19,7 @@ pub fn items(page: &PageHandle) -> Html {
             Overlay::Scores if is_available => Phrase::OverlayScores,
             Overlay::Scores => Phrase::OverlayScoresUnavailable,
         };
-        let onclick = page.on(move |page, event: MouseEvent| {
+        let onclick = page.callback(move |page, event: MouseEvent| {
             // The menu would move the focus to its button, and close.
             event.stop_propagation();
             if is_available {
@@ -30,7 +30,7 @@ pub fn items(page: &PageHandle) -> Html {
             <button type="button" role="menuitemcheckbox" tabindex="-1" {onclick}
                 aria-checked={(is_available && overlays.contains(overlay)).to_string()}
                 aria-disabled={(!is_available).then_some("true")}>
-                { icon::TICK.node() }{ page.lang.say(label) }
+                { icon::CHECK.view() }{ page.lang.say(label) }
             </button>
         }
     };

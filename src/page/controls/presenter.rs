@@ -31,7 +31,7 @@ pub fn PresenterHelp() -> Html {
     html! {
         <div class={classes!("presenter-help", idle.then_some("idle"))} ref={node}>
             <p>{ page.lang.say(Phrase::PresentKeys) }</p>
-            <button type="button" class="line" onclick={page.press(Change::Present(false))}>
+            <button type="button" class="line" onclick={page.on_click(Change::Present(false))}>
                 { page.lang.say(Phrase::PresentExit) }</button>
         </div>
     }

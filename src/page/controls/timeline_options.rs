@@ -12,11 +12,11 @@ pub fn view(page: &PageHandle) -> Html {
     let lang = page.lang;
     let is_recorded = page.run.is_recorded();
     let current = if is_recorded && page.axis == Axis::Phases { Axis::Compressed } else { page.axis };
-    let scale = |axis: Axis, phrase: Phrase| {
-        let on = current == axis;
+    let scale_button = |axis: Axis, phrase: Phrase| {
+        let is_selected = current == axis;
         html! {
-            <button type="button" class={on.then_some("on")} aria-pressed={on.to_string()}
-                onclick={page.press(Change::Axis(axis))}>{ lang.say(phrase) }</button>
+            <button type="button" class={is_selected.then_some("on")} aria-pressed={is_selected.to_string()}
+                onclick={page.on_click(Change::Axis(axis))}>{ lang.say(phrase) }</button>
         }
     };
     html! {
@@ -25,8 +25,8 @@ pub fn view(page: &PageHandle) -> Html {
             // Compared runs share a linear scale.
             if page.second().is_none() {
                 <span class="choice scale" role="group" aria-label={lang.say(Phrase::StripScale)}>
-                    if !is_recorded { { scale(Axis::Phases, Strings::PhasesLabel) } }
-                    { scale(Axis::Compressed, Phrase::StripSqueezed) }{ scale(Axis::ToScale, Phrase::StripReal) }
+                    if !is_recorded { { scale_button(Axis::Phases, Strings::PhasesLabel) } }
+                    { scale_button(Axis::Compressed, Phrase::StripSqueezed) }{ scale_button(Axis::ToScale, Phrase::StripReal) }
                 </span>
             }
         </>
@@ -36,16 +36,16 @@ pub fn view(page: &PageHandle) -> Html {
 /// The buttons over the timeline's corner. They end the loop, and return to the run that the user left.
 pub fn overlay(page: &PageHandle) -> Html {
     let (lang, recording) = (page.lang, page.run.recording());
-    let section = page.run.section().map(|(from, to)| {
+    let section = page.run.loop_range().map(|(from, to)| {
         let text = match &recording {
-            Some(it) => Phrase::RecordedSection.with("from", it.clock(from)).with("to", it.clock(to)),
+            Some(logs) => Phrase::RecordedSection.with("from", logs.clock(from)).with("to", logs.clock(to)),
             None => Phrase::TimeSection.with("from", tenths(from.0)).with("to", tenths(to.0)),
         };
         html! {
             <button type="button" class="chip" title={lang.say(Phrase::TimeSectionEnd)}
-                onclick={page.on(|page, _| page.run.set_section(None))}>
+                onclick={page.callback(|page, _| page.run.set_loop_range(None))}>
                 { text.text(lang) }
-                { icon::CROSS.node() }
+                { icon::CROSS.view() }
             </button>
         }
     });
@@ -53,7 +53,7 @@ pub fn overlay(page: &PageHandle) -> Html {
         <div class="asides">
             { for section }
             if recording.is_none() && page.run.with_player(|player| player.has_left()) {
-                <button type="button" class="chip" onclick={page.on(|page, _| page.run.return_to_abandoned_run())}>
+                <button type="button" class="chip" onclick={page.callback(|page, _| page.run.return_to_abandoned_run())}>
                     { lang.say(Phrase::TimeLeft) }</button>
             }
         </div>

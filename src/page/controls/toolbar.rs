@@ -2,14 +2,14 @@
 
 use monscope_core::mon::MonId;
 use monscope_core::scenario::Action;
-use monscope_core::view::verdict::{Telling, action as told};
+use monscope_core::view::verdict::{Telling, action as describe_action};
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
 use crate::page::browser::icon;
 use crate::page::stage::svg;
 use crate::page::state::{Change, Experiment, PageHandle, Tool, use_page, use_run};
-use crate::page::widgets::{along, focus, tip, with_key};
+use crate::page::widgets::{arrow_key_target, focus, tooltip_text, with_shortcut};
 
 /// The tools with their labels and shortcuts. The first [`COMMON_TOOL_COUNT`] are always visible. Select has no button.
 pub const TOOLS: [(Tool, Phrase, &str); 7] = [
@@ -21,13 +21,13 @@ pub const TOOLS: [(Tool, Phrase, &str); 7] = [
     (Tool::Pause, Phrase::ToolPause, "P"),
     (Tool::Select, Phrase::ToolSelect, "S"),
 ];
-const ALWAYS_SHOWN: usize = 5;
+const COMMON_TOOL_COUNT: usize = 5;
 
 pub const HEAL_KEY: &str = "H";
 pub const UNDO_KEY: &str = "Z";
 
 /// Returns the hint that is shown for a tool before any monitor is picked.
-const fn purpose(tool: Tool) -> Phrase {
+const fn default_hint(tool: Tool) -> Phrase {
     match tool {
         Tool::Select => Phrase::HintSelect,
         Tool::Kill => Phrase::HintKill,
@@ -42,7 +42,7 @@ const fn purpose(tool: Tool) -> Phrase {
 #[derive(PartialEq, Properties)]
 pub struct ToolbarProps {
     /// Whether a story is shown, which hides the experiment buttons.
-    pub quiet: bool,
+    pub in_story: bool,
 }
 
 #[component]
@@ -50,62 +50,62 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().commands);
     let lang = page.lang;
-    let undo = undoable(page);
+    let undo = undo_description(page);
     // The label names only actions, because the title of a previous run may not fit in the row.
-    let shown = undo.as_ref().filter(|_| page.last_action().is_some());
-    let undo_words = |undo: Option<&String>| match undo {
-        Some(what) => Phrase::ToolUndoWhat.with("what", what).text(lang),
+    let action_text = undo.as_ref().filter(|_| page.last_action().is_some());
+    let undo_label = |undo: Option<&String>| match undo {
+        Some(description) => Phrase::ToolUndoWhat.with("what", description).text(lang),
         None => lang.owned(Phrase::ToolUndo),
     };
-    let undo_name = undo_words(undo.as_ref());
+    let undo_name = undo_label(undo.as_ref());
     let undo_tip = if undo.is_some() {
-        with_key(lang, &undo_name, UNDO_KEY)
+        with_shortcut(lang, &undo_name, UNDO_KEY)
     } else {
-        tip(lang, Phrase::ToolUndo, UNDO_KEY, Phrase::HintUndo)
+        tooltip_text(lang, Phrase::ToolUndo, UNDO_KEY, Phrase::HintUndo)
     };
-    let (common, rare) = TOOLS.split_at(ALWAYS_SHOWN);
+    let (common, rare) = TOOLS.split_at(COMMON_TOOL_COUNT);
     // The toolbar is one tab stop.
-    let stop = if common.iter().any(|(tool, ..)| *tool == page.tool) { page.tool } else { Tool::Kill };
-    let on_key = |event: KeyboardEvent| focus(along(&event));
+    let tab_stop = if common.iter().any(|(tool, ..)| *tool == page.tool) { page.tool } else { Tool::Kill };
+    let on_key = |event: KeyboardEvent| focus(arrow_key_target(&event));
     let tool = |&(tool, name, key): &(Tool, Phrase, &'static str)| {
         let pressed = page.tool == tool;
         html! {
             <button type="button" class={if pressed { "solid" } else { "line" }}
-                tabindex={if tool == stop { "0" } else { "-1" }}
+                tabindex={if tool == tab_stop { "0" } else { "-1" }}
                 aria-pressed={pressed.to_string()} aria-keyshortcuts={key}
-                title={tip(lang, name, key, purpose(tool))} onclick={page.press(Change::Tool(tool))}>
+                title={tooltip_text(lang, name, key, default_hint(tool))} onclick={page.on_click(Change::Tool(tool))}>
                 { lang.say(name) }
             </button>
         }
     };
     html! {
-        <div class={classes!("tools", (!page.all_tools).then_some("folded"))} part="tools"
+        <div class={classes!("tools", (!page.shows_all_tools).then_some("folded"))} part="tools"
             role="toolbar" aria-label={lang.say(Phrase::ToolLabel)}>
             { hint(page) }
             <div class="row" onkeydown={Callback::from(on_key)}>
                 <>{ for common.iter().map(tool) }</>
-                <button type="button" class="unfold" tabindex="-1" aria-expanded={page.all_tools.to_string()}
-                    aria-label={lang.say(Phrase::ToolMore)} onclick={page.press(Change::AllTools(!page.all_tools))}>
-                    <span>{ lang.say(Phrase::NavMore) }</span>{ icon::DOWN.node() }
+                <button type="button" class="unfold" tabindex="-1" aria-expanded={page.shows_all_tools.to_string()}
+                    aria-label={lang.say(Phrase::ToolMore)} onclick={page.on_click(Change::ShowAllTools(!page.shows_all_tools))}>
+                    <span>{ lang.say(Phrase::NavMore) }</span>{ icon::DOWN.view() }
                 </button>
-                if page.all_tools {
+                if page.shows_all_tools {
                     <div class="more-tools">
                         { for rare.iter().filter(|(tool, ..)| *tool != Tool::Select).map(tool) }
                         <button type="button" class="line" tabindex="-1" aria-keyshortcuts={HEAL_KEY}
-                            title={tip(lang, Phrase::ToolHeal, HEAL_KEY, Phrase::HintHeal)}
-                            onclick={page.on(|page, _| page.act(Action::Heal(None)))}>
+                            title={tooltip_text(lang, Phrase::ToolHeal, HEAL_KEY, Phrase::HintHeal)}
+                            onclick={page.callback(|page, _| page.apply(Action::Heal(None)))}>
                             { lang.say(Phrase::ToolHeal) }
                         </button>
-                        if !props.quiet {
+                        if !props.in_story {
                             { for Experiment::ALL.map(|experiment| experiment_button(page, experiment)) }
                         }
                     </div>
                 }
-                if !props.quiet || page.all_tools || shown.is_some() {
+                if !props.in_story || page.shows_all_tools || action_text.is_some() {
                     <button type="button" class="undo" tabindex="-1" aria-keyshortcuts={UNDO_KEY}
                         aria-label={undo_name} title={undo_tip} disabled={undo.is_none()}
-                        onclick={page.on(|page, _| page.take_back())}>
-                        { icon::UNDO.node() }<span>{ undo_words(shown) }</span>
+                        onclick={page.callback(|page, _| page.undo())}>
+                        { icon::UNDO.view() }<span>{ undo_label(action_text) }</span>
                     </button>
                 }
             </div>
@@ -118,43 +118,43 @@ fn experiment_button(page: &PageHandle, experiment: Experiment) -> Html {
     html! {
         <button type="button" class={if is_open { "solid" } else { "line" }} tabindex="-1"
             aria-expanded={is_open.to_string()} title={page.lang.say(experiment.purpose())}
-            onclick={page.press(Change::Experiment((!is_open).then_some(experiment)))}>
+            onclick={page.on_click(Change::Experiment((!is_open).then_some(experiment)))}>
             { page.lang.say(experiment.title()) }
         </button>
     }
 }
 
 /// Describes what Undo would do, if anything.
-fn undoable(page: &PageHandle) -> Option<String> {
+fn undo_description(page: &PageHandle) -> Option<String> {
     let Some(last) = page.last_action() else {
-        return page.run_before().filter(|_| !page.is_editing());
+        return page.previous_run_label().filter(|_| !page.is_editing());
     };
     let scene = page.run.scene();
     let name = |id: &MonId| scene.mon(*id).map_or("?", |mon| mon.name.as_str());
-    Some(told(&last, &name, Telling::Command, page.lang))
+    Some(describe_action(&last, &name, Telling::Command, page.lang))
 }
 
 /// Renders the instructions for the active tool.
 fn hint(page: &PageHandle) -> Html {
     let (lang, tool) = (page.lang, page.tool);
     let names: Vec<String> = page.picked.iter().map(|id| page.inspected().full_name(*id)).collect();
-    let picked = |phrase: Phrase| phrase.with("mons", lang.list(&names)).line(lang);
-    let words = match tool {
-        Tool::Cut if !names.is_empty() => picked(Phrase::HintCutSecond),
-        Tool::Partition if !names.is_empty() => picked(Phrase::HintPartitionSome),
-        tool => lang.plain(purpose(tool)),
+    let with_names = |phrase: Phrase| phrase.with("mons", lang.list(&names)).line(lang);
+    let text = match tool {
+        Tool::Cut if !names.is_empty() => with_names(Phrase::HintCutSecond),
+        Tool::Partition if !names.is_empty() => with_names(Phrase::HintPartitionSome),
+        tool => lang.plain(default_hint(tool)),
     };
-    let all = page.run.scene().monitors.len();
-    let parts = tool == Tool::Partition && (1..all).contains(&names.len());
+    let monitor_count = page.run.scene().monitors.len();
+    let can_partition = tool == Tool::Partition && (1..monitor_count).contains(&names.len());
     html! {
         <div class="hint">
-            <span role="status">{ svg::line(&words) }</span>
-            if parts {
-                <button type="button" class="solid" onclick={page.on(|page, _| page.inspected().cut_off(&page.picked))}>
+            <span role="status">{ svg::line(&text) }</span>
+            if can_partition {
+                <button type="button" class="solid" onclick={page.callback(|page, _| page.inspected().partition(&page.picked))}>
                     { lang.say(Phrase::HintPartitionDo) }</button>
             }
             if tool != Tool::Select {
-                <button type="button" class="line" onclick={page.press(Change::Tool(Tool::Select))}>
+                <button type="button" class="line" onclick={page.on_click(Change::Tool(Tool::Select))}>
                     { lang.say(Phrase::HintCancel) }</button>
             }
         </div>

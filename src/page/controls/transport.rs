@@ -7,19 +7,19 @@ use monscope_core::view::{Direction, Known, Stride};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-use super::breakpoints::in_words;
+use super::breakpoints::breakpoint_label;
 use super::timeline_options;
-use crate::page::browser::{Icon, icon, prefers_less_motion};
+use crate::page::browser::{Icon, icon, prefers_reduced_motion};
 use crate::page::phases::PhaseSentence;
-use crate::page::stage::svg::known_mark;
+use crate::page::stage::svg::provenance_mark;
 use crate::page::state::{Change, Pace, PageHandle, RunHandle, use_page, use_run};
-use crate::page::widgets::with_key;
+use crate::page::widgets::with_shortcut;
 
 /// The slider's speeds, in thousandths of real time, spaced roughly logarithmically.
 pub const SPEEDS: [u32; 13] = [10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000];
 
 /// The speed at which a simulated second takes a second.
-const REAL_TIME: u32 = 1_000;
+const REAL_TIME_SPEED_MILLI: u32 = 1_000;
 
 #[derive(PartialEq, Properties)]
 pub struct TransportProps {
@@ -36,8 +36,8 @@ pub fn Transport(props: &TransportProps) -> Html {
     use_run(&page.run, |run| run.revision().commands);
     let (lang, is_recorded) = (page.lang, page.run.is_recorded());
     let (phrase, play_icon) =
-        if page.run.playing() { (Phrase::TimePause, icon::PAUSE) } else { (Phrase::TimePlay, icon::PLAY) };
-    let play = button(page, "solid", phrase, "Space", play_icon, toggle);
+        if page.run.is_playing() { (Phrase::TimePause, icon::PAUSE) } else { (Phrase::TimePlay, icon::PLAY) };
+    let play = button(page, "solid", phrase, "Space", play_icon, toggle_playback);
     let clock = html! {
         <div class="when">
             <output class="clock" aria-live="off"
@@ -54,16 +54,16 @@ pub fn Transport(props: &TransportProps) -> Html {
             if !is_recorded {
                 { phase_row(page, play.clone(), clock.clone()) }
             }
-            if is_recorded || page.time_controls {
+            if is_recorded || page.shows_time_controls {
                 <div class={classes!("transport", is_recorded.then_some("recorded"))}>
                     { event_buttons(page, is_recorded.then_some(play)) }
                     if is_recorded {
                         { clock }{ provenance_legend(lang) }
                     }
                     <div class="pace">
-                        { speed(page) }
+                        { speed_slider(page) }
                         if !is_recorded && page.run.real_time_speed().is_some() {
-                            { slow_down(page) }
+                            { slow_down_checkbox(page) }
                         }
                     </div>
                     <div class="more">{ timeline_options::view(page) }</div>
@@ -79,12 +79,12 @@ fn button(
     name: Phrase,
     key: &'static str,
     icon: Icon,
-    act: fn(&RunHandle),
+    action: fn(&RunHandle),
 ) -> Html {
     let name = page.lang.say(name);
     html! {
-        <button type="button" {class} aria-label={name} aria-keyshortcuts={key} title={with_key(page.lang, name, key)}
-            onclick={page.on(move |page, _| act(&page.run))}>{ icon.node() }</button>
+        <button type="button" {class} aria-label={name} aria-keyshortcuts={key} title={with_shortcut(page.lang, name, key)}
+            onclick={page.callback(move |page, _| action(&page.run))}>{ icon.view() }</button>
     }
 }
 
@@ -93,8 +93,8 @@ fn phase_row(page: &PageHandle, play: Html, clock: Html) -> Html {
     let is_real_time = page.run.real_time_speed().is_some();
     let previous = |run: &RunHandle| run.skip_phase(Direction::Back);
     let next = |run: &RunHandle| run.skip_phase(Direction::Forward);
-    let toggle_real_time = page.on(move |page, _| {
-        page.run.set_real_time_speed((!is_real_time).then_some(REAL_TIME));
+    let toggle_real_time = page.callback(move |page, _| {
+        page.run.set_real_time_speed((!is_real_time).then_some(REAL_TIME_SPEED_MILLI));
         page.run.set_clock(|clock| clock.slow_down = false);
     });
     html! {
@@ -109,22 +109,22 @@ fn phase_row(page: &PageHandle, play: Html, clock: Html) -> Html {
                 <PhaseSentence run={page.run.clone()} {lang} />
             }
             { clock }
-            if speed_milli != REAL_TIME && !page.time_controls {
+            if speed_milli != REAL_TIME_SPEED_MILLI && !page.shows_time_controls {
                 <span class="speed-note">{ lang.say(Phrase::TimeSpeedLabel) }{ speed_text(speed_milli) }</span>
             }
             <button type="button" class={classes!("line", "real-time", is_real_time.then_some("on"))}
                 aria-pressed={is_real_time.to_string()} title={lang.say(Strings::PhasesRealTimeHint)}
                 onclick={toggle_real_time}>{ lang.say(Strings::PhasesRealTime) }</button>
-            <button type="button" class="icon-only unfold" aria-expanded={page.time_controls.to_string()}
+            <button type="button" class="icon-only unfold" aria-expanded={page.shows_time_controls.to_string()}
                 aria-label={lang.say(Phrase::RecordedControls)} title={lang.say(Phrase::RecordedControls)}
-                onclick={page.press(Change::TimeControls(!page.time_controls))}>{ icon::MORE.node() }</button>
+                onclick={page.on_click(Change::TimeControls(!page.shows_time_controls))}>{ icon::MORE.view() }</button>
         </div>
     }
 }
 
 /// The buttons that step by event, on both sides of `play`.
 fn event_buttons(page: &PageHandle, play: Option<Html>) -> Html {
-    let step = |name, key, icon, act| button(page, "icon-only", name, key, icon, act);
+    let step = |name, key, icon, action| button(page, "icon-only", name, key, icon, action);
     html! {
         <div class="moves">
             { step(Phrase::TimeRestart, "Home", icon::START, RunHandle::restart) }
@@ -137,8 +137,8 @@ fn event_buttons(page: &PageHandle, play: Option<Html>) -> Html {
     }
 }
 
-fn slow_down(page: &PageHandle) -> Html {
-    let onchange = page.on(|page, event: Event| {
+fn slow_down_checkbox(page: &PageHandle) -> Html {
+    let onchange = page.callback(|page, event: Event| {
         if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
             page.run.set_clock(|clock| clock.slow_down = input.checked());
         }
@@ -157,12 +157,13 @@ fn speed_text(speed_milli: u32) -> String {
 }
 
 fn provenance_legend(lang: Lang) -> Html {
-    let item = |known: Known| html! { <li>{ known_mark(known, None) }{ lang.say(known.phrase()) }</li> };
+    let item =
+        |provenance: Known| html! { <li>{ provenance_mark(provenance, None) }{ lang.say(provenance.phrase()) }</li> };
     html! { <ul class="provenance" aria-label={lang.say(Phrase::RecordedMarks)}>{ for Known::ALL.map(item) }</ul> }
 }
 
-pub fn toggle(run: &RunHandle) {
-    run.set_playing(!run.playing());
+pub fn toggle_playback(run: &RunHandle) {
+    run.set_playing(!run.is_playing());
 }
 
 /// Returns the status to show beside the clock, such as "paused".
@@ -170,37 +171,39 @@ pub fn clock_state(run: &RunHandle, lang: Lang) -> Option<String> {
     if run.is_recorded() {
         return Some(lang.owned(Phrase::RecordedChip));
     }
-    let stopped = run.with_player(|player| Some(in_words(run, lang, &player.stopped()?.words)));
+    let breakpoint = run.with_player(|player| Some(breakpoint_label(run, lang, &player.stopped()?.words)));
     // A task reports its own result. Its goal is scenario syntax, which has ranks instead of names.
-    let stopped = stopped.filter(|_| !run.story().task_open());
-    let (stretch, haste) = (run.clock().stretch(), run.clock().haste());
+    let breakpoint = breakpoint.filter(|_| !run.story().is_task_open());
+    let (slowdown, speedup) = (run.clock().stretch(), run.clock().haste());
     Some(match () {
         // A player that is waiting at a question has not reached the end.
         () if !run.story().has_questions() && run.with_player(|player| player.next_at().is_none()) => {
             lang.owned(Phrase::TimeEnd)
         }
-        () if stopped.is_some() => Phrase::TimeStopped.with("what", stopped.as_deref().unwrap_or_default()).text(lang),
-        () if !run.playing() => lang.owned(Phrase::TimePaused),
-        () if run.is_held() => lang.owned(Phrase::TimeHeld),
-        () if prefers_less_motion() => lang.owned(Phrase::TimeInSteps),
+        () if breakpoint.is_some() => {
+            Phrase::TimeStopped.with("what", breakpoint.as_deref().unwrap_or_default()).text(lang)
+        }
+        () if !run.is_playing() => lang.owned(Phrase::TimePaused),
+        () if run.is_suspended() => lang.owned(Phrase::TimeHeld),
+        () if prefers_reduced_motion() => lang.owned(Phrase::TimeInSteps),
         // The phase bar shows the pace.
         () if run.real_time_speed().is_none() => return None,
-        () if stretch > 1 => Phrase::TimeSlowed.with("n", stretch).text(lang),
-        () if haste > 1 => Phrase::TimeHurried.with("n", haste).text(lang),
+        () if slowdown > 1 => Phrase::TimeSlowed.with("n", slowdown).text(lang),
+        () if speedup > 1 => Phrase::TimeHurried.with("n", speedup).text(lang),
         () => return None,
     })
 }
 
 /// Keeps the time in `clock` up to date without a yew render. `is_mounted` is whether that element exists.
 #[hook]
-pub fn use_clock(run: &RunHandle, lang: Lang, clock: &NodeRef, is_there: bool) {
+pub fn use_clock(run: &RunHandle, lang: Lang, clock: &NodeRef, is_mounted: bool) {
     let (run, clock) = (run.clone(), clock.clone());
     // A recording has its own controls, and so its own element.
-    use_effect_with((is_there, run.is_recorded()), move |_| {
-        let now = run.clone();
+    use_effect_with((is_mounted, run.is_recorded()), move |_| {
+        let handle = run.clone();
         let write = move || {
             if let Some(element) = clock.cast::<Element>() {
-                let text = now.with_source(|source| source.clock_text(lang));
+                let text = handle.with_source(|source| source.clock_text(lang));
                 // Changing the text node is cheaper than replacing it.
                 match element.first_child() {
                     Some(node) => node.set_node_value(Some(&text)),
@@ -215,30 +218,31 @@ pub fn use_clock(run: &RunHandle, lang: Lang, clock: &NodeRef, is_there: bool) {
 }
 
 /// Renders the speed slider, with a tick at each power of ten.
-fn speed(page: &PageHandle) -> Html {
+fn speed_slider(page: &PageHandle) -> Html {
     let (lang, speed) = (page.lang, page.run.clock().speed_milli());
-    let place = SPEEDS.iter().position(|known| *known >= speed);
-    let place = place.unwrap_or(SPEEDS.len() - 1);
-    let said = speed_text(speed);
-    let oninput = page.on(|page, event: InputEvent| {
+    let index = SPEEDS.iter().position(|preset| *preset >= speed);
+    let index = index.unwrap_or(SPEEDS.len() - 1);
+    let speed_label = speed_text(speed);
+    let oninput = page.callback(|page, event: InputEvent| {
         let input = event.target_dyn_into::<HtmlInputElement>();
-        let place = input.and_then(|input| input.value().parse::<usize>().ok());
-        if let Some(speed) = place.and_then(|place| SPEEDS.get(place)) {
+        let index = input.and_then(|input| input.value().parse::<usize>().ok());
+        if let Some(speed) = index.and_then(|index| SPEEDS.get(index)) {
             page.run.set_clock(|clock| clock.set_speed_milli(*speed));
         }
     });
     let is_real_time = page.run.is_recorded() || page.run.real_time_speed().is_some();
-    let text = if is_real_time { Phrase::TimeSpeedIs } else { Strings::PhasesSpeedIs }.with("n", &said).text(lang);
+    let text =
+        if is_real_time { Phrase::TimeSpeedIs } else { Strings::PhasesSpeedIs }.with("n", &speed_label).text(lang);
     html! {
         <label class="speed">
-            <span>{ lang.say(Phrase::TimeSpeedLabel) }<b>{ said }</b></span>
+            <span>{ lang.say(Phrase::TimeSpeedLabel) }<b>{ speed_label }</b></span>
             <span class="slider">
-                <input type="range" min="0" max="12" step="1" value={place.to_string()}
+                <input type="range" min="0" max="12" step="1" value={index.to_string()}
                     aria-label={lang.say(Phrase::TimeSpeed)} aria-valuetext={text} {oninput} />
                 <svg width="144" height="18" viewBox="0 0 144 18" aria-hidden="true">
                     <path d="M8 0V4M40 0V4M72 0V4M104 0V4M136 0V4" />
-                    { for ["0.01", "0.1", "1", "10", "100"].iter().zip([8, 40, 72, 104, 136]).map(|(words, x)| html! {
-                        <text x={x.to_string()} y="15">{ *words }</text>
+                    { for ["0.01", "0.1", "1", "10", "100"].iter().zip([8, 40, 72, 104, 136]).map(|(label, x)| html! {
+                        <text x={x.to_string()} y="15">{ *label }</text>
                     }) }
                 </svg>
             </span>

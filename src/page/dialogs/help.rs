@@ -9,12 +9,12 @@ use crate::page::browser::icon;
 use crate::page::browser::scripts::site_folder;
 use crate::page::panels::PANELS;
 use crate::page::state::PageHandle;
-use crate::page::widgets::Window;
+use crate::page::widgets::Modal;
 
 pub const PRESENT_KEY: &str = "V";
 pub const PASTE_KEY: &str = "O";
 
-const KEYS: [(&str, Phrase); 18] = [
+const SHORTCUTS: [(&str, Phrase); 18] = [
     ("Space", Phrase::HelpPlay),
     ("Shift+B Shift+N", Strings::PhasesHelp),
     (", .", Phrase::HelpStep),
@@ -35,7 +35,7 @@ const KEYS: [(&str, Phrase); 18] = [
     ("Esc", Phrase::HelpEscape),
 ];
 
-const READ: [Phrase; 6] = [
+const LEGEND: [Phrase; 6] = [
     Phrase::HelpLeader,
     Phrase::HelpElecting,
     Phrase::HelpProbing,
@@ -47,14 +47,14 @@ const READ: [Phrase; 6] = [
 pub fn view(page: &PageHandle) -> Html {
     let lang = page.lang;
     let panels = PANELS.iter().map(|panel| (panel.key, panel.title));
-    let keys = KEYS.into_iter().chain(panels);
+    let keys = SHORTCUTS.into_iter().chain(panels);
     let children = html! {
         <div class="help" tabindex="0">
             // A site that was built with a bundler has no manual.
             if let Some(folder) = site_folder() {
                 <p>
                     <a class="button line" href={folder + "manual/index.html"} target="_blank" rel="noopener">
-                        { lang.say(Strings::HelpManual) }{ icon::OPEN.node() }
+                        { lang.say(Strings::HelpManual) }{ icon::OPEN.view() }
                     </a>
                 </p>
             }
@@ -66,12 +66,12 @@ pub fn view(page: &PageHandle) -> Html {
             <p>{ lang.say(Phrase::HelpFocused) }</p>
             <p>{ lang.say(Phrase::HelpStrip) }</p>
             <h3>{ lang.say(Phrase::HelpRead) }</h3>
-            <ul>{ for READ.iter().map(|phrase| html! { <li>{ lang.say(*phrase) }</li> }) }</ul>
+            <ul>{ for LEGEND.iter().map(|phrase| html! { <li>{ lang.say(*phrase) }</li> }) }</ul>
             <h3>{ lang.say(Phrase::HelpWords) }</h3>
             <ul>{ for TERMS.iter().map(|term| html! {
                 <li><b>{ term.title(lang) }</b>{ ": " }{ term.means(lang) }</li>
             }) }</ul>
         </div>
     };
-    html! { <Window title={lang.say(Phrase::HelpTitle)} keeps=false>{ children }</Window> }
+    html! { <Modal title={lang.say(Phrase::HelpTitle)} is_sticky=false>{ children }</Modal> }
 }

@@ -40,7 +40,7 @@ impl Field {
     pub fn select(&self, range: &Range<usize>) {
         let (Some(area), text) = (self.area(), self.text()) else { return };
         let units = |offset| text.get(..offset).unwrap_or(&text).encode_utf16().count() as u32;
-        focus_in_place(&area);
+        focus_without_scrolling(&area);
         let _ = area.set_selection_range(units(range.start), units(range.end));
     }
 
@@ -61,7 +61,7 @@ impl Field {
             Some(focused) => {
                 self.write(&TextEdit::between(&area.value(), text));
                 // The cast is also valid for SVG elements, which have the same `focus` method.
-                focus_in_place(focused.unchecked_ref());
+                focus_without_scrolling(focused.unchecked_ref());
             }
             None => {
                 area.set_value(text);
@@ -90,7 +90,7 @@ impl Field {
     }
 }
 
-fn focus_in_place(element: &HtmlElement) {
+fn focus_without_scrolling(element: &HtmlElement) {
     let options = FocusOptions::new();
     options.set_prevent_scroll(true);
     let _ = element.focus_with_options(&options);

@@ -22,9 +22,10 @@ pub(super) fn view(page: &PageHandle, field: &Rc<Field>, checks: &Checks, curren
     let lang = page.lang;
     let view = |draft: &Draft| {
         let analysis = draft.analysis();
-        let problems = analysis.problems.iter().cloned().chain(unmet(draft, checks));
+        let problems = analysis.problems.iter().cloned().chain(unmet_expectations(draft, checks));
         let unsaved = page.editor.is_unsaved().then(|| Said::from(Strings::EditorNotSaved));
-        let warning = |said: &Said| html! { <li class="warning"><span>{ with_code(&said.text(lang)) }</span></li> };
+        let warning =
+            |message: &Said| html! { <li class="warning"><span>{ with_code(&message.text(lang)) }</span></li> };
         let warnings = unsaved.iter().chain(&analysis.warnings).take(MAX_MESSAGES).map(warning);
         let items: Vec<Html> = problems.map(|problem| item(page, field, problem)).chain(warnings).collect();
         html! {
@@ -42,7 +43,7 @@ pub(super) fn view(page: &PageHandle, field: &Rc<Field>, checks: &Checks, curren
     page.with_draft(view).unwrap_or_default()
 }
 
-fn unmet(draft: &Draft, checks: &Checks) -> Vec<EditorProblem> {
+fn unmet_expectations(draft: &Draft, checks: &Checks) -> Vec<EditorProblem> {
     let problem = |&(line, met): &(usize, Met)| {
         let message = match met {
             Met::No => Strings::EditorExpectationFails,
@@ -58,10 +59,10 @@ fn unmet(draft: &Draft, checks: &Checks) -> Vec<EditorProblem> {
 fn item(page: &PageHandle, field: &Rc<Field>, EditorProblem { line, range, message, fix }: EditorProblem) -> Html {
     let lang = page.lang;
     let number = line.map(|index| index as u64 + 1);
-    let (selected, fixed) = (field.clone(), field.clone());
+    let (select_field, fix_field) = (field.clone(), field.clone());
     let select = move |_| {
-        selected.select(&range);
-        selected.node.cast().zip(line).and_then(|(area, line)| reveal_line(&area, line));
+        select_field.select(&range);
+        select_field.node.cast().zip(line).and_then(|(area, line)| reveal_line(&area, line));
     };
     html! {
         <li>
@@ -75,7 +76,7 @@ fn item(page: &PageHandle, field: &Rc<Field>, EditorProblem { line, range, messa
                 <button type="button" class="line" disabled={page.editor.pending_text().is_some()}
                     aria-label={number.map(|number| Strings::EditorFixLine.with("line", number).text(lang))}
                     title={fix.text.trim().lines().next().map(str::to_owned)}
-                    onclick={page.on(move |page, _| fixed.edit(page, &fix))}>{ lang.say(Strings::EditorFix) }</button>
+                    onclick={page.callback(move |page, _| fix_field.edit(page, &fix))}>{ lang.say(Strings::EditorFix) }</button>
             }
         </li>
     }
@@ -97,11 +98,11 @@ fn summary(analysis: &Analysis, checks: &Checks, lang: Lang) -> String {
         2..=MAX_LISTED_LINES => Some(Strings::EditorSkipsLines.with("lines", lines())),
         count => Some(Strings::EditorSkipsMany.with("count", count as u64)),
     });
-    let holding = checks.results.iter().filter(|(_, met)| *met == Met::Yes).count() as u64;
+    let met_count = checks.results.iter().filter(|(_, met)| *met == Met::Yes).count() as u64;
     sentences.extend(match checks.results.len() {
         0 => None,
         _ if checks.is_running => Some(Strings::EditorChecking.into()),
-        all => Some(Strings::EditorExpectations.with("count", holding).with("all", all as u64)),
+        total => Some(Strings::EditorExpectations.with("count", met_count).with("all", total as u64)),
     });
     sentences.iter().map(|sentence| sentence.text(lang)).collect::<Vec<_>>().join(" ")
 }

@@ -25,23 +25,23 @@ use text_box::TextBox;
 /// saves the run.
 #[hook]
 pub fn use_editor(page: &PageHandle) {
-    let (rendered, unloading) = (page.clone(), page.clone());
-    use_effect(move || rendered.sync_editor());
+    let (sync_page, unload_page) = (page.clone(), page.clone());
+    use_effect(move || sync_page.sync_editor());
     use_effect_with((), move |()| {
         let listener =
-            window().map(|window| EventListener::new(&window, "pagehide", move |_| unloading.finish_typing()));
+            window().map(|window| EventListener::new(&window, "pagehide", move |_| unload_page.finish_typing()));
         move || drop(listener)
     });
 }
 
 #[component]
 pub fn EditorPanel() -> Html {
-    let inspected = use_page();
-    let page = &PageHandle::new(&inspected.run.first(), &inspected.ui);
+    let inspected_page = use_page();
+    let page = &PageHandle::new(&inspected_page.run.first(), &inspected_page.ui);
     use_run(&page.run, |run| run.revision().commands);
-    let watched = page.clone();
+    let watched_page = page.clone();
     let current = use_run_at(Pace::Picture, &page.run, move |run| {
-        watched.with_draft(|draft| run.with_player(|player| draft.analysis().current_line(player))).flatten()
+        watched_page.with_draft(|draft| run.with_player(|player| draft.analysis().current_line(player))).flatten()
     });
     let checks = checks::use_checks(page);
     let field = use_memo((), |()| Field::default());
@@ -50,12 +50,12 @@ pub fn EditorPanel() -> Html {
     let text = page.editor.pending_text().unwrap_or(parsed);
     let lines = page.with_draft(|draft| layer::lines(&text, draft, current, &checks, page.lang)).flatten();
     let time = caret.and_then(|caret| time_at_caret(&text, caret));
-    let on_caret = Callback::from(move |at| caret.set(Some(at)));
+    let on_caret = Callback::from(move |offset| caret.set(Some(offset)));
     let is_help_open = *shows_help;
     html! {
         <div class="editor">
             <div class="editor-bar">
-                { drafts(page, &text) }
+                { draft_picker(page, &text) }
                 <button type="button" class="unfold" aria-expanded={is_help_open.to_string()}
                     onclick={move |_| shows_help.set(!is_help_open)}>{ page.lang.say(Strings::EditorSyntax) }</button>
                 <>{ time.map(|at| go_to_button(page, at)) }</>
@@ -73,11 +73,11 @@ pub fn EditorPanel() -> Html {
 fn go_to_button(page: &PageHandle, at: Time) -> Html {
     let time = thousandths(at.0);
     let label = Strings::EditorGoTo.with("time", time.trim_end_matches('0').trim_end_matches('.')).text(page.lang);
-    html! { <button type="button" class="end" onclick={page.on(move |page, _| page.run.go_to(at))}>{ label }</button> }
+    html! { <button type="button" class="end" onclick={page.callback(move |page, _| page.run.go_to(at))}>{ label }</button> }
 }
 
 /// Renders the controls that open a new or saved draft.
-fn drafts(page: &PageHandle, open_text: &str) -> Html {
+fn draft_picker(page: &PageHandle, open_text: &str) -> Html {
     let (lang, drafts) = (page.lang, page.editor.drafts());
     let others = drafts.iter().enumerate().filter(|(_, draft)| !draft.text.is_empty() && draft.text != open_text);
     let options: Vec<Html> = others
@@ -87,7 +87,7 @@ fn drafts(page: &PageHandle, open_text: &str) -> Html {
             html! { <option value={index.to_string()}>{ name }</option> }
         })
         .collect();
-    let onchange = page.on(move |page, event: Event| {
+    let onchange = page.callback(move |page, event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
         let chosen = select.value().parse().ok().and_then(|index: usize| drafts.get(index));
         select.set_selected_index(0);
@@ -95,7 +95,7 @@ fn drafts(page: &PageHandle, open_text: &str) -> Html {
     });
     html! {
         <>
-            <button type="button" onclick={page.on(|page, _| page.open_draft(None))}>
+            <button type="button" onclick={page.callback(|page, _| page.open_draft(None))}>
                 { lang.say(Strings::EditorNew) }</button>
             if !options.is_empty() {
                 <select aria-label={lang.say(Strings::EditorDrafts)} {onchange}>
@@ -113,7 +113,7 @@ fn buttons(page: &PageHandle, field: &Rc<Field>) -> Html {
     });
     let (can_run, has_steps) = (has_steps.flatten().is_some(), has_steps.flatten() == Some(true));
     let field = field.clone();
-    let add_note = page.on(move |page, _| {
+    let add_note = page.callback(move |page, _| {
         page.run.set_playing(false);
         let at = page.prepare_new_line();
         let edit = page.with_draft(|draft| draft.add_note(at, page.lang.say(Strings::EditorNoteText)));
@@ -126,10 +126,10 @@ fn buttons(page: &PageHandle, field: &Rc<Field>) -> Html {
         <div class="editor-bar">
             { button("line", Strings::EditorAddNote, add_note) }
             if has_steps {
-                { button("line", Strings::EditorTry, page.on(|page, _| page.try_draft())) }
+                { button("line", Strings::EditorTry, page.callback(|page, _| page.try_draft())) }
             }
             if site_folder().is_some() {
-                { button("solid end", Strings::EditorCopyEmbed, page.press(Change::Dialog(Dialog::Embed))) }
+                { button("solid end", Strings::EditorCopyEmbed, page.on_click(Change::Dialog(Dialog::Embed))) }
             }
         </div>
     }

@@ -53,7 +53,7 @@ impl Controller {
         Callback::from(move |event| handle(&controller, event))
     }
 
-    fn input(&self, event: InputEvent) {
+    fn on_input(&self, event: InputEvent) {
         if self.field.is_writing.get() {
             return;
         }
@@ -75,7 +75,7 @@ impl Controller {
 
     fn suggest(&self, is_wanted: bool) {
         let completion = (is_wanted && self.can_suggest).then(|| self.field.text()).and_then(|text| {
-            self.page.with_draft(|draft| Completion::at(&text, self.field.caret(&text), draft.run()))?
+            self.page.with_draft(|draft| Completion::at_caret(&text, self.field.caret(&text), draft.run()))?
         });
         self.suggestions.set(completion.map(|completion| Suggestions { completion, chosen: None }));
     }
@@ -88,7 +88,7 @@ impl Controller {
         }
     }
 
-    fn key_down(&self, event: KeyboardEvent) {
+    fn on_key_down(&self, event: KeyboardEvent) {
         // These keys belong to the input method.
         if event.is_composing() {
             return event.stop_propagation();
@@ -96,13 +96,13 @@ impl Controller {
         let is_plain = !(event.shift_key() || event.ctrl_key() || event.alt_key() || event.meta_key());
         match (event.key().as_str(), (*self.suggestions).clone().filter(|_| is_plain)) {
             (" ", _) if event.ctrl_key() => self.suggest(true),
-            (key @ ("ArrowDown" | "ArrowUp"), Some(open)) => {
-                let count = open.completion.words.len();
+            (key @ ("ArrowDown" | "ArrowUp"), Some(popup)) => {
+                let count = popup.completion.words.len();
                 let step = if key == "ArrowDown" { 1 } else { count - 1 };
-                let chosen = Some(open.selected().map_or(0, |index| (index + step) % count));
-                self.suggestions.set(Some(Suggestions { chosen, ..open }));
+                let chosen = Some(popup.selected().map_or(0, |index| (index + step) % count));
+                self.suggestions.set(Some(Suggestions { chosen, ..popup }));
             }
-            ("Tab", Some(open)) if open.selected().is_some() => self.accept(open.selected().unwrap_or_default()),
+            ("Tab", Some(popup)) if popup.selected().is_some() => self.accept(popup.selected().unwrap_or_default()),
             ("Enter", Some(Suggestions { chosen: Some(index), .. })) => self.accept(index),
             ("Escape", Some(_)) => self.suggest(false),
             ("Backspace", _) => return,
@@ -111,10 +111,10 @@ impl Controller {
         event.prevent_default();
     }
 
-    fn list(&self, open: &Suggestions) -> Html {
+    fn list(&self, popup: &Suggestions) -> Html {
         let option = |(index, word): (usize, &String)| {
             html! {
-                <li role="option" id={option_id(index)} aria-selected={(open.selected() == Some(index)).to_string()}
+                <li role="option" id={option_id(index)} aria-selected={(popup.selected() == Some(index)).to_string()}
                     onclick={self.on(move |it, _| it.accept(index))}>{ word }</li>
             }
         };
@@ -122,7 +122,7 @@ impl Controller {
             // The text box keeps the focus.
             <ul role="listbox" id="suggestions" aria-label={self.page.lang.say(Strings::EditorSuggestions)}
                 onmousedown={|event: MouseEvent| event.prevent_default()}>
-                { for open.completion.words.iter().enumerate().map(option) }
+                { for popup.completion.words.iter().enumerate().map(option) }
             </ul>
         }
     }
@@ -142,7 +142,7 @@ pub(super) fn TextBox(props: &TextBoxProps) -> Html {
         on_caret: on_caret.clone(),
         can_suggest: lines.is_some(),
     };
-    let open = (*controller.suggestions).clone();
+    let popup = (*controller.suggestions).clone();
     let (shown_draft, shown_field) = (use_mut_ref(|| None), field.clone());
     use_effect_with((text.clone(), page.editor.draft_id()), move |(text, id)| {
         // Undo must not bring back the text of another draft.
@@ -158,22 +158,22 @@ pub(super) fn TextBox(props: &TextBoxProps) -> Html {
         let line = typed[..typed_field.caret(&typed)].matches('\n').count();
         (area.matches(":focus") == Ok(true)).then(|| reveal_line(&area, line))
     });
-    use_element(&field.node, open.clone(), |area: Element| {
+    use_element(&field.node, popup.clone(), |area: Element| {
         // The line that is being typed matters more than the end of a long list.
         ["[role=listbox]", ".completing", "[aria-selected=true]"].map(|selector| reveal(&area, selector))
     });
     let line = |(index, line): (usize, &LineProps)| {
-        let list = open.as_ref().filter(|open| open.completion.line == index).map(|open| controller.list(open));
+        let list = popup.as_ref().filter(|popup| popup.completion.line == index).map(|popup| controller.list(popup));
         html! { <CodeLine key={index} {list} ..line.clone() /> }
     };
     let has_errors = page.with_draft(|draft| !draft.analysis().problems.is_empty()) == Some(true);
-    let onblur = controller.on(|it, _| {
-        it.suggest(false);
-        it.page.finish_typing();
+    let onblur = controller.on(|controller, _| {
+        controller.suggest(false);
+        controller.page.finish_typing();
     });
-    let onclick = controller.on(|it, _| {
-        it.suggest(false);
-        it.report_caret();
+    let onclick = controller.on(|controller, _| {
+        controller.suggest(false);
+        controller.report_caret();
     });
     html! {
         <div class={classes!("code", lines.is_some().then_some("highlighted"))}>
@@ -181,9 +181,9 @@ pub(super) fn TextBox(props: &TextBoxProps) -> Html {
                 <textarea ref={field.node.clone()} aria-label={page.lang.say(Strings::EditorTitle)}
                     placeholder={EXAMPLE} spellcheck="false" autocapitalize="off" autocomplete="off" autocorrect="off"
                     aria-describedby="editor-status editor-current" aria-invalid={has_errors.then_some("true")}
-                    aria-autocomplete="list" aria-controls={open.as_ref().map(|_| "suggestions")}
-                    aria-activedescendant={open.as_ref().and_then(Suggestions::selected).map(option_id)}
-                    oninput={controller.on(Controller::input)} onkeydown={controller.on(Controller::key_down)}
+                    aria-autocomplete="list" aria-controls={popup.as_ref().map(|_| "suggestions")}
+                    aria-activedescendant={popup.as_ref().and_then(Suggestions::selected).map(option_id)}
+                    oninput={controller.on(Controller::on_input)} onkeydown={controller.on(Controller::on_key_down)}
                     onkeyup={controller.on(|it, _| it.report_caret())} {onclick} {onblur} />
                 <div class="code-lines" translate="no">{ for lines.iter().flatten().enumerate().map(line) }</div>
             </div>

@@ -12,7 +12,7 @@ use crate::page::navigation::{Mode, Params, sandbox_scenario};
 use crate::page::state::View;
 
 /// Marks the element of the standalone page, which is configured by the URL.
-const FROM_ADDRESS: &str = "from-address";
+const STANDALONE_ATTRIBUTE: &str = "from-address";
 
 /// The supported attributes, which have the same names as the URL parameters.
 const ATTRIBUTES: [&str; 11] =
@@ -20,60 +20,60 @@ const ATTRIBUTES: [&str; 11] =
 
 /// How a story starts.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Story {
+pub enum StoryStart {
     /// Paused at the first note.
-    Waits,
+    Paused,
     /// Playing up to the first note, as on the front page.
-    Plays,
+    Playing,
 }
 
 /// An element's configuration, and the errors found in it.
 #[derive(Clone, Default)]
-pub struct Asked {
+pub struct ElementConfig {
     /// The parsed options. Their `text` is the element's scenario document.
     pub options: PageOptions,
-    pub problems: Vec<DocError>,
+    pub errors: Vec<DocError>,
     /// Whether this is the standalone page rather than an embedded element.
     pub standalone: bool,
     /// The mode that the URL of the standalone page names.
     pub mode: Option<Mode>,
 }
 
-impl Asked {
+impl ElementConfig {
     /// Reads the configuration of `host`. `document` is the scenario's text, or empty. Invalid options are skipped and
     /// recorded in `errors`.
-    pub fn of(host: &HtmlElement, document: &str) -> Self {
-        let standalone = host.has_attribute(FROM_ADDRESS);
-        let (options, problems) = if standalone {
+    pub fn read(host: &HtmlElement, document: &str) -> Self {
+        let standalone = host.has_attribute(STANDALONE_ATTRIBUTE);
+        let (options, errors) = if standalone {
             let location = window().map(|window| window.location());
             let part = |part: Option<Result<String, _>>| part.and_then(Result::ok).unwrap_or_default();
             let search = part(location.as_ref().map(|location| location.search()));
-            let (mut options, problems) = read_url(&search, &part(location.map(|location| location.hash())));
-            options.text = options.text.or_else(|| given(document));
-            (options, problems)
+            let (mut options, errors) = read_url(&search, &part(location.map(|location| location.hash())));
+            options.text = options.text.or_else(|| non_blank(document));
+            (options, errors)
         } else {
-            of_attributes(host, document)
+            parse_attributes(host, document)
         };
-        Self { options, problems, standalone, mode: standalone.then(|| Mode::named(&Params::current())).flatten() }
+        Self { options, errors, standalone, mode: standalone.then(|| Mode::from_params(&Params::current())).flatten() }
     }
 
     /// Whether playback starts automatically. By default, only the standalone page plays, unless it opens a paused
     /// story.
-    pub fn plays(&self) -> bool {
-        let by_itself = self.standalone && self.story() != Some(Story::Waits) && self.view() == View::Run;
-        self.options.autoplay.unwrap_or(by_itself)
+    pub fn should_autoplay(&self) -> bool {
+        let default = self.standalone && self.story_start() != Some(StoryStart::Paused) && self.view() == View::Run;
+        self.options.autoplay.unwrap_or(default)
     }
 
     /// Returns how the story starts, or `None` if the run does not pause at its notes. A bare URL opens a story.
-    pub fn story(&self) -> Option<Story> {
+    pub fn story_start(&self) -> Option<StoryStart> {
         let options = &self.options;
         match options.waits_at_notes {
-            Some(waits) => waits.then_some(Story::Waits),
-            None if !self.standalone || self.names_run() => None,
+            Some(should_pause) => should_pause.then_some(StoryStart::Paused),
+            None if !self.standalone || self.specifies_run() => None,
             None => match self.mode {
-                None => Some(Story::Plays),
+                None => Some(StoryStart::Playing),
                 Some(Mode::Sandbox) => None,
-                Some(_) => Some(Story::Waits),
+                Some(_) => Some(StoryStart::Paused),
             },
         }
     }
@@ -90,7 +90,7 @@ impl Asked {
 
     /// Whether the URL asks for the sandbox with its default cluster.
     pub fn is_empty_sandbox(&self) -> bool {
-        self.mode == Some(Mode::Sandbox) && !self.names_run()
+        self.mode == Some(Mode::Sandbox) && !self.specifies_run()
     }
 
     /// Whether a built-in story may open after its startup. A free run that is shared at 0 s has no `t`, only
@@ -99,25 +99,25 @@ impl Asked {
         self.standalone && !self.options.embed && self.options.autoplay != Some(false)
     }
 
-    const fn names_run(&self) -> bool {
+    const fn specifies_run(&self) -> bool {
         self.options.scenario.is_some() || self.options.text.is_some() || self.options.at.is_some()
     }
 
     /// Whether the two configurations differ in scenario, seed or document.
-    pub fn differs(&self, other: &Self) -> bool {
-        let which = |asked: &Self| {
-            let options = &asked.options;
+    pub fn has_different_run(&self, other: &Self) -> bool {
+        let run_key = |config: &Self| {
+            let options = &config.options;
             (options.scenario, options.seed, options.text.clone())
         };
-        which(self) != which(other)
+        run_key(self) != run_key(other)
     }
 
     pub fn scenario(&self, lang: Lang) -> Result<Scenario, DocError> {
         let options = &self.options;
-        let mut problems = self.problems.iter();
-        let unknown = problems.find(|problem| problem.path == "scenario");
-        if let Some(unknown) = unknown.filter(|_| !self.standalone) {
-            return Err(unknown.clone());
+        let mut errors = self.errors.iter();
+        let scenario_error = errors.find(|error| error.path == "scenario");
+        if let Some(scenario_error) = scenario_error.filter(|_| !self.standalone) {
+            return Err(scenario_error.clone());
         }
         let mut scenario = match (&options.text, options.scenario.and_then(gallery::find)) {
             (Some(text), _) => scenario::read(text)?,
@@ -140,14 +140,14 @@ pub fn language(host: &HtmlElement) -> Lang {
     lang.filter(|lang| install_catalog(*lang, || scripts::catalog(host))).unwrap_or_default()
 }
 
-fn of_attributes(host: &HtmlElement, document: &str) -> (PageOptions, Vec<DocError>) {
+fn parse_attributes(host: &HtmlElement, document: &str) -> (PageOptions, Vec<DocError>) {
     let mut options = PageOptions::default();
-    let asked = ATTRIBUTES.iter().filter_map(|name| host.get_attribute(name).map(|value| (name, value)));
-    let problems = asked.filter_map(|(name, value)| options.set(name, &value).err()).collect();
-    options.text = given(document);
-    (options, problems)
+    let attributes = ATTRIBUTES.iter().filter_map(|name| host.get_attribute(name).map(|value| (name, value)));
+    let errors = attributes.filter_map(|(name, value)| options.set(name, &value).err()).collect();
+    options.text = non_blank(document);
+    (options, errors)
 }
 
-fn given(document: &str) -> Option<String> {
+fn non_blank(document: &str) -> Option<String> {
     (!document.trim().is_empty()).then(|| document.to_owned())
 }

@@ -14,7 +14,7 @@ use crate::page::browser::to_js;
 use crate::page::state::{Pace, RunHandle, Subscription};
 
 /// Limits each frame's batch, because a single API call can simulate days.
-const TOLD_MOST: u32 = 10_000;
+const MAX_EVENTS_PER_FRAME: u32 = 10_000;
 
 fn dispatch(host: &HtmlElement, name: &str, detail: &impl Serialize) {
     let init = CustomEventInit::new();
@@ -29,121 +29,121 @@ fn dispatch(host: &HtmlElement, name: &str, detail: &impl Serialize) {
 
 /// Reports simulation events and errors to the host page until it is dropped.
 pub struct ElementEvents {
-    told: Rc<Told>,
+    queue: Rc<EventQueue>,
     _subscription: Subscription,
 }
 
-struct Told {
+struct EventQueue {
     host: HtmlElement,
     run: RunHandle,
     lang: Lang,
     /// The last simulation event that was queued or skipped.
-    upto: Cell<u32>,
+    last_event: Cell<u32>,
     /// The run's seek count at the last check. Events skipped by a seek are not reported.
-    journeys: Cell<u32>,
+    seeks: Cell<u32>,
     /// The run's load and fork counts at the last check.
     version: Cell<(u32, u32)>,
     /// The ranges of events to report in the next frames.
-    next: RefCell<Vec<Stretch>>,
+    pending: RefCell<Vec<Stretch>>,
     problems: RefCell<Vec<Problem>>,
     frame: RefCell<Option<AnimationFrame>>,
 }
 
 impl ElementEvents {
     pub fn new(host: HtmlElement, run: &RunHandle, lang: Lang) -> Self {
-        let told = Rc::new(Told {
+        let queue = Rc::new(EventQueue {
             host,
             run: run.clone(),
             lang,
-            upto: Cell::new(0),
-            journeys: Cell::new(run.revision().seeks),
+            last_event: Cell::new(0),
+            seeks: Cell::new(run.revision().seeks),
             version: Cell::default(),
-            next: RefCell::default(),
+            pending: RefCell::default(),
             problems: RefCell::default(),
             frame: RefCell::new(None),
         });
-        let listens = Rc::downgrade(&told);
+        let weak = Rc::downgrade(&queue);
         let subscription = run.subscribe(Pace::Frame, move || {
-            if let Some(told) = listens.upgrade() {
-                told.listen();
+            if let Some(queue) = weak.upgrade() {
+                queue.enqueue_new_events();
             }
         });
-        told.listen();
-        Self { told, _subscription: subscription }
+        queue.enqueue_new_events();
+        Self { queue, _subscription: subscription }
     }
 
-    pub fn complain(&self, problems: &[DocError]) {
+    pub fn report_errors(&self, problems: &[DocError]) {
         if !problems.is_empty() {
-            let told = problems.iter().map(|error| Problem::new(error, self.told.lang));
-            self.told.problems.borrow_mut().extend(told);
-            self.told.ask();
+            let localized = problems.iter().map(|error| Problem::new(error, self.queue.lang));
+            self.queue.problems.borrow_mut().extend(localized);
+            self.queue.schedule_flush();
         }
     }
 }
 
-impl Told {
+impl EventQueue {
     /// Queues new events. They are dispatched in the next frame, after the code that caused them has returned.
-    fn listen(self: &Rc<Self>) {
+    fn enqueue_new_events(self: &Rc<Self>) {
         let (run, revision) = (&self.run, self.run.revision());
-        let (now, forks) = run.with_player(|player| (player.world().last_event(), player.forks()));
+        let (latest, forks) = run.with_player(|player| (player.world().last_event(), player.forks()));
         let version = (revision.loads, forks);
         if self.version.replace(version) != version {
             // The history was replaced, so queued events may no longer exist.
-            self.next.borrow_mut().retain(|(_, upto)| *upto <= now);
+            self.pending.borrow_mut().retain(|(_, end)| *end <= latest);
         }
-        let from = self.upto.replace(now);
-        if self.journeys.replace(revision.seeks) == revision.seeks && now > from {
-            self.next.borrow_mut().push((from, now));
-            self.ask();
+        let from = self.last_event.replace(latest);
+        if self.seeks.replace(revision.seeks) == revision.seeks && latest > from {
+            self.pending.borrow_mut().push((from, latest));
+            self.schedule_flush();
         }
     }
 
-    fn ask(self: &Rc<Self>) {
+    fn schedule_flush(self: &Rc<Self>) {
         if self.frame.borrow().is_none() {
             let weak = Rc::downgrade(self);
             let frame = request_animation_frame(move |_| {
-                if let Some(told) = Weak::upgrade(&weak) {
-                    told.tell();
+                if let Some(queue) = Weak::upgrade(&weak) {
+                    queue.flush();
                 }
             });
             *self.frame.borrow_mut() = Some(frame);
         }
     }
 
-    fn tell(self: &Rc<Self>) {
+    fn flush(self: &Rc<Self>) {
         let frame = self.frame.take();
-        let news = self.run.with_player(|player| player.news(self.due()));
-        for mut one in news {
-            if let News::Violation(violation) = &mut one {
+        let events = self.run.with_player(|player| player.news(self.take_batch()));
+        for mut event in events {
+            if let News::Violation(violation) = &mut event {
                 violation.translate(self.lang);
             }
-            dispatch(&self.host, one.name(), &one);
+            dispatch(&self.host, event.name(), &event);
         }
         for problem in self.problems.take() {
             dispatch(&self.host, "monscope-error", &problem);
         }
         // The frame handle owns the running callback, so it is kept alive until here.
         drop(frame);
-        if !self.next.borrow().is_empty() {
-            self.ask();
+        if !self.pending.borrow().is_empty() {
+            self.schedule_flush();
         }
     }
 
     /// Dequeues the next contiguous range of at most [`MAX_EVENTS_PER_FRAME`] events.
-    fn due(&self) -> Stretch {
-        let mut next = self.next.borrow_mut();
-        let Some((after, mut upto)) = next.first().copied() else {
+    fn take_batch(&self) -> Stretch {
+        let mut pending = self.pending.borrow_mut();
+        let Some((start, mut end)) = pending.first().copied() else {
             return (0, 0);
         };
-        while next.get(1).is_some_and(|(from, _)| *from == upto) {
-            upto = next.remove(1).1;
+        while pending.get(1).is_some_and(|(from, _)| *from == end) {
+            end = pending.remove(1).1;
         }
-        let most = after.saturating_add(TOLD_MOST);
-        if upto > most {
-            next[0] = (most, upto);
+        let limit = start.saturating_add(MAX_EVENTS_PER_FRAME);
+        if end > limit {
+            pending[0] = (limit, end);
         } else {
-            next.remove(0);
+            pending.remove(0);
         }
-        (after, upto.min(most))
+        (start, end.min(limit))
     }
 }

@@ -19,7 +19,7 @@ pub struct Mounted {
     container: HtmlElement,
     page: Page,
     /// [`Page::update`]. A direct call from an exported method would link the application into the figure.
-    wish: fn(&Page, &str),
+    update: fn(&Page, &str),
 }
 
 /// Starts the page in `root`, the shadow root of `host`. `document` is the scenario's text, or empty. `kit` provides
@@ -29,36 +29,36 @@ pub fn mount(
     root: &ShadowRoot,
     document: &str,
     kit: scripts::Kit,
-    shown: Option<f64>,
+    preview_ms: Option<f64>,
 ) -> Result<Mounted, JsValue> {
-    scripts::set(kit);
+    scripts::set_kit(kit);
     let lang = language(&host);
-    let made =
+    let element =
         host.owner_document().ok_or_else(|| Error::new(lang.say(Phrase::PageNoDocument)))?.create_element("div")?;
-    let container: HtmlElement = made.unchecked_into();
+    let container: HtmlElement = element.unchecked_into();
     container.set_class_name("page");
     root.append_child(&container)?;
-    let page = Page::begin(host, &container, document, shown, lang).map_err(|problem| {
+    let page = Page::mount(host, &container, document, preview_ms, lang).map_err(|problem| {
         container.remove();
         to_js(&problem)
     })?;
-    Ok(Mounted { container, page, wish: Page::wish })
+    Ok(Mounted { container, page, update: Page::update })
 }
 
 #[wasm_bindgen]
 impl Mounted {
     pub fn run(&self) -> Run {
-        Run::of(self.page.run(), self.page.lang())
+        Run::from_handle(self.page.run(), self.page.lang())
     }
 
     /// Updates the page after the element's attributes or document have changed.
     pub fn wish(&self, document: &str) {
-        (self.wish)(&self.page, document);
+        (self.update)(&self.page, document);
     }
 
     /// Stops the page and takes it out of the shadow root.
     pub fn unmount(self) {
-        self.page.end();
+        self.page.unmount();
         self.container.remove();
     }
 }
@@ -99,7 +99,7 @@ pub struct Run {
 }
 
 impl Run {
-    pub(super) fn of(run: &RunHandle, lang: Lang) -> Self {
+    pub(super) fn from_handle(run: &RunHandle, lang: Lang) -> Self {
         Self { run: run.clone(), lang }
     }
 
@@ -118,9 +118,9 @@ impl Run {
 impl Run {
     /// Executes the API method named `call` and returns its result.
     pub fn ask(&self, call: &str, argument: &JsValue) -> Result<JsValue, JsValue> {
-        let read =
-            from_js(argument).and_then(|it| self.run.with_player(|player| Call::read(call, &it, player.scenario())));
-        let answer = read.and_then(|call| self.run.answer(call));
+        let parsed = from_js(argument)
+            .and_then(|value| self.run.with_player(|player| Call::read(call, &value, player.scenario())));
+        let answer = parsed.and_then(|call| self.run.handle_call(call));
         let problem = |error: DocError| Problem::new(&error.at(Place::NOWHERE), self.lang);
         match answer {
             Ok(mut answer) => {

@@ -14,10 +14,10 @@ use super::attributes::language;
 use super::events::ElementEvents;
 use super::exports::Run;
 use super::root::Root;
-use super::startup::undrawable;
-use crate::page::browser::{prefers_less_motion, scripts, to_js};
+use super::startup::render_error;
+use crate::page::browser::{prefers_reduced_motion, scripts, to_js};
 use crate::page::figure::{Controller, Figure, ProseLinks};
-use crate::page::stage::ring::{Marked, Ring};
+use crate::page::stage::ring::{Highlights, Ring};
 
 /// A running figure.
 pub struct MountedFigure {
@@ -38,11 +38,11 @@ impl MountedFigure {
         find_links: Function,
         page_url: Option<String>,
     ) -> Result<Self, JsValue> {
-        scripts::set(kit);
+        scripts::set_kit(kit);
         let lang = language(&host);
         let spec = FigureSpec::parse(text, &|name| host.get_attribute(name));
         let controller = Controller::new(spec.map_err(|error| to_js(&Problem::new(&error, lang)))?, lang);
-        let failure = || to_js(&undrawable(lang));
+        let failure = || to_js(&render_error(lang));
         let ring = match controller.spec.view {
             FigureView::Cluster => Some(Ring::for_figure(container, &controller.run, lang).ok_or_else(failure)?),
             FigureView::Sequence => None,
@@ -52,41 +52,41 @@ impl MountedFigure {
             <Figure controller={&controller} links={&links} ring={ring.clone()} {page_url}
                 container={Element::from(container.clone())} />
         };
-        let root = Root::take(container, content).ok_or_else(failure)?;
+        let root = Root::acquire(container, content).ok_or_else(failure)?;
         let figure = Self { events: ElementEvents::new(host, &controller.run, lang), controller, links, ring, root };
-        if figure.controller.spec.autoplay && !prefers_less_motion() {
+        if figure.controller.spec.autoplay && !prefers_reduced_motion() {
             // Wait until the component reports that the figure is on screen.
             figure.controller.run.set_visible(false);
             figure.controller.play();
         }
-        figure.report(&figure.links.errors());
+        figure.report_errors(&figure.links.errors());
         Ok(figure)
     }
 
     pub fn run(&self) -> Run {
-        Run::of(&self.controller.run, self.controller.lang)
+        Run::from_handle(&self.controller.run, self.controller.lang)
     }
 
     /// Runs the command of a link in the surrounding text.
     pub fn follow(&self, link: &HtmlElement) {
-        self.report(self.links.follow(link).err().as_slice());
+        self.report_errors(self.links.follow(link).err().as_slice());
     }
 
     /// Highlights the monitor that a link names, or none.
     pub fn highlight(&self, link: Option<&HtmlElement>) {
-        let told = link.and_then(|link| self.links.parse(link).ok()?.monitor);
+        let mentioned = link.and_then(|link| self.links.parse(link).ok()?.monitor);
         if let Some(ring) = &self.ring {
-            ring.mark(Marked { told, ..Marked::default() }, self.controller.lang);
+            ring.set_highlights(Highlights { mentioned, ..Highlights::default() }, self.controller.lang);
         }
     }
 
     pub fn unmount(self) {
         self.controller.pause();
-        self.root.leave();
+        self.root.release();
     }
 
-    fn report(&self, errors: &[DocError]) {
+    fn report_errors(&self, errors: &[DocError]) {
         errors.first().into_iter().for_each(|error| self.controller.show_error(error));
-        self.events.complain(errors);
+        self.events.report_errors(errors);
     }
 }

@@ -10,8 +10,8 @@ use yew::prelude::*;
 use yew::{AppHandle, Renderer};
 
 thread_local! {
-    static LEFT: RefCell<Vec<Root>> = const { RefCell::new(Vec::new()) };
-    static PAGES: Cell<u32> = const { Cell::new(0) };
+    static POOL: RefCell<Vec<Root>> = const { RefCell::new(Vec::new()) };
+    static NEXT_KEY: Cell<u32> = const { Cell::new(0) };
 }
 
 pub struct Root {
@@ -27,18 +27,18 @@ struct TreeProps {
 #[component]
 fn Tree(props: &TreeProps) -> Html {
     let page = props.page.clone();
-    page.map(|(number, content)| html! { <key={number}>{ content }</> }).unwrap_or_default()
+    page.map(|(page_key, content)| html! { <key={page_key}>{ content }</> }).unwrap_or_default()
 }
 
 impl Root {
     /// Replaces the children of `container` with `content`, reusing a root if possible. Returns `None` on a DOM error.
-    pub fn take(container: &HtmlElement, content: Html) -> Option<Self> {
-        let number = PAGES.get();
-        PAGES.set(number.wrapping_add(1));
-        let props = TreeProps { page: Some((number, content)) };
+    pub fn acquire(container: &HtmlElement, content: Html) -> Option<Self> {
+        let page_key = NEXT_KEY.get();
+        NEXT_KEY.set(page_key.wrapping_add(1));
+        let props = TreeProps { page: Some((page_key, content)) };
         container.set_text_content(None);
-        let left = LEFT.with_borrow_mut(Vec::pop);
-        let root = if let Some(mut root) = left {
+        let pooled = POOL.with_borrow_mut(Vec::pop);
+        let root = if let Some(mut root) = pooled {
             root.tree.update(props);
             root
         } else {
@@ -53,12 +53,12 @@ impl Root {
         Some(root)
     }
 
-    pub fn leave(mut self) {
+    pub fn release(mut self) {
         self.element.remove();
         // Deferred so that any pending yew render runs before the content is removed.
         spawn_local(async move {
             self.tree.update(TreeProps::default());
-            LEFT.with_borrow_mut(|left| left.push(self));
+            POOL.with_borrow_mut(|pool| pool.push(self));
         });
     }
 }

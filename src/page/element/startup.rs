@@ -14,23 +14,23 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlElement;
 use yew::html;
 
-use super::attributes::{Asked, Story};
+use super::attributes::{ElementConfig, StoryStart};
 use super::events::ElementEvents;
 use super::root::Root;
-use crate::page::app::{App, Opening};
-use crate::page::browser::prefers_less_motion;
+use crate::page::app::{App, InitialState};
+use crate::page::browser::prefers_reduced_motion;
 use crate::page::dialogs::share;
 use crate::page::navigation::{EntryState, SANDBOX_START, SavedRun, example_change};
 use crate::page::stage::ring::Ring;
 use crate::page::state::case::CaseChange;
-use crate::page::state::{Change, EditorHandle, Notice, Parts, RunHandle, Ui, View};
-use crate::page::troubleshoot::{opened, opens_report};
+use crate::page::state::{Change, EditorHandle, Notice, RunHandle, UiState, View, VisibleParts};
+use crate::page::troubleshoot::{opens_report, prepare_document};
 
 pub struct Page {
-    opening: Rc<Opening>,
+    initial: Rc<InitialState>,
     root: Root,
     host: HtmlElement,
-    asked: RefCell<Asked>,
+    config: RefCell<ElementConfig>,
     events: ElementEvents,
     document: RefCell<String>,
 }
@@ -38,216 +38,217 @@ pub struct Page {
 impl Page {
     /// Renders the page into `container`. For `document`, see [`ElementConfig::read`]. The run continues from
     /// `preview_ms`, the time that the preview animation has reached.
-    pub fn begin(
+    pub fn mount(
         host: HtmlElement,
         container: &HtmlElement,
         document: &str,
-        shown: Option<f64>,
+        preview_ms: Option<f64>,
         lang: Lang,
     ) -> Result<Self, Problem> {
-        let address = Asked::of(&host, document);
-        let mut asked = address.clone();
-        let saved = asked.standalone.then(SavedRun::reloaded).flatten();
-        let (back, view) = (saved.is_some(), saved.as_ref().map_or(asked.view(), SavedRun::view));
+        let requested = ElementConfig::read(&host, document);
+        let mut config = requested.clone();
+        let saved = config.standalone.then(SavedRun::load_after_reload).flatten();
+        let (is_restored, view) = (saved.is_some(), saved.as_ref().map_or(config.view(), SavedRun::view));
         if let Some(saved) = &saved {
-            asked.options = saved.options(&asked.options);
+            config.options = saved.options(&config.options);
         }
-        let mut ui = Ui {
+        let mut ui = UiState {
             lang,
             view,
-            theme: asked.options.theme,
-            parts: Parts::of(&asked.options, asked.standalone),
-            editor: EditorHandle::new(asked.standalone, address.options.text.clone()),
-            ..Ui::default()
+            theme: config.options.theme,
+            parts: VisibleParts::from_options(&config.options, config.standalone),
+            editor: EditorHandle::new(config.standalone, requested.options.text.clone()),
+            ..UiState::default()
         };
-        let story = asked.story();
-        let mut plays = asked.plays();
-        ui.by_itself = story == Some(Story::Waits) && plays && !back;
-        ui.presents = asked.options.presents;
-        let read = asked.scenario(lang);
-        let text = asked.options.text.as_deref().filter(|_| read.is_ok()).map(Rc::from);
-        let mut scenario = match read {
+        let story = config.story_start();
+        let mut autoplay = config.should_autoplay();
+        ui.auto_advance = story == Some(StoryStart::Paused) && autoplay && !is_restored;
+        ui.is_presenting = config.options.presents;
+        let parsed = config.scenario(lang);
+        let text = config.options.text.as_deref().filter(|_| parsed.is_ok()).map(Rc::from);
+        let mut scenario = match parsed {
             Ok(scenario) => scenario,
             // Show the valid part of a damaged link. An embedded document fails instead, so that its author notices.
-            Err(_) if asked.standalone => {
-                let (rest, wrong) = asked.options.text.as_deref().map(read_in_part).unwrap_or_default();
-                asked.problems.extend(wrong);
-                rest.unwrap_or_else(gallery::first)
+            Err(_) if config.standalone => {
+                let (valid_part, errors) = config.options.text.as_deref().map(read_in_part).unwrap_or_default();
+                config.errors.extend(errors);
+                valid_part.unwrap_or_else(gallery::first)
             }
             Err(error) => return Err(Problem::new(&error, ui.lang)),
         };
         let at;
-        (at, ui.notice) = opened(&mut scenario, ui.lang);
-        if back {
+        (at, ui.notice) = prepare_document(&mut scenario, ui.lang);
+        if is_restored {
             // The notice was already shown before the reload.
             ui.notice = None;
         } else {
-            let keeps_run = asked.wants_run();
+            let keeps_run = config.wants_run();
             ui.case.apply(CaseChange::DocumentLoaded { keeps_run, text });
-            if !keeps_run && ui.parts.all() && opens_report(&scenario) {
+            if !keeps_run && ui.parts.has_all() && opens_report(&scenario) {
                 ui.view = View::Troubleshoot;
             }
         }
-        if asked.standalone && view == View::Troubleshoot {
+        if config.standalone && view == View::Troubleshoot {
             example_change(&ui.case).into_iter().for_each(|change| ui.case.apply(change));
         }
-        let at = if asked.is_empty_sandbox() { SANDBOX_START } else { at };
+        let at = if config.is_empty_sandbox() { SANDBOX_START } else { at };
         let run = RunHandle::new(scenario);
         saved.iter().flat_map(|saved| saved.case_changes(&run)).for_each(|change| ui.case.apply(change));
-        if asked.standalone {
+        if config.standalone {
             run.story().restore_bookmark(&EntryState::current().lesson);
         }
         run.set_src(host.get_attribute("src").map(Into::into));
-        run.set_real_time_speed(asked.options.speed_milli);
+        run.set_real_time_speed(config.options.speed_milli);
         // Without playback, a story would stay before its first note.
-        let may_play = view == View::Run && (story.is_none() || !prefers_less_motion());
-        if let Some(at) = asked.options.at {
-            if asked.standalone && story.is_some() {
+        let may_play = view == View::Run && (story.is_none() || !prefers_reduced_motion());
+        if let Some(at) = config.options.at {
+            if config.standalone && story.is_some() {
                 run.story().skip_startup_before(at);
             }
             run.story().skip_questions_before(at);
-            run.go_to_moment(at, asked.options.events);
+            run.go_to_moment(at, config.options.events);
         } else if at > Time::ZERO {
             run.go_to(at);
-        } else if asked.skips_startup()
+        } else if config.skips_startup()
             && let Some(plays_lead_in) = run.story().skip_startup(may_play)
         {
-            plays |= plays_lead_in;
-        } else if story == Some(Story::Waits) || run.story().has_questions() {
+            autoplay |= plays_lead_in;
+        } else if story == Some(StoryStart::Paused) || run.story().has_questions() {
             run.story().go_to_step(0);
         }
         run.story().set_pauses_at_notes(story.map(|_| Time::ZERO));
-        share::point(&asked.options, &run, &mut ui);
+        share::apply_selection(&config.options, &run, &mut ui);
         if run.seek_progress().is_some() {
             // The event will exist once the background seek has finished.
-            ui.event = asked.options.event.and_then(NonZeroU32::new).map(EventId);
+            ui.event = config.options.event.and_then(NonZeroU32::new).map(EventId);
         }
-        let ring = Ring::new(container, &run, lang).ok_or_else(|| undrawable(lang))?;
-        if let Some(mut complaint) = complaint(&asked.problems, ui.lang) {
-            let more = ui.notice.take().into_iter();
-            complaint.lines.extend(more.flat_map(|notice| notice.lines));
-            ui.notice = Some(complaint);
+        let ring = Ring::new(container, &run, lang).ok_or_else(|| render_error(lang))?;
+        if let Some(mut errors) = error_notice(&config.errors, ui.lang) {
+            let earlier_notice = ui.notice.take().into_iter();
+            errors.lines.extend(earlier_notice.flat_map(|notice| notice.lines));
+            ui.notice = Some(errors);
         }
-        run.set_autoplay_disabled(address.options.autoplay == Some(false));
+        run.set_autoplay_disabled(requested.options.autoplay == Some(false));
         let events = ElementEvents::new(host.clone(), &run, lang);
-        events.complain(&asked.problems);
-        if let Some(at) = shown {
+        events.report_errors(&config.errors);
+        if let Some(at) = preview_ms {
             // Run rather than seek, so that listeners receive every event. A time in the past is ignored.
-            let _ = run.answer(Call::RunUntil(Time::from_ms(at as u64)));
+            let _ = run.handle_call(Call::RunUntil(Time::from_ms(at as u64)));
         }
         // A lesson waits for the learner.
-        let plays = plays && (!run.story().has_questions() || asked.options.autoplay.is_some());
-        if asked.standalone {
+        let autoplay = autoplay && (!run.story().has_questions() || config.options.autoplay.is_some());
+        if config.standalone {
             SavedRun::offer_previous(&run);
         }
-        let is_front_page = story == Some(Story::Plays);
-        let last_run = is_front_page.then(SavedRun::last).flatten().map(Rc::new);
-        let (standalone, dispatch) = (asked.standalone, OnceCell::new());
-        let opening = Rc::new(Opening { run, ring, ui, plays, standalone, restored: back, last_run, dispatch });
-        let root = Root::take(container, html! { <App opening={&opening} /> }).ok_or_else(|| undrawable(lang))?;
-        let ring = opening.ring.clone();
+        let is_front_page = story == Some(StoryStart::Playing);
+        let last_run = is_front_page.then(SavedRun::load_last).flatten().map(Rc::new);
+        let (standalone, dispatch) = (config.standalone, OnceCell::new());
+        let initial =
+            Rc::new(InitialState { run, ring, ui, autoplay, standalone, restored: is_restored, last_run, dispatch });
+        let root = Root::acquire(container, html! { <App initial={&initial} /> }).ok_or_else(|| render_error(lang))?;
+        let ring = initial.ring.clone();
         // Runs right after yew's first render. The resize observer would not fire until the next frame.
         spawn_local(async move { ring.measure() });
         Ok(Self {
-            opening,
+            initial,
             root,
             host,
-            asked: RefCell::new(address),
+            config: RefCell::new(requested),
             events,
             document: RefCell::new(document.to_owned()),
         })
     }
 
     pub fn run(&self) -> &RunHandle {
-        &self.opening.run
+        &self.initial.run
     }
 
     pub fn lang(&self) -> Lang {
-        self.opening.ui.lang
+        self.initial.ui.lang
     }
 
-    pub fn end(self) {
-        self.root.leave();
+    pub fn unmount(self) {
+        self.root.release();
     }
 
     /// Applies the options that have changed, and leaves the rest of the state as the user set it.
-    pub fn wish(&self, document: &str) {
+    pub fn update(&self, document: &str) {
         // The standalone page rewrites its own URL, which is no request to change anything.
-        if self.document.replace(document.to_owned()) == document && self.opening.standalone {
+        if self.document.replace(document.to_owned()) == document && self.initial.standalone {
             return;
         }
-        let asked = Asked::of(&self.host, document);
-        let before = self.asked.replace(asked.clone());
-        let mut problems = asked.problems.clone();
-        let (run, lang) = (self.run(), self.opening.ui.lang);
-        let mut loaded = asked.differs(&before);
+        let config = ElementConfig::read(&self.host, document);
+        let previous = self.config.replace(config.clone());
+        let mut errors = config.errors.clone();
+        let (run, lang) = (self.run(), self.initial.ui.lang);
+        let mut needs_load = config.has_different_run(&previous);
         let mut at = Time::ZERO;
-        if loaded {
-            match asked.scenario(lang) {
+        if needs_load {
+            match config.scenario(lang) {
                 Ok(mut scenario) => {
                     let notice;
-                    (at, notice) = opened(&mut scenario, lang);
+                    (at, notice) = prepare_document(&mut scenario, lang);
                     run.show_recording(None);
                     run.load(scenario);
-                    self.opening.ui.editor.set_source(asked.options.text.clone());
+                    self.initial.ui.editor.set_source(config.options.text.clone());
                     run.set_src(self.host.get_attribute("src").map(Into::into));
-                    self.dispatch(Change::Loaded);
-                    self.dispatch(Change::Say(notice));
-                    let text = asked.options.text.as_deref().map(Rc::from);
-                    self.dispatch(Change::Case(CaseChange::DocumentLoaded { keeps_run: asked.wants_run(), text }));
+                    self.dispatch(Change::RunLoaded);
+                    self.dispatch(Change::Notice(notice));
+                    let text = config.options.text.as_deref().map(Rc::from);
+                    self.dispatch(Change::Case(CaseChange::DocumentLoaded { keeps_run: config.wants_run(), text }));
                 }
                 Err(error) => {
-                    if !problems.contains(&error) {
-                        problems.push(error);
+                    if !errors.contains(&error) {
+                        errors.push(error);
                     }
-                    loaded = false;
+                    needs_load = false;
                 }
             }
         }
-        let (now, then) = (&asked.options, &before.options);
-        run.set_autoplay_disabled(now.autoplay == Some(false));
-        if now.speed_milli != then.speed_milli {
-            run.set_real_time_speed(now.speed_milli);
+        let (new, old) = (&config.options, &previous.options);
+        run.set_autoplay_disabled(new.autoplay == Some(false));
+        if new.speed_milli != old.speed_milli {
+            run.set_real_time_speed(new.speed_milli);
         }
-        let at = now.at.unwrap_or(at);
-        if loaded && at > Time::ZERO || now.at != then.at {
+        let at = new.at.unwrap_or(at);
+        if needs_load && at > Time::ZERO || new.at != old.at {
             run.story().skip_questions_before(at);
             run.go_to(at);
-        } else if loaded && run.story().has_questions() {
+        } else if needs_load && run.story().has_questions() {
             run.story().go_to_step(0);
         }
-        if loaded || now.autoplay != then.autoplay {
-            run.set_playing(asked.plays() && !prefers_less_motion());
+        if needs_load || new.autoplay != old.autoplay {
+            run.set_playing(config.should_autoplay() && !prefers_reduced_motion());
         }
-        if now.waits_at_notes != then.waits_at_notes {
-            run.story().set_pauses_at_notes(asked.story().map(|_| Time::ZERO));
+        if new.waits_at_notes != old.waits_at_notes {
+            run.story().set_pauses_at_notes(config.story_start().map(|_| Time::ZERO));
         }
-        if now.presents != then.presents {
-            self.dispatch(Change::Present(now.presents));
+        if new.presents != old.presents {
+            self.dispatch(Change::Present(new.presents));
         }
-        if now.theme != then.theme {
-            self.dispatch(Change::Theme(now.theme));
+        if new.theme != old.theme {
+            self.dispatch(Change::Theme(new.theme));
         }
-        self.dispatch(Change::Parts(Parts::of(now, asked.standalone)));
-        if let Some(notice) = complaint(&problems, lang) {
-            self.dispatch(Change::Say(Some(notice)));
+        self.dispatch(Change::Parts(VisibleParts::from_options(new, config.standalone)));
+        if let Some(notice) = error_notice(&errors, lang) {
+            self.dispatch(Change::Notice(Some(notice)));
         }
-        self.events.complain(&problems);
+        self.events.report_errors(&errors);
     }
 
     fn dispatch(&self, change: Change) {
-        if let Some(dispatch) = self.opening.dispatch.get() {
+        if let Some(dispatch) = self.initial.dispatch.get() {
             dispatch.dispatch(change);
         }
     }
 }
 
 /// Returns the error for a browser that cannot create the elements or canvases that the page needs.
-pub(super) fn undrawable(lang: Lang) -> Problem {
+pub(super) fn render_error(lang: Lang) -> Problem {
     Problem::new(&DocError::new(Place::NOWHERE, Phrase::CallUndrawable), lang)
 }
 
-fn complaint(problems: &[DocError], lang: Lang) -> Option<Notice> {
-    let lines: Vec<Line> = problems.iter().map(|problem| Line::plain(problem.text(lang))).collect();
-    (!lines.is_empty()).then_some(Notice { bad: true, lines })
+fn error_notice(errors: &[DocError], lang: Lang) -> Option<Notice> {
+    let lines: Vec<Line> = errors.iter().map(|error| Line::plain(error.text(lang))).collect();
+    (!lines.is_empty()).then_some(Notice { is_error: true, lines })
 }

@@ -9,7 +9,7 @@ use monscope_core::text::{Lang, Phrase, Said};
 use monscope_core::view::job::{FoundRun, Job, Response, SearchReport};
 use yew::prelude::*;
 
-use super::form::{Frame, count, option, parse_end_time, parse_whole, seconds, text_field};
+use super::form::{Frame, check_input, format_count, format_seconds, parse_end_time, parse_integer, text_field};
 use super::job::{JobHandle, Results};
 use crate::page::widgets::with_code;
 
@@ -43,7 +43,7 @@ impl FindForm {
             faults: spec.faults,
             max_faults: spec.max_faults.to_string(),
             runs: spec.runs.to_string(),
-            until: seconds(spec.until),
+            until: format_seconds(spec.until),
             seed: spec.seed.to_string(),
         }
     }
@@ -60,20 +60,21 @@ impl FindForm {
     }
 
     fn spec(&self) -> Result<SearchSpec, Said> {
-        let own = || SearchSpec { violate: self.violate, ..SearchSpec::new(self.condition.trim()) };
+        let custom_spec = || SearchSpec { violate: self.violate, ..SearchSpec::new(self.condition.trim()) };
         Ok(SearchSpec {
             faults: self.faults.clone(),
-            max_faults: parse_whole(&self.max_faults, Phrase::FindFaultLimit)?,
-            runs: parse_whole(&self.runs, Phrase::ExperimentRunCount)?,
+            max_faults: parse_integer(&self.max_faults, Phrase::FindFaultLimit)?,
+            runs: parse_integer(&self.runs, Phrase::ExperimentRunCount)?,
             until: parse_end_time(&self.until)?,
-            seed: parse_whole(&self.seed, Phrase::FindSeed)?,
-            ..self.preset.map_or_else(own, GoalPreset::spec)
+            seed: parse_integer(&self.seed, Phrase::FindSeed)?,
+            ..self.preset.map_or_else(custom_spec, GoalPreset::spec)
         })
     }
 
     fn goal(&self) -> Said {
-        let own = if self.violate { Phrase::FindViolated } else { Phrase::FindHolds };
-        self.preset.map_or_else(|| own.with("condition", self.condition.trim()), |preset| preset.label().into())
+        let custom_label = if self.violate { Phrase::FindViolated } else { Phrase::FindHolds };
+        self.preset
+            .map_or_else(|| custom_label.with("condition", self.condition.trim()), |preset| preset.label().into())
     }
 }
 
@@ -104,8 +105,8 @@ impl Results for FindResults {
     fn summary(&self, lang: Lang) -> String {
         match self.report.as_ref().map(|report| &report.found) {
             Some(Ok(found)) if found.faults.is_empty() => lang.owned(Phrase::FindFoundWithoutFaults),
-            Some(Ok(_)) => Phrase::FindFound.with("run", count(self.runs)).text(lang),
-            _ => Phrase::FindNothing.with("runs", count(self.runs)).text(lang),
+            Some(Ok(_)) => Phrase::FindFound.with("run", format_count(self.runs)).text(lang),
+            _ => Phrase::FindNothing.with("runs", format_count(self.runs)).text(lang),
         }
     }
 }
@@ -132,11 +133,11 @@ fn goal_fields(handle: &Handle, form: &FindForm) -> Html {
     let lang = handle.page.lang;
     let goal = |preset: Option<GoalPreset>| {
         let label = lang.say(preset.map_or(Phrase::FindOther, GoalPreset::label));
-        option(Some("goal"), label, form.preset == preset, handle.edit(move |form, _| form.choose(preset)))
+        check_input(Some("goal"), label, form.preset == preset, handle.edit(move |form, _| form.choose(preset)))
     };
-    let sense = |label: Phrase, violate: bool| {
+    let violate_radio = |label: Phrase, violate: bool| {
         let choose = handle.edit(move |form, _| form.violate = violate);
-        option(Some("sense"), lang.say(label), form.violate == violate, choose)
+        check_input(Some("sense"), lang.say(label), form.violate == violate, choose)
     };
     html! {
         <>
@@ -149,7 +150,7 @@ fn goal_fields(handle: &Handle, form: &FindForm) -> Html {
                     handle.edit(|form, text| form.condition = text)) }
                 <p class="aside">{ with_code(lang.say(Phrase::FindConditionHint)) }</p>
                 <div class="fields" role="radiogroup" aria-label={lang.say(Phrase::FindSense)}>
-                    { sense(Phrase::FindMustHold, false) }{ sense(Phrase::FindMustFail, true) }
+                    { violate_radio(Phrase::FindMustHold, false) }{ violate_radio(Phrase::FindMustFail, true) }
                 </div>
             }
         </>
@@ -160,7 +161,7 @@ fn limit_fields(handle: &Handle, form: &FindForm) -> Html {
     let lang = handle.page.lang;
     let kind = |kind: FaultKind| {
         let toggle = handle.edit(move |form, _| form.toggle(kind));
-        option(None, lang.say(kind_label(kind)), form.faults.contains(&kind), toggle)
+        check_input(None, lang.say(kind_label(kind)), form.faults.contains(&kind), toggle)
     };
     let field = |label: Phrase, value: &str, set: fn(&mut FindForm, String)| {
         text_field(lang.say(label), value, None, handle.edit(set))
@@ -201,7 +202,7 @@ fn results(handle: &Handle, results: &FindResults) -> Option<Html> {
     let (lang, report) = (handle.page.lang, results.report.as_ref()?);
     let outcome = match &report.found {
         Ok(found) => found_run(handle, found, &results.goal),
-        Err(searched) => html! { <p>{ with_code(searched) }</p> },
+        Err(explanation) => html! { <p>{ with_code(explanation) }</p> },
     };
     Some(html! {
         <>
@@ -221,9 +222,9 @@ fn results(handle: &Handle, results: &FindResults) -> Option<Html> {
 
 fn found_run(handle: &Handle, found: &FoundRun, goal: &Said) -> Html {
     let lang = handle.page.lang;
-    let step = |at: Time, what: &str| {
-        let time = Phrase::FindAt.with("time", seconds(at)).text(lang);
-        html! { <li><span>{ time }</span>{ " " }<span>{ with_code(what) }</span></li> }
+    let step = |at: Time, text: &str| {
+        let time = Phrase::FindAt.with("time", format_seconds(at)).text(lang);
+        html! { <li><span>{ time }</span>{ " " }<span>{ with_code(text) }</span></li> }
     };
     let (text, at) = (found.scenario.clone(), found.at);
     let onclick = handle.on(move |handle, _| match scenario::read(&text) {

@@ -11,7 +11,7 @@ use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use super::job::{JobHandle, Results, StartedJob, Status};
-use crate::page::browser::{into_sight, use_element};
+use crate::page::browser::{scroll_into_view, use_element};
 use crate::page::widgets::with_code;
 
 pub fn text_field(label: &'static str, value: &str, placeholder: Option<&'static str>, set: Callback<String>) -> Html {
@@ -30,12 +30,12 @@ pub fn text_field(label: &'static str, value: &str, placeholder: Option<&'static
 }
 
 /// A radio button of `group`, or a checkbox if there is no group.
-pub fn option(group: Option<&'static str>, label: &str, checked: bool, onchange: Callback<Event>) -> Html {
+pub fn check_input(group: Option<&'static str>, label: &str, checked: bool, onchange: Callback<Event>) -> Html {
     let kind = if group.is_some() { "radio" } else { "checkbox" };
     html! { <label class="check"><input type={kind} name={group} {checked} {onchange} />{ label }</label> }
 }
 
-pub fn parse_whole<T: FromStr<Err = ParseIntError>>(text: &str, field: Phrase) -> Result<T, Said> {
+pub fn parse_integer<T: FromStr<Err = ParseIntError>>(text: &str, field: Phrase) -> Result<T, Said> {
     text.trim().replace(',', "").parse().map_err(|error: ParseIntError| match error.kind() {
         IntErrorKind::PosOverflow => Phrase::ExperimentLargeNumber.with("field", field),
         _ => Phrase::ExperimentBadNumber.with("field", field),
@@ -48,15 +48,15 @@ pub fn parse_end_time(text: &str) -> Result<Time, Said> {
     seconds.and_then(|seconds| seconds.scaled(1_000_000)).map(Time).ok_or_else(|| Phrase::ExperimentBadTime.into())
 }
 
-pub fn seconds(time: Time) -> String {
+pub fn format_seconds(time: Time) -> String {
     Number::millionths(time.0).to_string()
 }
 
 /// Formats a number with thousands separators, such as `10,000`.
-pub fn count(number: u32) -> String {
+pub fn format_count(number: u32) -> String {
     match number {
         ..1_000 => number.to_string(),
-        _ => format!("{},{:03}", count(number / 1_000), number % 1_000),
+        _ => format!("{},{:03}", format_count(number / 1_000), number % 1_000),
     }
 }
 
@@ -89,14 +89,14 @@ impl<F: 'static, R: Results> Frame<F, R> {
                         <ErrorView text={error.clone()} />
                     }
                     <div class="actions">
-                        <button class="solid" ref={&handle.display.start_button}>{ lang.say(self.start_label) }</button>
+                        <button class="solid" ref={&handle.ui.start_button}>{ lang.say(self.start_label) }</button>
                         { self.actions }
                     </div>
                 </form>
                 <div class="job">
                     if let Some(job) = running {
                         { progress(job.results.progress(), lang) }
-                        <button type="button" class="line" ref={&handle.display.cancel_button}
+                        <button type="button" class="line" ref={&handle.ui.cancel_button}
                             onclick={handle.on(|handle, _| handle.cancel())}>
                             { lang.say(Phrase::ExperimentCancel) }
                         </button>
@@ -116,7 +116,7 @@ impl<F: 'static, R: Results> Frame<F, R> {
 fn progress((done, total): (u32, u32), lang: Lang) -> Html {
     let label = match done {
         0 => Phrase::ExperimentStarting.into(),
-        _ => Phrase::ExperimentProgress.with("done", count(done)).with("total", count(total)),
+        _ => Phrase::ExperimentProgress.with("done", format_count(done)).with("total", format_count(total)),
     };
     let label = label.text(lang);
     html! {
@@ -134,7 +134,7 @@ fn summary<R: Results>(job: &StartedJob<R>, lang: Lang) -> String {
         (Status::Finished, _) => job.results.summary(lang),
         (Status::Canceled, (0, _)) => lang.owned(Phrase::ExperimentCanceledEarly),
         (Status::Canceled, (done, total)) => {
-            R::CANCELED.with("done", count(done)).with("total", count(total)).text(lang)
+            R::CANCELED.with("done", format_count(done)).with("total", format_count(total)).text(lang)
         }
     }
 }
@@ -152,7 +152,7 @@ struct ErrorProps {
 #[component]
 fn ErrorView(props: &ErrorProps) -> Html {
     let node = use_node_ref();
-    use_element(&node, props.text.clone(), |error: Element| into_sight(&error));
+    use_element(&node, props.text.clone(), |error: Element| scroll_into_view(&error));
     html! { <p class="bad" role="alert" ref={node}>{ with_code(&props.text) }</p> }
 }
 

@@ -46,7 +46,7 @@ pub struct StartedJob<R> {
     /// The title of the job's scenario, which may no longer be loaded.
     pub title: String,
     /// The run's load count when one of the results was last opened.
-    opened: Option<u32>,
+    loads_when_opened: Option<u32>,
     controller: AbortController,
 }
 
@@ -85,13 +85,13 @@ impl<F, R> State<F, R> {
 
 /// Handles for re-rendering the form and moving its focus when the state changes.
 #[derive(Clone)]
-pub struct Display {
+pub struct FormUi {
     pub start_button: NodeRef,
     pub cancel_button: NodeRef,
     refresh: UseForceUpdateHandle,
 }
 
-impl Display {
+impl FormUi {
     fn update(&self, is_running: bool) {
         // The Cancel button is about to be removed.
         if !is_running && self.cancel_button.cast::<Element>().is_some_and(|it| it.matches(":focus") == Ok(true)) {
@@ -103,7 +103,7 @@ impl Display {
 
 pub struct JobHandle<F, R> {
     pub page: PageHandle,
-    pub display: Display,
+    pub ui: FormUi,
     state: Rc<RefCell<State<F, R>>>,
 }
 
@@ -113,9 +113,9 @@ where
     F: Default + 'static,
     R: 'static,
 {
-    let display = Display { start_button: use_node_ref(), cancel_button: use_node_ref(), refresh: use_force_update() };
+    let ui = FormUi { start_button: use_node_ref(), cancel_button: use_node_ref(), refresh: use_force_update() };
     let state = use_mut_ref(|| State { form: F::default(), error: None, job: None });
-    JobHandle { page: use_page(), display, state }
+    JobHandle { page: use_page(), ui, state }
 }
 
 impl<F: 'static, R: Results> JobHandle<F, R> {
@@ -123,15 +123,15 @@ impl<F: 'static, R: Results> JobHandle<F, R> {
         self.state.borrow()
     }
 
-    pub fn on<E>(&self, act: impl Fn(&Self, E) + 'static) -> Callback<E> {
-        let handle = Self { page: self.page.clone(), display: self.display.clone(), state: self.state.clone() };
-        Callback::from(move |event| act(&handle, event))
+    pub fn on<E>(&self, handler: impl Fn(&Self, E) + 'static) -> Callback<E> {
+        let handle = Self { page: self.page.clone(), ui: self.ui.clone(), state: self.state.clone() };
+        Callback::from(move |event| handler(&handle, event))
     }
 
     pub fn update(&self, change: impl FnOnce(&mut State<F, R>)) {
         change(&mut self.state.borrow_mut());
         let is_running = self.state().is_running();
-        self.display.update(is_running);
+        self.ui.update(is_running);
     }
 
     /// A callback that changes the form.
@@ -144,16 +144,21 @@ impl<F: 'static, R: Results> JobHandle<F, R> {
         let Ok(controller) = AbortController::new() else { return };
         let (lang, signal) = (self.page.lang, controller.signal());
         let title = title(scenario, lang).to_owned();
-        let started =
-            StartedJob { results, status: Status::Running, title, opened: None, controller: controller.clone() };
+        let started = StartedJob {
+            results,
+            status: Status::Running,
+            title,
+            loads_when_opened: None,
+            controller: controller.clone(),
+        };
         self.update(|state| (state.job, state.error) = (Some(started), None));
         // A weak reference lets the job end when the element is removed.
-        let (state, display) = (Rc::downgrade(&self.state), self.display.clone());
+        let (state, ui) = (Rc::downgrade(&self.state), self.ui.clone());
         let receive = move |response: Option<Response>, status: Status| {
             let Some(state) = state.upgrade().filter(|_| !signal.aborted()) else { return };
             state.borrow_mut().receive(response, status, lang);
             let is_running = state.borrow().is_running();
-            display.update(is_running);
+            ui.update(is_running);
         };
         let receive_progress = receive.clone();
         spawn_local(async move {
@@ -174,16 +179,16 @@ impl<F: 'static, R: Results> JobHandle<F, R> {
 
     /// Plays a result. The sheet stays open unless it covers the stage.
     pub fn open(&self, scenario: Scenario, at: Time) {
-        let root = self.display.start_button.cast::<Element>().and_then(|it| it.closest(".monscope").ok()?);
+        let root = self.ui.start_button.cast::<Element>().and_then(|it| it.closest(".monscope").ok()?);
         let is_beside_stage = root.is_some_and(|root| root.client_width() >= MIN_TWO_COLUMN_WIDTH);
         let tab = self.page.experiment.filter(|_| is_beside_stage);
         self.page.show(scenario, at);
         let loads = self.page.run.revision().loads;
-        self.update(|state| state.job.iter_mut().for_each(|job| job.opened = Some(loads)));
+        self.update(|state| state.job.iter_mut().for_each(|job| job.loads_when_opened = Some(loads)));
         self.page.dispatch(Change::Experiment(tab));
     }
 
     pub fn is_result_on_stage(&self) -> bool {
-        self.state().job.as_ref().is_some_and(|job| job.opened == Some(self.page.run.revision().loads))
+        self.state().job.as_ref().is_some_and(|job| job.loads_when_opened == Some(self.page.run.revision().loads))
     }
 }

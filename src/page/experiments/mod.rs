@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 use super::browser::icon;
 use super::state::{Change, Experiment, use_page, use_run};
-use super::widgets::{icon_button, on_tab_key, use_borrowed_focus};
+use super::widgets::{icon_button, on_tab_key, use_popup_focus};
 use compare::CompareForm;
 use job::use_job;
 use subject::Subject;
@@ -28,7 +28,7 @@ pub fn Experiments() -> Html {
     let revision = use_run(&page.run, |run| (run.revision().loads, run.revision().history));
     // Memoize the subject by scenario: building one runs a simulation, and every seek changes the revision.
     let scenario = use_memo(page.experiment.map(|_| revision), |it| it.map(|_| page.run.with_player(Player::as_made)));
-    let subject = use_memo(scenario, |scenario| scenario.is_some().then(|| Rc::new(Subject::of(&page))));
+    let subject = use_memo(scenario, |scenario| scenario.is_some().then(|| Rc::new(Subject::from_page(&page))));
     let Some((open, subject)) = page.experiment.zip((*subject).clone()) else {
         return Html::default();
     };
@@ -58,19 +58,19 @@ struct SheetProps {
 fn Sheet(&SheetProps { open, is_wide, ref children }: &SheetProps) -> Html {
     let page = &use_page();
     let (lang, node) = (page.lang, use_node_ref());
-    use_borrowed_focus(&node, open, "[role=tab].on");
-    let onkeydown = page.on(|page, event: KeyboardEvent| {
+    use_popup_focus(&node, open, "[role=tab].on");
+    let onkeydown = page.callback(|page, event: KeyboardEvent| {
         event.stop_propagation();
         if event.key() == "Escape" {
             page.dispatch(Change::Experiment(None));
         }
     });
     let tab = |experiment: Experiment| {
-        let on = experiment == open;
+        let is_open = experiment == open;
         html! {
-            <button type="button" role="tab" id={on.then_some("experiment-tab")} class={on.then_some("on")}
-                aria-controls={on.then_some("experiment")} aria-selected={on.to_string()}
-                tabindex={if on { "0" } else { "-1" }} onclick={page.press(Change::Experiment(Some(experiment)))}>
+            <button type="button" role="tab" id={is_open.then_some("experiment-tab")} class={is_open.then_some("on")}
+                aria-controls={is_open.then_some("experiment")} aria-selected={is_open.to_string()}
+                tabindex={if is_open { "0" } else { "-1" }} onclick={page.on_click(Change::Experiment(Some(experiment)))}>
                 { lang.say(experiment.title()) }
             </button>
         }
@@ -83,7 +83,7 @@ fn Sheet(&SheetProps { open, is_wide, ref children }: &SheetProps) -> Html {
                 <div role="tablist" aria-label={name} onkeydown={Callback::from(on_tab_key)}>
                     { for Experiment::ALL.map(tab) }
                 </div>
-                { icon_button(icon::CROSS, lang.say(Phrase::PageClose), page.press(Change::Experiment(None))) }
+                { icon_button(icon::CROSS, lang.say(Phrase::PageClose), page.on_click(Change::Experiment(None))) }
             </div>
             <div key={open as u8} class="experiment" id="experiment" role="tabpanel" aria-labelledby="experiment-tab">
                 <p>{ lang.say(open.purpose()) }</p>

@@ -1,6 +1,6 @@
 //! The run that Compare and Sweep examine, and the choice of a fault if it has none.
 
-use monscope_core::internal::{FaultQuestion, FaultTopic, Strings, own_fault};
+use monscope_core::internal::{FaultQuestion, FaultTopic, Strings, first_scripted_fault};
 use monscope_core::mon::{MonId, Span};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Origin, Scenario, Scripted};
@@ -9,7 +9,7 @@ use monscope_core::view::case::cluster_key;
 use monscope_core::view::verdict::{Telling, action};
 use yew::prelude::*;
 
-use super::form::option;
+use super::form::check_input;
 use crate::page::state::PageHandle;
 
 #[derive(PartialEq)]
@@ -23,10 +23,10 @@ pub struct Subject {
 }
 
 impl Subject {
-    pub fn of(page: &PageHandle) -> Self {
+    pub fn from_page(page: &PageHandle) -> Self {
         let scenario = page.run.with_player(Player::as_made);
         Self {
-            own_fault: own_fault(&scenario),
+            own_fault: first_scripted_fault(&scenario),
             questions: FaultQuestion::offered_for(&scenario),
             keeps_title: scenario.origin == Origin::Written && page.case.derived_keys.contains(&cluster_key(&scenario)),
             lang: page.lang,
@@ -74,7 +74,7 @@ impl Subject {
             return self.own_fault().map(|fault| describe(Strings::AskOwnFault, fault)).unwrap_or_default();
         }
         let radio = |topic: Option<FaultTopic>, label: &str| {
-            option(Some("question"), label, chosen.map(|it| it.topic) == topic, choose.reform(move |_| topic))
+            check_input(Some("question"), label, chosen.map(|it| it.topic) == topic, choose.reform(move |_| topic))
         };
         html! {
             <fieldset>

@@ -14,20 +14,22 @@ use crate::page::widgets::with_code;
 fn caption(controller: &Controller) -> Line {
     match controller.note() {
         Some(text) => note::line(&text),
-        None => controller.run.phases(|phases, player| Claim::of(player, phases).sentence(player, controller.lang)),
+        None => {
+            controller.run.phases(|phases, player| Claim::current(player, phases).sentence(player, controller.lang))
+        }
     }
 }
 
 #[component]
 pub(super) fn Caption(PartProps { controller }: &PartProps) -> Html {
-    let (text, error, rest_ms, is_announced) = use_controller(controller, |controller| {
+    let (text, error, hold_ms, is_announced) = use_controller(controller, |controller| {
         // Announce only the result of the reader's command, not each intermediate step.
-        let is_announced = controller.commands() > 0 && !controller.run.playing();
-        (caption(controller), controller.error(), controller.rest_ms(), is_announced)
+        let is_announced = controller.command_count() > 0 && !controller.run.is_playing();
+        (caption(controller), controller.error(), controller.hold_ms(), is_announced)
     });
     let progress = use_node_ref();
-    use_element(&progress, rest_ms, move |progress: HtmlElement| {
-        let _ = progress.style().set_property("animation-duration", &format!("{}ms", rest_ms.unwrap_or(0)));
+    use_element(&progress, hold_ms, move |progress: HtmlElement| {
+        let _ = progress.style().set_property("animation-duration", &format!("{}ms", hold_ms.unwrap_or(0)));
     });
     // The style sheet reserves room for the longest note, so that the cluster does not move when the caption changes.
     let scenario = &controller.spec.scenario;
@@ -41,7 +43,7 @@ pub(super) fn Caption(PartProps { controller }: &PartProps) -> Html {
                 <p key="note" role="note">{ line(&text) }</p>
             }
             <p class="aloud" role="status">{ is_announced.then(|| text.text()) }</p>
-            if rest_ms.is_some() {
+            if hold_ms.is_some() {
                 <i class="rest" ref={progress}></i>
             }
         </div>

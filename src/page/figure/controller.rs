@@ -15,7 +15,7 @@ use monscope_core::view::note::reading_ms;
 use crate::page::state::{Pace, RunHandle, Subscription};
 
 /// How long a looping figure shows its last frame.
-const LOOP_REST_MS: u32 = 2_000;
+const LOOP_HOLD_MS: u32 = 2_000;
 
 /// The point at which playback stops.
 #[derive(Clone, Copy, PartialEq)]
@@ -33,11 +33,11 @@ pub struct Controller {
     clip: RefCell<((u32, u32, usize), Rc<Clip>)>,
     goal: Cell<Option<Goal>>,
     /// The duration in ms and the timer of the current hold, which gives time to read a note or the last frame.
-    rest: RefCell<Option<(u32, Timeout)>>,
+    hold: RefCell<Option<(u32, Timeout)>>,
     /// The phase that a link has asked for.
     linked_phase: Cell<Option<ClipSegment>>,
     /// The number of commands so far, which lets a link detect that its command was superseded.
-    commands: Cell<u32>,
+    command_count: Cell<u32>,
     error: RefCell<Option<String>>,
     _subscription: Subscription,
 }
@@ -60,9 +60,9 @@ impl Controller {
             this: this.clone(),
             clip: RefCell::new((script_version(&run), Rc::new(run.with_player(|player| Clip::new(&spec, player))))),
             goal: Cell::new(None),
-            rest: RefCell::new(None),
+            hold: RefCell::new(None),
             linked_phase: Cell::new(None),
-            commands: Cell::new(0),
+            command_count: Cell::new(0),
             error: RefCell::new(None),
             _subscription: run.subscribe(Pace::Picture, {
                 let this = this.clone();
@@ -100,12 +100,12 @@ impl Controller {
         self.goal.get().is_some()
     }
 
-    pub fn rest_ms(&self) -> Option<u32> {
-        self.rest.borrow().as_ref().map(|(ms, _)| *ms)
+    pub fn hold_ms(&self) -> Option<u32> {
+        self.hold.borrow().as_ref().map(|(ms, _)| *ms)
     }
 
-    pub fn commands(&self) -> u32 {
-        self.commands.get()
+    pub fn command_count(&self) -> u32 {
+        self.command_count.get()
     }
 
     pub fn error(&self) -> Option<String> {
@@ -121,9 +121,9 @@ impl Controller {
     }
 
     pub fn pause(&self) {
-        self.commands.set(self.commands.get() + 1);
+        self.command_count.set(self.command_count.get() + 1);
         self.goal.take();
-        self.rest.take();
+        self.hold.take();
         self.linked_phase.take();
         self.error.take();
         self.run.set_playing(false);
@@ -148,9 +148,9 @@ impl Controller {
     }
 
     /// Applies actions, and plays their consequences.
-    pub fn act(&self, actions: &[Action]) {
+    pub fn apply_actions(&self, actions: &[Action]) {
         self.pause();
-        match actions.iter().try_for_each(|action| self.run.act(action.clone())) {
+        match actions.iter().try_for_each(|action| self.run.apply(action.clone())) {
             Ok(()) => self.play(),
             Err(reason) => self.show_error(&DocError::new(Place::NOWHERE, reason)),
         }
@@ -163,7 +163,7 @@ impl Controller {
             self.load(player.as_made(), player.now());
         }
         if !link.actions.is_empty() {
-            self.act(&link.actions);
+            self.apply_actions(&link.actions);
         }
         let clip = self.clip();
         match link.play {
@@ -171,7 +171,7 @@ impl Controller {
             Some(PlayTarget::Time(at)) => {
                 self.pause();
                 self.clip.borrow_mut().1 =
-                    Rc::new(self.run.with_player(|player| clip.including(at, &self.spec, player)));
+                    Rc::new(self.run.with_player(|player| clip.extended_to(at, &self.spec, player)));
                 self.play_to(Goal::Time(at));
             }
             Some(PlayTarget::Phase(kind)) => {
@@ -193,13 +193,13 @@ impl Controller {
 
     fn open_at(&self, at: Time) {
         // The figure does its own looping.
-        self.run.set_section(None);
+        self.run.set_loop_range(None);
         self.seek(at);
     }
 
     /// Seeks synchronously, unlike `RunHandle::go_to`, so that an action can follow.
     fn seek(&self, at: Time) {
-        let _never_fails = self.run.answer(Call::Seek(at));
+        let _never_fails = self.run.handle_call(Call::Seek(at));
     }
 
     fn time_of(&self, goal: Goal) -> Time {
@@ -219,30 +219,31 @@ impl Controller {
     }
 
     fn resume(&self) {
-        self.rest.take();
+        self.hold.take();
         self.run.set_playing(true);
     }
 
     /// Keeps the next stop up to date, and decides how to continue from a stop.
     fn on_change(&self) {
-        let Some(goal) = self.goal.get().filter(|_| self.rest_ms().is_none()) else { return };
+        let Some(goal) = self.goal.get().filter(|_| self.hold_ms().is_none()) else { return };
         let (now, end) = (self.run.now(), self.time_of(goal));
         let is_authors_run = self.run.with_player(Player::by_hand) == 0;
         let mut notes = self.spec.scenario.notes.iter().map(|note| note.at).filter(|_| is_authors_run);
         let reading_time = || self.note().map_or(0, |note| reading_ms(&note) * 2 / 3);
-        if self.run.playing() {
+        if self.run.is_playing() {
             self.run.stop_at(notes.find(|at| *at > now).map_or(end, |at| at.min(end)));
         } else if now < end && notes.any(|at| at == now) {
-            self.rest_for(reading_time(), Self::resume);
+            self.hold_for(reading_time(), Self::resume);
         } else if now >= end && goal == Goal::End && self.spec.loops && is_authors_run {
-            self.rest_for(reading_time().max(LOOP_REST_MS), Self::play);
+            self.hold_for(reading_time().max(LOOP_HOLD_MS), Self::play);
         } else {
             self.goal.take();
         }
     }
 
-    fn rest_for(&self, ms: u32, then: fn(&Self)) {
+    fn hold_for(&self, ms: u32, on_elapsed: fn(&Self)) {
         let this = self.this.clone();
-        self.rest.replace(Some((ms, Timeout::new(ms, move || this.upgrade().iter().for_each(|this| then(this))))));
+        self.hold
+            .replace(Some((ms, Timeout::new(ms, move || this.upgrade().iter().for_each(|this| on_elapsed(this))))));
     }
 }

@@ -19,10 +19,10 @@ use crate::page::state::{Pace, Subscription};
 pub struct ProseLinks {
     controller: Rc<Controller>,
     /// Returns the figure's links in document order.
-    find: Function,
+    find_links: Function,
     colors: RefCell<Vec<String>>,
     /// The state and rank that each monitor's badges currently show.
-    shown: RefCell<Vec<(Option<State>, Option<Rank>)>>,
+    badge_states: RefCell<Vec<(Option<State>, Option<Rank>)>>,
     /// The link that is being played, and the number of its command.
     active: RefCell<Option<(HtmlElement, u32)>>,
     _subscription: Subscription,
@@ -41,16 +41,16 @@ impl Drop for ProseLinks {
 }
 
 impl ProseLinks {
-    pub fn new(controller: Rc<Controller>, find: Function) -> Rc<Self> {
+    pub fn new(controller: Rc<Controller>, find_links: Function) -> Rc<Self> {
         Rc::new_cyclic(|this: &Weak<Self>| Self {
             _subscription: controller.run.subscribe(Pace::Picture, {
                 let this = this.clone();
                 move || this.upgrade().iter().for_each(|this| this.update())
             }),
             controller,
-            find,
+            find_links,
             colors: RefCell::default(),
-            shown: RefCell::default(),
+            badge_states: RefCell::default(),
             active: RefCell::default(),
         })
     }
@@ -66,9 +66,9 @@ impl ProseLinks {
     pub fn follow(&self, link: &HtmlElement) -> Result<(), DocError> {
         let earlier = self.elements().take_while(|other| other != link);
         let earlier: Vec<ProseLink> = earlier.filter_map(|other| self.parse(&other).ok()).collect();
-        let before = self.controller.commands();
+        let count_before = self.controller.command_count();
         self.controller.follow(&self.parse(link)?, &earlier)?;
-        if self.controller.commands() != before {
+        if self.controller.command_count() != count_before {
             self.set_active(Some(link));
         }
         Ok(())
@@ -80,12 +80,14 @@ impl ProseLinks {
     }
 
     fn elements(&self) -> impl Iterator<Item = HtmlElement> {
-        let links: Array = self.find.call0(&JsValue::NULL).map(JsCast::unchecked_into).unwrap_or_default();
+        let links: Array = self.find_links.call0(&JsValue::NULL).map(JsCast::unchecked_into).unwrap_or_default();
         links.into_iter().map(JsCast::unchecked_into)
     }
 
     fn set_active(&self, link: Option<&HtmlElement>) {
-        if let Some((previous, _)) = self.active.replace(link.map(|link| (link.clone(), self.controller.commands()))) {
+        if let Some((previous, _)) =
+            self.active.replace(link.map(|link| (link.clone(), self.controller.command_count())))
+        {
             let _ = previous.remove_attribute("data-active");
         }
         if let Some(link) = link {
@@ -95,11 +97,11 @@ impl ProseLinks {
 
     fn update(&self) {
         let command = self.active.borrow().as_ref().map(|(_, command)| *command);
-        if !self.controller.is_playing() || command != Some(self.controller.commands()) {
+        if !self.controller.is_playing() || command != Some(self.controller.command_count()) {
             self.set_active(None);
         }
         let states = self.controller.run.scene().monitors.iter().map(|mon| (mon.state, mon.rank)).collect();
-        if self.shown.replace(states) != *self.shown.borrow() {
+        if self.badge_states.replace(states) != *self.badge_states.borrow() {
             self.update_badges();
         }
     }
@@ -115,7 +117,7 @@ impl ProseLinks {
                 let _ = link.set_attribute(name, value);
             }
             for (name, hue) in ["--mon-edge", "--mon-ink", "--mon-fill"].into_iter().zip(badge_hues(monitor)) {
-                let color = HUES.iter().position(|known| *known == hue).and_then(|index| colors.get(index));
+                let color = HUES.iter().position(|candidate| *candidate == hue).and_then(|index| colors.get(index));
                 let _ = link.style().set_property(name, color.map_or("", String::as_str));
             }
         }

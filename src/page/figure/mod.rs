@@ -14,9 +14,9 @@ use monscope_core::text::Phrase;
 use web_sys::{Element, window};
 use yew::prelude::*;
 
-use super::browser::{SightWatch, icon, use_element};
+use super::browser::{VisibilityObserver, icon, use_element};
 use super::sequence::SequenceDiagram;
-use super::stage::canvas::theme_of;
+use super::stage::canvas::read_palette;
 use super::stage::ring::Ring;
 use super::state::{Pace, use_run_at};
 use super::widgets::{icon_button, page_link};
@@ -47,7 +47,7 @@ pub fn Figure(FigureProps { controller, links, ring, container, page_url }: &Fig
     let (run, lang, root) = (&controller.run, controller.lang, use_node_ref());
     use_element(&root, (), {
         let run = run.clone();
-        move |root: Element| SightWatch::new(&root, move |is_visible| run.set_visible(is_visible))
+        move |root: Element| VisibilityObserver::new(&root, move |is_visible| run.set_visible(is_visible))
     });
 
     // Scripts can detect a color change only through a transition, which the style sheet adds for that purpose.
@@ -61,7 +61,7 @@ pub fn Figure(FigureProps { controller, links, ring, container, page_url }: &Fig
         let (root, ring, links) = (root.clone(), ring.clone(), links.clone());
         move || {
             ring.iter().for_each(Ring::read_theme);
-            root.cast().and_then(|root| theme_of(&root)).into_iter().for_each(|theme| links.set_palette(theme));
+            root.cast().and_then(|root| read_palette(&root)).into_iter().for_each(|theme| links.set_palette(theme));
         }
     });
 
@@ -114,8 +114,8 @@ fn use_controller<T>(controller: &Rc<Controller>, select: fn(&Controller) -> T) 
 where
     T: Clone + PartialEq + 'static,
 {
-    let watched = controller.clone();
-    use_run_at(Pace::Picture, &controller.run, move |_| select(&watched))
+    let controller_ref = controller.clone();
+    use_run_at(Pace::Picture, &controller.run, move |_| select(&controller_ref))
 }
 
 fn callback<E>(controller: &Rc<Controller>, handle: impl Fn(&Controller, E) + 'static) -> Callback<E> {
@@ -135,14 +135,14 @@ fn Clock(PartProps { controller }: &PartProps) -> Html {
                 _ => phase.end.zip(phases.screen_us(index)).is_some_and(|(end, us)| end.since(phase.start).0 > us),
             }
         });
-        (run.with_source(|source| source.clock_text(controller.lang)), is_fast && run.playing())
+        (run.with_source(|source| source.clock_text(controller.lang)), is_fast && run.is_playing())
     });
     html! {
         <div class="figure-clock">
             <b role="timer" aria-label={controller.lang.say(Phrase::TimeNow)}>{ time }</b>
             if is_fast {
                 <span role="img" aria-label={controller.lang.say(Strings::FigureFastForward)}>
-                    { icon::NEXT.node() }
+                    { icon::NEXT.view() }
                 </span>
             }
         </div>
@@ -159,7 +159,7 @@ fn Playback(PartProps { controller }: &PartProps) -> Html {
     html! {
         <div class="figure-playback" part="time">
             <button type="button" class="solid" aria-label={lang.say(name)} title={lang.say(name)}
-                onclick={callback(controller, move |controller, _| toggle(controller))}>{ symbol.node() }</button>
+                onclick={callback(controller, move |controller, _| toggle(controller))}>{ symbol.view() }</button>
             <Scrubber {controller} />
             { icon_button(icon::REPLAY, lang.say(Strings::FigureReplay), callback(controller, |it, _| it.replay())) }
         </div>
@@ -173,7 +173,8 @@ fn Actions(PartProps { controller }: &PartProps) -> Html {
     });
     let button = |(action, is_redundant): (&Action, bool)| {
         let actions = [action.clone()];
-        let onclick = (!is_redundant).then(|| callback(controller, move |controller, _| controller.act(&actions)));
+        let onclick =
+            (!is_redundant).then(|| callback(controller, move |controller, _| controller.apply_actions(&actions)));
         // With `disabled`, the button that was just pressed would lose the keyboard focus.
         html! {
             <button type="button" class="line" aria-disabled={is_redundant.then_some("true")} {onclick}>

@@ -12,9 +12,9 @@ use crate::page::state::Pace;
 const STEPS: u32 = 1_000;
 
 /// The maximum number of segments that leaves room for their names.
-const MAX_NAMED: usize = 9;
+const MAX_LABELED_SEGMENTS: usize = 9;
 /// The maximum number of segments that leaves room for gaps between them.
-const MAX_DIVIDED: usize = 32;
+const MAX_SPACED_SEGMENTS: usize = 32;
 
 #[component]
 pub(super) fn Scrubber(PartProps { controller }: &PartProps) -> Html {
@@ -52,8 +52,8 @@ pub(super) fn Scrubber(PartProps { controller }: &PartProps) -> Html {
     let count = clip.segments().len();
     let class = classes!(
         "scrubber",
-        (count <= MAX_NAMED).then_some("with-names"),
-        (count <= MAX_DIVIDED).then_some("with-gaps")
+        (count <= MAX_LABELED_SEGMENTS).then_some("with-names"),
+        (count <= MAX_SPACED_SEGMENTS).then_some("with-gaps")
     );
     html! {
         <div {class} ref={root}>

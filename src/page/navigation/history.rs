@@ -18,12 +18,12 @@ use yew::prelude::*;
 use super::entry_state::{EntryState, history};
 use super::saved::SavedRun;
 use super::url::{Params, location};
-use super::{Mode, names_editor, restore, sandbox_scenario, shown_example, with_mode, with_step};
+use super::{Mode, requests_editor, restore, sandbox_scenario, shown_example, with_mode, with_step};
 use crate::page::state::{EDITOR_TAB, PageHandle, View};
 
 /// Identifies a page from the user's point of view. A change of route adds a history entry.
 #[derive(PartialEq)]
-struct Place {
+struct Route {
     view: View,
     src: Option<Rc<str>>,
     title: String,
@@ -31,8 +31,8 @@ struct Place {
     example: Option<Symptom>,
 }
 
-impl Place {
-    fn of(page: &PageHandle) -> Self {
+impl Route {
+    fn from_page(page: &PageHandle) -> Self {
         // A list or a report stays the same page when the run beside it changes.
         let is_run = page.view == View::Run;
         let title = if is_run { page.run.with_player(|player| player.scenario().title.clone()) } else { String::new() };
@@ -40,7 +40,7 @@ impl Place {
             view: page.view,
             src: page.run.src().filter(|_| is_run),
             title,
-            mode: Mode::of(page),
+            mode: Mode::from_page(page),
             example: shown_example(page),
         }
     }
@@ -51,7 +51,7 @@ struct Entry {
     index: u32,
     /// What was last written to `history.state`.
     state: EntryState,
-    place: Place,
+    route: Route,
     /// The scenario that the URL opens, if it names one.
     original: Option<Scenario>,
     /// Updated after each render, because the previous run is already gone when a route change is detected.
@@ -59,7 +59,7 @@ struct Entry {
     /// The revision of `run.scenario`, which is too large to copy on each render.
     revision: Option<(u32, u32)>,
     step: Option<Time>,
-    presents: bool,
+    is_presenting: bool,
     shows_editor: Option<bool>,
     is_private: bool,
 }
@@ -79,12 +79,12 @@ impl Entry {
         let mut entry = Self {
             index,
             state: EntryState::default(),
-            place: Place::of(page),
+            route: Route::from_page(page),
             original,
             run,
             revision: None,
             step,
-            presents: page.presents,
+            is_presenting: page.is_presenting,
             shows_editor: None,
             is_private: false,
         };
@@ -101,14 +101,14 @@ impl Entry {
             self.run.scenario = run.with_player(Player::as_made);
             self.run.changed = self.original.as_ref() != Some(&self.run.scenario);
         }
-        self.is_private = self.place.mode == Mode::Troubleshoot || page.editor.is_private();
+        self.is_private = self.route.mode == Mode::Troubleshoot || page.editor.is_private();
         let (at, events) = run.target_moment();
         self.run.src = run.src().map(|src| src.to_string());
         self.run.simulation = page.case.simulation_label(run.revision().loads).map(str::to_owned);
         self.run.position = PageOptions {
             at: Some(at),
             events,
-            autoplay: Some(run.playing()),
+            autoplay: Some(run.is_playing()),
             speed_milli: run.real_time_speed(),
             waits_at_notes: Some(run.story().pauses_at_notes()),
             ..PageOptions::default()
@@ -118,8 +118,8 @@ impl Entry {
     /// Puts the current step of a story into the URL.
     fn track_step(&mut self, page: &PageHandle, history: &History) {
         let step = page.run.story().step_time();
-        let is_waiting = !page.run.playing() || page.run.story().with_lesson(|lesson, _| lesson.is_looping());
-        let is_at_step = page.run.story().is_followed() && is_waiting || page.run.story().task_open();
+        let is_waiting = !page.run.is_playing() || page.run.story().with_lesson(|lesson, _| lesson.is_looping());
+        let is_at_step = page.run.story().is_followed() && is_waiting || page.run.story().is_task_open();
         if page.view != View::Run || !is_at_step || self.run.changed || step == self.step {
             return;
         }
@@ -133,7 +133,7 @@ impl Entry {
             if page.run.with_player(Player::step_told) <= Some(0) && params.get("t").is_none() {
                 return;
             }
-            params = describe(page).0;
+            params = url_params(page).0;
         }
         let params = with_step(params, page);
         self.step = step;
@@ -141,15 +141,15 @@ impl Entry {
     }
 
     fn track_presenter(&mut self, page: &PageHandle, history: &History) {
-        if std::mem::replace(&mut self.presents, page.presents) != page.presents {
+        if std::mem::replace(&mut self.is_presenting, page.is_presenting) != page.is_presenting {
             let params = Params::current().without("present");
-            self.replace_url(&if page.presents { params.with("present", "1") } else { params }, history);
+            self.replace_url(&if page.is_presenting { params.with("present", "1") } else { params }, history);
         }
     }
 
     fn track_editor(&mut self, page: &PageHandle, history: &History) {
         let is_open = page.view == View::Run && page.tab == EDITOR_TAB;
-        if self.shows_editor.replace(is_open) != Some(is_open) && names_editor(&Params::current()) != is_open {
+        if self.shows_editor.replace(is_open) != Some(is_open) && requests_editor(&Params::current()) != is_open {
             let params = Params::current().without("panel");
             self.replace_url(&if is_open { params.with("panel", EDITOR_TAB) } else { params }, history);
         }
@@ -168,25 +168,26 @@ impl Entry {
         self.run.url = location().unwrap_or_default();
     }
 
-    fn leave(&self) {
+    fn save(&self) {
         self.run.save_entry(self.index);
         // Data from a real cluster does not outlive the tab.
-        if self.run.changed && self.place.view == View::Run && !self.is_private {
+        if self.run.changed && self.route.view == View::Run && !self.is_private {
             self.run.save_last();
         }
     }
 }
 
 /// The URL parameters for what the page shows, and the scenario that they open. They never contain a document.
-fn describe(page: &PageHandle) -> (Params, Option<Scenario>) {
+fn url_params(page: &PageHandle) -> (Params, Option<Scenario>) {
     let params = Params::current().presentation();
-    let unchanged = || page.run.with_player(|player| (player.by_hand() == 0).then(|| player.as_made()));
-    let mode = Mode::of(page);
+    let unchanged_scenario = || page.run.with_player(|player| (player.by_hand() == 0).then(|| player.as_made()));
+    let mode = Mode::from_page(page);
     if page.view != View::Run {
         // The run behind the list is worth keeping only if the user has acted on it.
-        return (with_mode(params, page), unchanged().filter(|_| page.view != View::Troubleshoot));
+        return (with_mode(params, page), unchanged_scenario().filter(|_| page.view != View::Troubleshoot));
     }
-    let built_in = page.run.with_player(|player| player.built_in().filter(|it| it.seed() == player.scenario().seed));
+    let built_in =
+        page.run.with_player(|player| player.built_in().filter(|entry| entry.seed() == player.scenario().seed));
     let params = match (page.run.src(), built_in) {
         _ if mode == Mode::Troubleshoot => return (params.with("mode", mode.name()), None),
         (Some(src), _) => params.with("src", &src),
@@ -196,15 +197,15 @@ fn describe(page: &PageHandle) -> (Params, Option<Scenario>) {
             return (params.with("mode", Mode::Sandbox.name()), Some(sandbox));
         }
     };
-    (if page.run.story().is_followed() { with_step(params, page) } else { params }, unchanged())
+    (if page.run.story().is_followed() { with_step(params, page) } else { params }, unchanged_scenario())
 }
 
 fn set_title(page: &PageHandle) {
     let lang = page.lang;
-    let run = || page.run.with_player(|player| title(player.scenario(), lang).to_owned());
-    let topic = match (page.view, Mode::of(page)) {
+    let run_title = || page.run.with_player(|player| title(player.scenario(), lang).to_owned());
+    let topic = match (page.view, Mode::from_page(page)) {
         (View::Run, Mode::Troubleshoot) => lang.owned(Phrase::NavSimulation),
-        (View::Run, _) => run(),
+        (View::Run, _) => run_title(),
         (_, mode) => match shown_example(page) {
             Some(example) => Phrase::NavExample.with("symptom", lang.say(example.title()).replace('`', "")).text(lang),
             None => lang.owned(mode.label()),
@@ -223,30 +224,30 @@ pub fn use_history(page: &PageHandle, standalone: bool, restored: bool) {
         let (page, entry) = (page.clone(), entry.clone());
         use_effect(move || {
             if let Some(history) = history().filter(|_| standalone) {
-                follow(&page, &history, &mut entry.borrow_mut(), restored);
+                sync_history(&page, &history, &mut entry.borrow_mut(), restored);
             }
         });
     }
     let page = page.clone();
     use_effect_with((), move |()| {
         let listeners = window().filter(|_| standalone).map(|window| {
-            let (unloading, current) = (page.clone(), entry.clone());
+            let (page_handle, current) = (page.clone(), entry.clone());
             [
-                EventListener::new(&window, "pagehide", move |_| unload(&unloading, &current)),
-                EventListener::new(&window, "popstate", move |_| traverse(&page, &entry)),
+                EventListener::new(&window, "pagehide", move |_| on_page_hide(&page_handle, &current)),
+                EventListener::new(&window, "popstate", move |_| on_pop_state(&page, &entry)),
             ]
         });
         move || drop(listeners)
     });
 }
 
-fn follow(page: &PageHandle, history: &History, current: &mut Option<Entry>, restored: bool) {
+fn sync_history(page: &PageHandle, history: &History, current: &mut Option<Entry>, restored: bool) {
     match current {
         None => {
             let index = EntryState::current().index.unwrap_or(history.length().unwrap_or(0));
             *current = Some(Entry::new(page, index, (!restored).then(|| page.run.with_player(Player::as_made))));
         }
-        Some(entry) if entry.place == Place::of(page) => {
+        Some(entry) if entry.route == Route::from_page(page) => {
             entry.update(page);
             entry.track_step(page, history);
             entry.track_presenter(page, history);
@@ -254,20 +255,20 @@ fn follow(page: &PageHandle, history: &History, current: &mut Option<Entry>, res
         // Editing the title does not lead to another page.
         Some(entry)
             if page.is_editing()
-                && (entry.place.view, entry.place.mode) == (page.view, Mode::of(page))
+                && (entry.route.view, entry.route.mode) == (page.view, Mode::from_page(page))
                 && page.view == View::Run =>
         {
-            entry.place = Place::of(page);
+            entry.route = Route::from_page(page);
             entry.update(page);
             set_title(page);
         }
         // The URL stays, so that a reload reads the file again.
-        Some(entry) if entry.place.view == View::Troubleshoot && is_scenario_from_cli(page) => {
+        Some(entry) if entry.route.view == View::Troubleshoot && is_scenario_from_cli(page) => {
             *entry = Entry::new(page, entry.index, Some(page.run.with_player(Player::as_made)));
         }
         Some(entry) => {
-            entry.leave();
-            let ((params, original), index) = (describe(page), entry.index + 1);
+            entry.save();
+            let ((params, original), index) = (url_params(page), entry.index + 1);
             let _ = history.push_state_with_url(&JsValue::NULL, "", Some(&params.url()));
             *entry = Entry::new(page, index, original);
         }
@@ -284,24 +285,24 @@ fn is_scenario_from_cli(page: &PageHandle) -> bool {
     page.view == View::Run && has_no_case && Params::current().get("open").is_some()
 }
 
-fn unload(page: &PageHandle, current: &RefCell<Option<Entry>>) {
+fn on_page_hide(page: &PageHandle, current: &RefCell<Option<Entry>>) {
     if let Some(entry) = &mut *current.borrow_mut() {
         entry.update(page);
-        entry.leave();
+        entry.save();
         entry.run.save_unloaded();
     }
 }
 
 /// Handles Back and Forward. Reloads the page if the entry is unknown, as after the user edits the fragment.
-fn traverse(page: &PageHandle, current: &RefCell<Option<Entry>>) {
+fn on_pop_state(page: &PageHandle, current: &RefCell<Option<Entry>>) {
     let state = EntryState::current();
-    let Some((index, saved)) = state.index.and_then(|index| Some((index, SavedRun::of_entry(index)?))) else {
+    let Some((index, saved)) = state.index.and_then(|index| Some((index, SavedRun::load_entry(index)?))) else {
         let _ = window().map(|window| window.location().reload());
         return;
     };
     if let Some(mut entry) = current.take() {
         entry.update(page);
-        entry.leave();
+        entry.save();
     }
     restore(page, &saved, &state.lesson);
     let original = (!saved.changed).then(|| page.run.with_player(Player::as_made));

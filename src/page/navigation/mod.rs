@@ -14,7 +14,7 @@ use monscope_core::view::case::Symptom;
 use monscope_core::view::wording::Phrase;
 use web_sys::window;
 
-use super::browser::prefers_less_motion;
+use super::browser::prefers_reduced_motion;
 use super::state::case::{CaseChange, CaseState, Cause, Submission};
 use super::state::{Change, EDITOR_TAB, PageHandle, View};
 pub use super::state::{SANDBOX_START, sandbox_scenario};
@@ -34,7 +34,7 @@ pub enum Mode {
 impl Mode {
     pub const ALL: [Self; 3] = [Self::Learn, Self::Sandbox, Self::Troubleshoot];
 
-    pub fn of(page: &PageHandle) -> Self {
+    pub fn from_page(page: &PageHandle) -> Self {
         match page.view {
             View::Lessons => Self::Learn,
             View::Troubleshoot => Self::Troubleshoot,
@@ -45,7 +45,7 @@ impl Mode {
     }
 
     /// The mode that a URL names. `#open=` is how the CLI hands over files.
-    pub fn named(params: &Params) -> Option<Self> {
+    pub fn from_params(params: &Params) -> Option<Self> {
         // Accept `mode=stories` for compatibility with older links.
         let name = params.get("mode").map(|name| if name == "stories" { Self::Learn.name().to_owned() } else { name });
         let mode = Self::ALL.into_iter().find(|mode| Some(mode.name()) == name.as_deref());
@@ -87,27 +87,28 @@ impl Mode {
     }
 }
 
-fn view_of(params: &Params) -> View {
-    Mode::named(params).map_or(View::Run, Mode::view)
+fn view_from_params(params: &Params) -> View {
+    Mode::from_params(params).map_or(View::Run, Mode::view)
 }
 
 /// The value of `mode` for a view other than the run.
-pub fn mode_of(view: View) -> Option<&'static str> {
+pub fn mode_name(view: View) -> Option<&'static str> {
     Mode::ALL.into_iter().find(|mode| view != View::Run && mode.view() == view).map(Mode::name)
 }
 
 /// Returns the change that shows the URL's example, or the symptom list if it names none. Never closes the user's case.
 pub fn example_change(case: &CaseState) -> Option<CaseChange> {
     let id = Params::current().get("example");
-    let wanted = Symptom::ALL.into_iter().find(|symptom| Some(symptom.id()) == id.as_deref());
-    let is_users = case.example().is_none() && (case.open.is_some() || case.is_busy());
-    let change = wanted.map_or(CaseChange::Close, |it| Submission::new(Cause::Example(it), Vec::new()).into());
-    (wanted != case.example() && !is_users).then_some(change)
+    let requested = Symptom::ALL.into_iter().find(|symptom| Some(symptom.id()) == id.as_deref());
+    let is_user_case = case.example().is_none() && (case.open.is_some() || case.is_busy());
+    let change =
+        requested.map_or(CaseChange::Close, |symptom| Submission::new(Cause::Example(symptom), Vec::new()).into());
+    (requested != case.example() && !is_user_case).then_some(change)
 }
 
 /// Adds the mode, and in Troubleshoot the example that is shown.
 pub fn with_mode(params: Params, page: &PageHandle) -> Params {
-    let params = params.with("mode", Mode::of(page).name());
+    let params = params.with("mode", Mode::from_page(page).name());
     shown_example(page).into_iter().fold(params, |params, example| params.with("example", example.id()))
 }
 
@@ -124,9 +125,11 @@ fn open_sandbox(page: &PageHandle) {
     if !page.is_editing() && page.resume_editor() {
         return;
     }
-    let is_free = |it: &Scenario| it.notes.len() < 2 && it.asks.is_empty() && !troubleshoot::is_users_cluster(page, it);
-    if page.run.restore_latest(is_free) {
-        page.dispatch(Change::Loaded);
+    let is_sandbox_run = |scenario: &Scenario| {
+        scenario.notes.len() < 2 && scenario.asks.is_empty() && !troubleshoot::is_users_cluster(page, scenario)
+    };
+    if page.run.restore_latest(is_sandbox_run) {
+        page.dispatch(Change::RunLoaded);
     } else {
         page.open(sandbox_scenario(page.lang), SANDBOX_START);
     }
@@ -151,7 +154,7 @@ pub fn restore(page: &PageHandle, saved: &SavedRun, lesson: &str) {
         run.story().restore_bookmark(lesson);
         run.story().skip_startup_before(at.unwrap_or_default());
         run.set_src(saved.src.as_deref().map(Into::into));
-        page.dispatch(Change::Loaded);
+        page.dispatch(Change::RunLoaded);
     }
     saved.case_changes(run).into_iter().for_each(|change| page.dispatch(Change::Case(change)));
     page.dispatch(Change::View(saved.view));
@@ -160,13 +163,13 @@ pub fn restore(page: &PageHandle, saved: &SavedRun, lesson: &str) {
         run.story().skip_questions_before(at);
         run.go_to_moment(at, events);
     }
-    run.set_playing(autoplay == Some(true) && saved.view == View::Run && !prefers_less_motion());
-    if saved.view == View::Run && names_editor(&Params::parse(&saved.url)) {
+    run.set_playing(autoplay == Some(true) && saved.view == View::Run && !prefers_reduced_motion());
+    if saved.view == View::Run && requests_editor(&Params::parse(&saved.url)) {
         page.edit_run(saved.changed);
     }
 }
 
-fn names_editor(params: &Params) -> bool {
+fn requests_editor(params: &Params) -> bool {
     params.get("panel").as_deref() == Some(EDITOR_TAB)
 }
 
@@ -184,7 +187,7 @@ pub async fn switch_language(page: PageHandle, tag: &str, link: String) {
         Some(src) => story::translated_src(&src, tag).await,
         None => None,
     };
-    let params = match (Mode::of(&page), page.view, lesson) {
+    let params = match (Mode::from_page(&page), page.view, lesson) {
         (Mode::Learn, View::Run, Some(src)) => with_step(presentation.with("src", &src), &page),
         (Mode::Learn | Mode::Sandbox, View::Run, _) => Params::parse(&format!("#{link}")),
         // The case is restored from the tab's storage: evidence stays out of the URL.
@@ -193,7 +196,7 @@ pub async fn switch_language(page: PageHandle, tag: &str, link: String) {
     let Some(window) = window() else { return };
     let url = params.with("lang", tag).url();
     let state = EntryState::new(EntryState::current().index, &page.run).to_js();
-    if window.history().and_then(|it| it.replace_state_with_url(&state, "", Some(&url))).is_ok() {
+    if window.history().and_then(|history| history.replace_state_with_url(&state, "", Some(&url))).is_ok() {
         let _ = window.location().reload();
     }
 }

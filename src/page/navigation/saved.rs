@@ -46,17 +46,17 @@ impl SavedRun {
             changed: flag == "+",
             url: url.to_owned(),
             position: read_url("", position).0,
-            view: super::view_of(&params),
+            view: super::view_from_params(&params),
             src: params.get("src"),
             simulation: params.get("simulation"),
             scenario: read(document).ok()?,
         })
     }
 
-    fn text(&self) -> String {
+    fn to_text(&self) -> String {
         let mut params = Params::parse(&format!("#{}", self.position.to_fragment(None)));
         let (src, simulation) = (self.src.as_deref(), self.simulation.as_deref());
-        for (name, value) in [("mode", super::mode_of(self.view)), ("src", src), ("simulation", simulation)] {
+        for (name, value) in [("mode", super::mode_name(self.view)), ("src", src), ("simulation", simulation)] {
             params = value.into_iter().fold(params, |params, value| params.with(name, value));
         }
         let flag = if self.changed { "+" } else { "-" };
@@ -64,15 +64,15 @@ impl SavedRun {
     }
 
     /// The changed run that this URL showed before a reload, or before the user came back from another site.
-    pub fn reloaded() -> Option<Self> {
-        Self::unloaded().filter(Self::is_reloaded)
+    pub fn load_after_reload() -> Option<Self> {
+        Self::load_unloaded().filter(Self::is_reloaded)
     }
 
     /// Returns the options that open this run, with the presentation options of `base`.
-    pub fn options(&self, asked: &PageOptions) -> PageOptions {
+    pub fn options(&self, base: &PageOptions) -> PageOptions {
         let PageOptions { at, events, autoplay, speed_milli, waits_at_notes, .. } = self.position;
         let text = Some(self.scenario.to_text());
-        let waits_at_notes = waits_at_notes.or(asked.waits_at_notes);
+        let waits_at_notes = waits_at_notes.or(base.waits_at_notes);
         PageOptions {
             scenario: None,
             seed: None,
@@ -82,13 +82,13 @@ impl SavedRun {
             autoplay,
             speed_milli,
             waits_at_notes,
-            ..asked.clone()
+            ..base.clone()
         }
     }
 
     /// Returns the changes that mark a restored run as a simulation derived from the user's evidence, if it is one.
     pub fn case_changes(&self, run: &RunHandle) -> Vec<CaseChange> {
-        if self.view != View::Run || Mode::named(&Params::parse(&self.url)) != Some(Mode::Troubleshoot) {
+        if self.view != View::Run || Mode::from_params(&Params::parse(&self.url)) != Some(Mode::Troubleshoot) {
             return Vec::new();
         }
         let label = self.simulation.clone().map(|label| CaseChange::Simulate(label, run.revision().loads));
@@ -101,7 +101,9 @@ impl SavedRun {
 
     /// Lets Undo bring back a run that the user changed before opening another URL in this tab.
     pub fn offer_previous(run: &RunHandle) {
-        if let Some(Self { scenario, position, .. }) = Self::unloaded().filter(|it| it.changed && !it.is_reloaded()) {
+        if let Some(Self { scenario, position, .. }) =
+            Self::load_unloaded().filter(|saved| saved.changed && !saved.is_reloaded())
+        {
             run.push_previous(
                 scenario,
                 (position.at.unwrap_or_default(), position.events),
@@ -110,28 +112,28 @@ impl SavedRun {
         }
     }
 
-    pub fn last() -> Option<Self> {
+    pub fn load_last() -> Option<Self> {
         Self::load(window()?.local_storage().ok()?, LAST_KEY)
     }
 
-    pub(super) fn of_entry(entry: u32) -> Option<Self> {
-        Self::load(session(), &entry_key(entry)).filter(|saved| Some(&saved.url) == location().as_ref())
+    pub(super) fn load_entry(entry: u32) -> Option<Self> {
+        Self::load(session_storage(), &entry_key(entry)).filter(|saved| Some(&saved.url) == location().as_ref())
     }
 
     pub(super) fn save_entry(&self, entry: u32) {
-        store(session(), &entry_key(entry), Some(self));
+        store(session_storage(), &entry_key(entry), Some(self));
     }
 
     pub(super) fn save_unloaded(&self) {
-        store(session(), UNLOADED_KEY, self.changed.then_some(self));
+        store(session_storage(), UNLOADED_KEY, self.changed.then_some(self));
     }
 
     pub(super) fn save_last(&self) {
         store(window().and_then(|window| window.local_storage().ok()?), LAST_KEY, Some(self));
     }
 
-    fn unloaded() -> Option<Self> {
-        Self::load(session(), UNLOADED_KEY)
+    fn load_unloaded() -> Option<Self> {
+        Self::load(session_storage(), UNLOADED_KEY)
     }
 
     fn load(storage: Option<Storage>, key: &str) -> Option<Self> {
@@ -140,7 +142,7 @@ impl SavedRun {
 
     fn is_reloaded(&self) -> bool {
         let navigations = window().and_then(|window| Some(window.performance()?.get_entries_by_type("navigation")));
-        let kind = navigations.and_then(|all| Reflect::get(&all.get(0), &"type".into()).ok()?.as_string());
+        let kind = navigations.and_then(|entries| Reflect::get(&entries.get(0), &"type".into()).ok()?.as_string());
         matches!(kind.as_deref(), Some("reload" | "back_forward")) && Some(&self.url) == location().as_ref()
     }
 }
@@ -150,14 +152,14 @@ fn entry_key(entry: u32) -> String {
 }
 
 /// Returns the session storage, except in a frame, because all frames of a tab would share it.
-fn session() -> Option<Storage> {
+fn session_storage() -> Option<Storage> {
     window()?.session_storage().ok()?.filter(|_| super::is_top_level())
 }
 
 fn store(storage: Option<Storage>, key: &str, run: Option<&SavedRun>) {
     let Some(storage) = storage else { return };
     // An outdated run must not remain if the new one does not fit.
-    if run.is_none_or(|run| storage.set_item(key, &run.text()).is_err()) {
+    if run.is_none_or(|run| storage.set_item(key, &run.to_text()).is_err()) {
         let _ = storage.remove_item(key);
     }
 }

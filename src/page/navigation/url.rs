@@ -4,7 +4,7 @@ use js_sys::{decode_uri_component, encode_uri_component};
 use web_sys::window;
 
 /// Parameters that say how the page looks. They stay when the user opens something else.
-const PRESENTATION: [&str; 6] = ["lang", "theme", "show", "embed", "present", "speed"];
+const PRESENTATION_PARAMS: [&str; 6] = ["lang", "theme", "show", "embed", "present", "speed"];
 
 /// The `name=value` pairs of query and fragment, still percent-encoded.
 #[derive(Clone, Default, PartialEq, Eq)]
@@ -45,7 +45,7 @@ impl Params {
     }
 
     pub fn presentation(self) -> Self {
-        self.filter(|pair| PRESENTATION.contains(&name_of(pair)) || pair == "autoplay=0")
+        self.filter(|pair| PRESENTATION_PARAMS.contains(&name_of(pair)) || pair == "autoplay=0")
     }
 
     fn filter(mut self, keep: impl Fn(&str) -> bool) -> Self {
@@ -56,9 +56,9 @@ impl Params {
 
     /// `?query#fragment`, without the parts that are empty.
     pub fn text(&self) -> String {
-        let part = |sign: &str, pairs: &[String]| match pairs {
+        let part = |prefix: &str, pairs: &[String]| match pairs {
             [] => String::new(),
-            _ => [sign, &pairs.join("&")].concat(),
+            _ => [prefix, &pairs.join("&")].concat(),
         };
         part("?", &self.query) + &part("#", &self.fragment)
     }

@@ -10,22 +10,22 @@ use monscope_core::view::wording::{Lang, Phrase, thousandths};
 use yew::prelude::*;
 
 use super::PanelEntry;
-use super::why::asked;
+use super::why::explained_event;
 use crate::page::browser::write_to_clipboard;
 use crate::page::stage::prose::with_terms;
 use crate::page::stage::svg;
 use crate::page::state::{Change, PageHandle, use_page, use_run};
-use crate::page::widgets::{choice, select};
+use crate::page::widgets::{select, toggle_group};
 
 pub const PANEL: PanelEntry =
     PanelEntry { id: "inspect", title: Phrase::InspectTitle, key: "2", view: |_| html! { <InspectView /> } };
 
-const BAR: u32 = 132;
+const TIMER_BAR_WIDTH_PX: u32 = 132;
 
-const WIRE: usize = 12;
+const MAX_LISTED_MESSAGES: usize = 12;
 
 /// The heat map shows numeric scores only for clusters up to this size.
-const WRITTEN: usize = 6;
+const MAX_LABELED_MONITORS: usize = 6;
 
 #[component]
 fn InspectView() -> Html {
@@ -35,40 +35,40 @@ fn InspectView() -> Html {
     // The Ceph command whose output is shown, or `None` for the field view.
     let command = use_state(|| None::<Command>);
     let copied = use_state(|| false);
-    let event = asked(page);
+    let event = explained_event(page);
     let mon = page.run.with_player(|player| {
         let selected = page.selected_monitor();
-        let told = event.and_then(|event| player.known_event(event)?.mon);
-        let told = told.filter(|mon| player.world().process(*mon).up);
-        selected.or(told).unwrap_or_else(|| first(player))
+        let event_mon = event.and_then(|event| player.known_event(event)?.mon);
+        let event_mon = event_mon.filter(|mon| player.world().process(*mon).up);
+        selected.or(event_mon).unwrap_or_else(|| first(player))
     });
     let latest = page.run.with_player(|player| latest(player, mon));
-    let before = {
+    let previous_state = {
         let run = page.run.clone();
         use_memo((latest, page.run.revision().history), move |(latest, _)| {
             run.with_player(|player| Before::of(player, (*latest)?, lang))
         })
     };
-    let view = page.run.with_player(|player| inspect(player, mon, before.as_ref().as_ref(), lang));
-    let choose = {
+    let view = page.run.with_player(|player| inspect(player, mon, previous_state.as_ref().as_ref(), lang));
+    let on_select = {
         let command = command.setter();
-        Callback::from(move |ceph: bool| command.set(ceph.then_some(Command::MonStatus)))
+        Callback::from(move |is_ceph: bool| command.set(is_ceph.then_some(Command::MonStatus)))
     };
-    let faces = [(false, lang.say(Phrase::InspectFields)), (true, lang.say(Phrase::InspectCeph))];
-    let select_mon = page.on(|page, place| page.dispatch(Change::Select(Some(MonId(place as u8)))));
+    let formats = [(false, lang.say(Phrase::InspectFields)), (true, lang.say(Phrase::InspectCeph))];
+    let select_mon = page.callback(|page, index| page.dispatch(Change::Select(Some(MonId(index as u8)))));
     let (name, names) = (lang.say(Phrase::InspectMonitor), page.full_names());
     html! {
         <div class="panel inspect">
             <div class="who">
-                { disc(&view) }
+                { monitor_icon(&view) }
                 <div>
                     { select("name", name, names, mon.index(), select_mon) }
                     <p>{ svg::line(&view.about) }</p>
                 </div>
             </div>
-            { choice(&faces, command.is_some(), &choose) }
+            { toggle_group(&formats, command.is_some(), &on_select) }
             if command.is_some() {
-                { ceph(page, (mon, &view), &command, &copied) }
+                { ceph_output(page, (mon, &view), &command, &copied) }
             } else {
                 { fields(page, &view) }
             }
@@ -77,61 +77,60 @@ fn InspectView() -> Html {
 }
 
 /// Renders a small version of the monitor's symbol on the stage.
-fn disc(view: &Inspect) -> Html {
+fn monitor_icon(view: &Inspect) -> Html {
     let state = svg::state_class(view.state);
-    let left = view.timers.iter().find_map(|timer| timer.left);
+    let remaining = view.timers.iter().find_map(|timer| timer.left);
     html! {
         <svg class={classes!("mon", "small", state)} width="56" height="56" viewBox="-28 -28 56 56" aria-hidden="true">
             <circle class="disc" r="19" />
-            if let Some(left) = left {
+            if let Some(remaining) = remaining {
                 <circle class="round" r="26" pathLength="1000" transform="rotate(-90)"
-                    stroke-dasharray={[left.to_string().as_str(), " 1000"].concat()} />
+                    stroke-dasharray={[remaining.to_string().as_str(), " 1000"].concat()} />
             }
             <text class="rank" y="6" font-size="16">{ &view.rank }</text>
         </svg>
     }
 }
 
-
 fn fields(page: &PageHandle, view: &Inspect) -> Html {
     let lang = page.lang;
     // The scores come first if they determine the outcome of elections.
-    let (first, last) = match &view.scores {
-        Some(scores) if scores.decide => (heat(scores, lang), Html::default()),
-        Some(scores) => (Html::default(), heat(scores, lang)),
+    let (scores_above, scores_below) = match &view.scores {
+        Some(scores) if scores.decide => (heat_map(scores, lang), Html::default()),
+        Some(scores) => (Html::default(), heat_map(scores, lang)),
         None => (Html::default(), Html::default()),
     };
-    let up = view.state != StateName::Down;
+    let is_up = view.state != StateName::Down;
     html! {
         <>
-            { beliefs(page, view, lang) }
-            if up { { first } }
-            { knowns(&view.disk, Phrase::InspectDisk, Phrase::InspectDiskNote, lang) }
-            if up {
-                { knowns(&view.memory, Phrase::InspectMemory, Phrase::InspectMemoryNote, lang) }
+            { belief_table(page, view, lang) }
+            if is_up { { scores_above } }
+            { field_list(&view.disk, Phrase::InspectDisk, Phrase::InspectDiskNote, lang) }
+            if is_up {
+                { field_list(&view.memory, Phrase::InspectMemory, Phrase::InspectMemoryNote, lang) }
                 { timers(&view.timers, lang) }
-                { last }
+                { scores_below }
             }
-            { wire(page, view) }
+            { message_list(page, view) }
         </>
     }
 }
 
-fn section(lang: Lang, title: Phrase, note: &str, inner: Html) -> Html {
+fn section(lang: Lang, title: Phrase, note: &str, content: Html) -> Html {
     html! {
         <section class="sect">
             <h3>{ lang.say(title) }<span>{ note.to_owned() }</span></h3>
-            { inner }
+            { content }
         </section>
     }
 }
 
-fn beliefs(page: &PageHandle, view: &Inspect, lang: Lang) -> Html {
+fn belief_table(page: &PageHandle, view: &Inspect, lang: Lang) -> Html {
     if view.beliefs.is_empty() {
         return html! { <p class="say">{ Phrase::InspectDown.with("mon", view.name.as_str()).text(lang) }</p> };
     }
-    let believes = Phrase::InspectBelieves.with("mon", &view.name).text(lang);
-    let truth = Phrase::InspectTruth.with("at", thousandths(page.run.now().0)).text(lang);
+    let belief_heading = Phrase::InspectBelieves.with("mon", &view.name).text(lang);
+    let truth_heading = Phrase::InspectTruth.with("at", thousandths(page.run.now().0)).text(lang);
     let row = |belief: &Belief| {
         html! {
             <tr>
@@ -143,43 +142,43 @@ fn beliefs(page: &PageHandle, view: &Inspect, lang: Lang) -> Html {
     };
     html! {
         <table class="beliefs">
-            <thead><tr><td></td><th scope="col">{ believes }</th><th scope="col">{ truth }</th></tr></thead>
+            <thead><tr><td></td><th scope="col">{ belief_heading }</th><th scope="col">{ truth_heading }</th></tr></thead>
             <tbody>{ for view.beliefs.iter().map(row) }</tbody>
         </table>
     }
 }
 
-fn knowns(knowns: &[Known], title: Phrase, note: Phrase, lang: Lang) -> Html {
-    let row = |known: &Known| {
+fn field_list(field_list: &[Known], title: Phrase, note: Phrase, lang: Lang) -> Html {
+    let row = |field: &Known| {
         html! {
-            <div class={known.changed.then_some("new")}>
-                <dt>{ known.name }</dt>
+            <div class={field.changed.then_some("new")}>
+                <dt>{ field.name }</dt>
                 <dd>
-                    if known.changed {
+                    if field.changed {
                         <i class="fresh" role="img" aria-label={lang.say(Phrase::InspectChanged)}></i>
                     }
-                    <span>{ &known.value }</span>
-                    if !known.note.is_empty() {
-                        <small>{ &known.note }</small>
+                    <span>{ &field.value }</span>
+                    if !field.note.is_empty() {
+                        <small>{ &field.note }</small>
                     }
                 </dd>
             </div>
         }
     };
-    let rows = html! { <dl class="known">{ for knowns.iter().map(row) }</dl> };
+    let rows = html! { <dl class="known">{ for field_list.iter().map(row) }</dl> };
     section(lang, title, lang.say(note), rows)
 }
 
 fn timers(timers: &[Countdown], lang: Lang) -> Html {
     let row = |timer: &Countdown| {
-        let filled = timer.left.map_or(0, |left| u32::from(left) * BAR / 1_000);
+        let bar_width = timer.left.map_or(0, |remaining| u32::from(remaining) * TIMER_BAR_WIDTH_PX / 1_000);
         html! {
             <div>
                 <dt>{ timer.name }</dt>
                 <dd>
-                    <svg class="bar-left" width={BAR.to_string()} height="4" aria-hidden="true">
-                        <rect width={BAR.to_string()} height="4" />
-                        <rect class="left" width={filled.to_string()} height="4" />
+                    <svg class="bar-left" width={TIMER_BAR_WIDTH_PX.to_string()} height="4" aria-hidden="true">
+                        <rect width={TIMER_BAR_WIDTH_PX.to_string()} height="4" />
+                        <rect class="left" width={bar_width.to_string()} height="4" />
                     </svg>
                     if timer.left.is_some() {
                         <span>{ &timer.words }</span>
@@ -195,29 +194,29 @@ fn timers(timers: &[Countdown], lang: Lang) -> Html {
     section(lang, Phrase::InspectTimers, note, rows)
 }
 
-fn wire(page: &PageHandle, view: &Inspect) -> Html {
+fn message_list(page: &PageHandle, view: &Inspect) -> Html {
     let lang = page.lang;
     if view.wire.is_empty() {
-        let quiet = html! { <p class="dim">{ lang.say(Phrase::InspectQuiet) }</p> };
-        return section(lang, Phrase::InspectWire, "", quiet);
+        let placeholder = html! { <p class="dim">{ lang.say(Phrase::InspectQuiet) }</p> };
+        return section(lang, Phrase::InspectWire, "", placeholder);
     }
-    let row = |coming: &Coming| {
+    let row = |message: &Coming| {
         html! {
             <li>
-                { svg::glyph(coming.icon, "14") }
-                <span>{ &coming.words }</span>
+                { svg::glyph(message.icon, "14") }
+                <span>{ &message.words }</span>
 
-                <span class="due">{ &coming.due }</span>
+                <span class="due">{ &message.due }</span>
             </li>
         }
     };
-    let more = view.wire.len().saturating_sub(WIRE);
+    let hidden_count = view.wire.len().saturating_sub(MAX_LISTED_MESSAGES);
     let rows = html! {
         <ul class="coming">
-            { for view.wire.iter().take(WIRE).map(row) }
-            if more > 0 {
+            { for view.wire.iter().take(MAX_LISTED_MESSAGES).map(row) }
+            if hidden_count > 0 {
                 <li><span></span><span class="dim">
-                    { Phrase::WhyMore.with("n", more as u64).text(lang) }
+                    { Phrase::WhyMore.with("n", hidden_count as u64).text(lang) }
                 </span></li>
             }
         </ul>
@@ -225,19 +224,18 @@ fn wire(page: &PageHandle, view: &Inspect) -> Html {
     section(lang, Phrase::InspectWire, &view.wire_count, rows)
 }
 
-
-fn number(ten_thousandths: u32) -> String {
+fn format_score(ten_thousandths: u32) -> String {
     format!("{}.{:04}", ten_thousandths / 10_000, ten_thousandths % 10_000)
 }
 
 /// Renders the connectivity scores, with a row for each reporting monitor and a column for each peer.
-fn heat(scores: &Scores, lang: Lang) -> Html {
-    let written = scores.ranks.len() <= WRITTEN;
+fn heat_map(scores: &Scores, lang: Lang) -> Html {
+    let has_labels = scores.ranks.len() <= MAX_LABELED_MONITORS;
     let cell = |(from, to, cell): (usize, usize, Option<Cell>)| {
         let Some(cell) = cell else {
             return html! { <td class="blank"></td> };
         };
-        let score = number(cell.score.into());
+        let score = format_score(cell.score.into());
         // Scores range from 0 to 1 but cluster near 1, so the shades are finer there.
         let shade = match cell.score {
             9_990.. => "h5",
@@ -249,19 +247,19 @@ fn heat(scores: &Scores, lang: Lang) -> Html {
         let phrase = if cell.alive { Phrase::InspectScore } else { Phrase::InspectScoreDead };
         let title = phrase.with("from", from as u64).with("to", to as u64).with("score", score.as_str()).text(lang);
         let class = if cell.alive { shade } else { "dead" };
-        html! { <td {class} title={title.clone()} aria-label={title}>if written { { score } }</td> }
+        html! { <td {class} title={title.clone()} aria-label={title}>if has_labels { { score } }</td> }
     };
     let row = |(from, cells): (usize, &Vec<Option<Cell>>)| {
-        let cells = cells.iter().enumerate().map(|(to, known)| cell((from, to, *known)));
+        let cells = cells.iter().enumerate().map(|(to, score)| cell((from, to, *score)));
         html! { <tr><th scope="row">{ scores.ranks[from].0 }</th>{ for cells }</tr> }
     };
     let total = |phrase: Phrase, totals: &[u32]| {
         let value = |total: &u32| {
-            let words = number(*total);
-            if written {
-                html! { <td>{ words }</td> }
+            let label = format_score(*total);
+            if has_labels {
+                html! { <td>{ label }</td> }
             } else {
-                html! { <td title={words.clone()} aria-label={words}></td> }
+                html! { <td title={label.clone()} aria-label={label}></td> }
             }
         };
         html! { <tr class="total"><th scope="row">{ lang.say(phrase) }</th>{ for totals.iter().map(value) }</tr> }
@@ -273,7 +271,7 @@ fn heat(scores: &Scores, lang: Lang) -> Html {
         Phrase::InspectScores,
         note,
         html! {
-            <table class={classes!("heat", (!written).then_some("dense"))}>
+            <table class={classes!("heat", (!has_labels).then_some("dense"))}>
                 <thead><tr><td></td>{ for head }</tr></thead>
                 <tbody>
                     { for scores.cells.iter().enumerate().map(row) }
@@ -287,31 +285,30 @@ fn heat(scores: &Scores, lang: Lang) -> Html {
     )
 }
 
-
-fn ceph(
+fn ceph_output(
     page: &PageHandle,
     (mon, view): (MonId, &Inspect),
-    chosen: &UseStateHandle<Option<Command>>,
+    selected_command: &UseStateHandle<Option<Command>>,
     copied: &UseStateHandle<bool>,
 ) -> Html {
     let lang = page.lang;
-    let command = chosen.unwrap_or(Command::ALL[0]);
+    let command = selected_command.unwrap_or(Command::ALL[0]);
     let Some(lines) = page.run.with_player(|player| print(player, mon, command)) else {
         return html! { <p class="say">{ Phrase::CephNobody.with("mon", view.name.as_str()).text(lang) }</p> };
     };
     let text: String = lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect();
-    let copy = {
+    let on_copy = {
         let copied = copied.setter();
         Callback::from(move |_: MouseEvent| copied.set(write_to_clipboard(&text)))
     };
-    let choose = {
-        let (chosen, copied) = (chosen.setter(), copied.setter());
-        Callback::from(move |place: usize| {
+    let on_select = {
+        let (selected_command, copied) = (selected_command.setter(), copied.setter());
+        Callback::from(move |index: usize| {
             copied.set(false);
-            chosen.set(Command::ALL.get(place).copied());
+            selected_command.set(Command::ALL.get(index).copied());
         })
     };
-    let place = Command::ALL.iter().position(|known| *known == command);
+    let index = Command::ALL.iter().position(|candidate| *candidate == command);
     let names = Command::ALL.map(|command| command.name().to_owned());
     let line = |line: &Printed| {
         let (indent, text) = line.text.split_at(line.text.len() - line.text.trim_start().len());
@@ -321,13 +318,13 @@ fn ceph(
             html! { <>{ &line.text }{ "\n" }</> }
         }
     };
-    let words = if **copied { Phrase::CephCopied } else { Phrase::CephCopy };
+    let label = if **copied { Phrase::CephCopied } else { Phrase::CephCopy };
     html! {
         <>
             <div class="prompt">
                 <code>{ "$ " }{ command.prefix(&view.name) }{ " " }</code>
-                { select("", lang.say(Phrase::CephCommand), names, place.unwrap_or(0), choose) }
-                <button type="button" onclick={copy}>{ lang.say(words) }</button>
+                { select("", lang.say(Phrase::CephCommand), names, index.unwrap_or(0), on_select) }
+                <button type="button" onclick={on_copy}>{ lang.say(label) }</button>
             </div>
             <pre class="printed" tabindex="0">{ for lines.iter().map(line) }</pre>
             <p class="dim">{ lang.say(Phrase::CephNote) }</p>

@@ -8,11 +8,11 @@ use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use super::PanelEntry;
-use super::why::{show, stop_button};
-use crate::page::browser::{SizeWatch, has_coarse_pointer, use_element};
+use super::why::{breakpoint_button, select_event};
+use crate::page::browser::{SizeObserver, has_coarse_pointer, use_element};
 use crate::page::stage::svg;
 use crate::page::state::{PageHandle, RunHandle, use_page, use_run};
-use crate::page::widgets::{choice, select};
+use crate::page::widgets::{select, toggle_group};
 
 pub const PANEL: PanelEntry =
     PanelEntry { id: "log", title: Phrase::LogTitle, key: "3", view: |_| html! { <LogView /> } };
@@ -23,18 +23,18 @@ fn row_height() -> usize {
 }
 
 /// The number of extra rows rendered above and below the viewport.
-const SPARE: usize = 8;
+const OVERSCAN_ROWS: usize = 8;
 
 /// The log's rows, and the load and fork counts of the run that they were built from.
 #[derive(Default)]
-struct Kept {
+struct LogCache {
     log: Log,
     version: (u32, u32),
 }
 
-impl Kept {
+impl LogCache {
     /// Appends new events, or rebuilds the log if the run or the filter has changed.
-    fn follow(&mut self, run: &RunHandle, filter: &Filter) {
+    fn update(&mut self, run: &RunHandle, filter: &Filter) {
         run.with_player(|player| {
             let version = (run.revision().loads, player.forks());
             if self.version != version || self.log.filter() != filter {
@@ -48,9 +48,9 @@ impl Kept {
 
 /// The range of visible rows.
 #[derive(Clone, Copy, PartialEq)]
-struct Sight {
+struct Viewport {
     first: usize,
-    shown: usize,
+    row_count: usize,
 }
 
 #[component]
@@ -60,83 +60,83 @@ fn LogView() -> Html {
     let lang = page.lang;
     let (follow, filter) = (use_state(|| true), use_state(Filter::default));
     let active = use_state(|| None::<usize>);
-    let sight = use_state(|| Sight { first: 0, shown: 40 });
+    let viewport = use_state(|| Viewport { first: 0, row_count: 40 });
     let list = use_node_ref();
-    let kept = use_mut_ref(Kept::default);
-    let mut kept = kept.borrow_mut();
-    kept.follow(&page.run, &filter);
-    let count = kept.log.rows().len();
-    let present = kept.log.rows_upto(last_logged);
+    let cache = use_mut_ref(LogCache::default);
+    let mut cache = cache.borrow_mut();
+    cache.update(&page.run, &filter);
+    let count = cache.log.rows().len();
+    let past_rows = cache.log.rows_upto(last_logged);
     // The height changes when the style sheet loads late or the window is resized.
     let height = use_state(|| 0);
     let set_height = height.setter();
     use_element(&list, (), move |list: Element| {
-        let watched = list.clone();
-        SizeWatch::new(&list, move || set_height.set(watched.client_height()))
+        let observed = list.clone();
+        SizeObserver::new(&list, move || set_height.set(observed.client_height()))
     });
-    let (follows, seen) = (*follow, sight.clone());
-    let deps = (present, count, follows, *height);
+    let (is_following, viewport_handle) = (*follow, viewport.clone());
+    let deps = (past_rows, count, is_following, *height);
     use_element(&list, deps, move |list: Element| {
-        if follows {
-            let bottom = (present * row_height()) as i32 + 8;
+        if is_following {
+            let bottom = (past_rows * row_height()) as i32 + 8;
             list.set_scroll_top((bottom - list.client_height()).max(0));
         }
-        look_at(&list, &seen);
+        update_viewport(&list, &viewport_handle);
     });
     let onscroll = {
-        let (list, sight) = (list.clone(), sight.clone());
+        let (list, viewport) = (list.clone(), viewport.clone());
         Callback::from(move |_: Event| {
             if let Some(list) = list.cast::<Element>() {
-                look_at(&list, &sight);
+                update_viewport(&list, &viewport);
             }
         })
     };
     // Stop following new events when the user scrolls up.
-    let hold = {
+    let on_user_scroll = {
         let (follow, list) = (follow.setter(), list.clone());
-        Callback::from(move |up: bool| {
-            let list = list.cast::<Element>().filter(|_| up);
+        Callback::from(move |is_upward: bool| {
+            let list = list.cast::<Element>().filter(|_| is_upward);
             if list.is_some_and(|list| list.scroll_height() > list.client_height()) {
                 follow.set(false);
             }
         })
     };
-    let choose = {
+    let on_select = {
         let follow = follow.setter();
-        page.on(move |page, event: EventId| {
+        page.callback(move |page, event: EventId| {
             follow.set(false);
-            show(page, event);
+            select_event(page, event);
         })
     };
-    let rows = kept.log.rows();
-    let at = active.unwrap_or_else(|| {
+    let rows = cache.log.rows();
+    let cursor = active.unwrap_or_else(|| {
         let selected = page.event.map(|event| LogRow::Event(event.get() - 1));
-        let place = selected.and_then(|event| rows.iter().position(|row| *row == event));
-        place.unwrap_or(present.saturating_sub(1))
+        let index = selected.and_then(|event| rows.iter().position(|row| *row == event));
+        index.unwrap_or(past_rows.saturating_sub(1))
     });
-    let line_at = match rows.get(at) {
+    let cursor_event = match rows.get(cursor) {
         Some(row @ LogRow::Event(_)) if page.event.is_some() || active.is_some() => row.event(),
         _ => None,
     };
-    let first = sight.first.saturating_sub(SPARE);
-    let first = first.min(count.saturating_sub(sight.shown));
-    let last = (first + sight.shown + 2 * SPARE).min(count);
-    let shown = page.run.with_player(|player| {
+    let first = viewport.first.saturating_sub(OVERSCAN_ROWS);
+    let first = first.min(count.saturating_sub(viewport.row_count));
+    let last = (first + viewport.row_count + 2 * OVERSCAN_ROWS).min(count);
+    let visible_rows = page.run.with_player(|player| {
         // Keying rows by index lets yew reuse those that stay visible.
-        let row = |(place, row): (usize, &LogRow)| {
-            let at = (place == at).then_some("at");
+        let row = |(index, row): (usize, &LogRow)| {
+            let cursor_class = (index == cursor).then_some("at");
             let event = row.event();
             match row {
                 LogRow::Quiet(span) => {
-                    let later = (place >= present).then_some("later");
+                    let future_class = (index >= past_rows).then_some("later");
                     html! {
-                        <li key={place} class={classes!("quiet", later)} aria-hidden="true">
+                        <li key={index} class={classes!("quiet", future_class)} aria-hidden="true">
                             <span>{ lang.span_left(*span) }</span>
                         </li>
                     }
                 }
                 LogRow::Earlier(_) => html! {
-                    <li key={place} class={classes!("quiet", at)} role="option" id={row_id(place)}
+                    <li key={index} class={classes!("quiet", cursor_class)} role="option" id={row_id(index)}
                         data-event={event.map(|event| event.get().to_string())}>
                         <span>{ lang.say(Phrase::LogEarlier) }</span>
                     </li>
@@ -145,15 +145,15 @@ fn LogView() -> Html {
                     let Some(event) = event.and_then(|event| player.known_event(event)) else {
                         return Html::default();
                     };
-                    let later = (event.id.get() > last_logged).then_some("later");
+                    let future_class = (event.id.get() > last_logged).then_some("later");
                     let selected = page.event == Some(event.id);
-                    log_row(place, &line(player, event, lang), selected, classes!(later, at))
+                    log_row(index, &line(player, event, lang), selected, classes!(future_class, cursor_class))
                 }
             }
         };
         (first..last).zip(&rows[first..last]).map(row).collect::<Html>()
     });
-    let following = [(true, lang.say(Phrase::LogFollow)), (false, lang.say(Phrase::LogHold))];
+    let follow_options = [(true, lang.say(Phrase::LogFollow)), (false, lang.say(Phrase::LogHold))];
     let set_follow = {
         let follow = follow.setter();
         Callback::from(move |value| follow.set(value))
@@ -161,22 +161,22 @@ fn LogView() -> Html {
     html! {
         <div class="log">
             <div class="logtools">
-                { choice(&following, *follow, &set_follow) }
-                { stop_button(page, line_at, "chip") }
-                <span class="dim">{ how_many(&kept.log, lang) }</span>
+                { toggle_group(&follow_options, *follow, &set_follow) }
+                { breakpoint_button(page, cursor_event, "chip") }
+                <span class="dim">{ count_text(&cache.log, lang) }</span>
                 { filters(page, &filter) }
             </div>
             <div class="loglist" ref={list.clone()} {onscroll}
-                onclick={on_click(&choose)} onkeydown={on_key(rows, at, &active, &list, &choose)}
-                onwheel={hold.reform(|event: WheelEvent| event.delta_y() < 0.0)}
-                ontouchmove={hold.reform(|_: TouchEvent| true)}
+                onclick={on_click(&on_select)} onkeydown={on_key(rows, cursor, &active, &list, &on_select)}
+                onwheel={on_user_scroll.reform(|event: WheelEvent| event.delta_y() < 0.0)}
+                ontouchmove={on_user_scroll.reform(|_: TouchEvent| true)}
                 tabindex="0" role="listbox" aria-label={lang.say(Phrase::LogTitle)}
-                aria-activedescendant={(first..last).contains(&at).then(|| row_id(at))}>
+                aria-activedescendant={(first..last).contains(&cursor).then(|| row_id(cursor))}>
                 if count == 0 {
-                    <p class="dim">{ lang.say(nothing(&kept.log)) }</p>
+                    <p class="dim">{ lang.say(empty_message(&cache.log)) }</p>
                 }
                 { spacer("above", first) }
-                <ol role="presentation">{ shown }</ol>
+                <ol role="presentation">{ visible_rows }</ol>
                 { spacer("extent", count) }
             </div>
         </div>
@@ -184,35 +184,35 @@ fn LogView() -> Html {
 }
 
 /// Returns the message that explains why the log has no lines.
-const fn nothing(log: &Log) -> Phrase {
+const fn empty_message(log: &Log) -> Phrase {
     if log.all() == 0 { Phrase::LogEmpty } else { Phrase::LogNothing }
 }
 
-fn row_id(place: usize) -> String {
-    ["log-", &place.to_string()].concat()
+fn row_id(index: usize) -> String {
+    ["log-", &index.to_string()].concat()
 }
 
 /// Formats the line count as `127 lines`, or as `33 of 127` when filtered.
-fn how_many(log: &Log, lang: Lang) -> String {
-    let (n, all) = (log.lines(), log.all());
-    if n == all {
-        return match n {
+fn count_text(log: &Log, lang: Lang) -> String {
+    let (count, total) = (log.lines(), log.all());
+    if count == total {
+        return match count {
             1 => lang.owned(Phrase::LogLine),
-            n => Phrase::LogLines.with("n", u64::from(n)).text(lang),
+            count => Phrase::LogLines.with("n", u64::from(count)).text(lang),
         };
     }
-    Phrase::LogSome.with("n", u64::from(n)).with("all", u64::from(all)).text(lang)
+    Phrase::LogSome.with("n", u64::from(count)).with("all", u64::from(total)).text(lang)
 }
 
 /// Returns a handler that selects the event of the clicked line.
-fn on_click(choose: &Callback<EventId>) -> Callback<MouseEvent> {
-    let choose = choose.clone();
+fn on_click(on_select: &Callback<EventId>) -> Callback<MouseEvent> {
+    let on_select = on_select.clone();
     Callback::from(move |click: MouseEvent| {
         let target = click.target_dyn_into::<Element>();
         let row = target.and_then(|target| target.closest("[data-event]").ok()?);
         let event = row.and_then(|row| row.get_attribute("data-event")?.parse().ok());
         if let Some(event) = event {
-            choose.emit(EventId(event));
+            on_select.emit(EventId(event));
         }
     })
 }
@@ -220,33 +220,33 @@ fn on_click(choose: &Callback<EventId>) -> Callback<MouseEvent> {
 /// Returns a handler that moves between lines with the navigation keys, and selects an event with Enter or Space.
 fn on_key(
     rows: &[LogRow],
-    at: usize,
+    cursor: usize,
     active: &UseStateHandle<Option<usize>>,
     list: &NodeRef,
-    choose: &Callback<EventId>,
+    on_select: &Callback<EventId>,
 ) -> Callback<KeyboardEvent> {
-    let next = |from: usize, by: isize| {
+    let move_by = |from: usize, offset: isize| {
         let last = rows.len().saturating_sub(1);
-        let mut to = from.saturating_add_signed(by).min(last);
+        let mut to = from.saturating_add_signed(offset).min(last);
         while let Some(LogRow::Quiet(_)) = rows.get(to) {
-            to = to.saturating_add_signed(by.signum()).min(last);
+            to = to.saturating_add_signed(offset.signum()).min(last);
         }
         to
     };
-    let page = list.cast::<Element>().map_or(10, |list| list.client_height() as isize / row_height() as isize - 1);
-    let to = [
-        ("ArrowUp", next(at, -1)),
-        ("ArrowDown", next(at, 1)),
-        ("PageUp", next(at, -page)),
-        ("PageDown", next(at, page)),
-        ("Home", next(0, 0)),
-        ("End", next(rows.len(), 0)),
+    let page_rows = list.cast::<Element>().map_or(10, |list| list.client_height() as isize / row_height() as isize - 1);
+    let targets = [
+        ("ArrowUp", move_by(cursor, -1)),
+        ("ArrowDown", move_by(cursor, 1)),
+        ("PageUp", move_by(cursor, -page_rows)),
+        ("PageDown", move_by(cursor, page_rows)),
+        ("Home", move_by(0, 0)),
+        ("End", move_by(rows.len(), 0)),
     ];
-    let event = rows.get(at).and_then(LogRow::event);
-    let (active, list, choose) = (active.clone(), list.clone(), choose.clone());
+    let event = rows.get(cursor).and_then(LogRow::event);
+    let (active, list, on_select) = (active.clone(), list.clone(), on_select.clone());
     Callback::from(move |key: KeyboardEvent| {
-        let pressed = key.key();
-        if let Some((_, to)) = to.iter().find(|(name, _)| *name == pressed) {
+        let key_name = key.key();
+        if let Some((_, to)) = targets.iter().find(|(name, _)| *name == key_name) {
             active.set(Some(*to));
             if let Some(list) = list.cast::<Element>() {
                 let (top, height) = ((to * row_height()) as i32, list.client_height());
@@ -256,8 +256,8 @@ fn on_key(
                     list.set_scroll_top(top + 2 * row_height() as i32 - height);
                 }
             }
-        } else if let ("Enter" | " ", Some(event)) = (pressed.as_str(), event) {
-            choose.emit(event);
+        } else if let ("Enter" | " ", Some(event)) = (key_name.as_str(), event) {
+            on_select.emit(event);
         } else {
             return;
         }
@@ -266,11 +266,11 @@ fn on_key(
 }
 
 /// Updates `viewport` if the list was resized or has scrolled far enough to need new rows.
-fn look_at(list: &Element, sight: &UseStateHandle<Sight>) {
+fn update_viewport(list: &Element, viewport: &UseStateHandle<Viewport>) {
     let first = list.scroll_top().max(0) as usize / row_height();
-    let shown = list.client_height().max(0) as usize / row_height() + 1;
-    if sight.first.abs_diff(first) >= SPARE / 2 || sight.shown != shown {
-        sight.set(Sight { first, shown });
+    let row_count = list.client_height().max(0) as usize / row_height() + 1;
+    if viewport.first.abs_diff(first) >= OVERSCAN_ROWS / 2 || viewport.row_count != row_count {
+        viewport.set(Viewport { first, row_count });
     }
 }
 
@@ -285,10 +285,10 @@ fn filters(page: &PageHandle, filter: &UseStateHandle<Filter>) -> Html {
     let lang = page.lang;
     let change = |change: fn(&mut Filter, usize)| {
         let filter = filter.clone();
-        Callback::from(move |place| {
-            let mut changed = (*filter).clone();
-            change(&mut changed, place);
-            filter.set(changed);
+        Callback::from(move |index| {
+            let mut updated = (*filter).clone();
+            change(&mut updated, index);
+            filter.set(updated);
         })
     };
     let on_branch = {
@@ -301,37 +301,37 @@ fn filters(page: &PageHandle, filter: &UseStateHandle<Filter>) -> Html {
             }
         })
     };
-    let chip = |on: bool| classes!("chip", on.then_some("act"));
-    let pick = |name: Phrase, options: Vec<String>, on: usize, choose| {
-        select(chip(on > 0), lang.say(name), options, on, choose)
+    let chip = |is_active: bool| classes!("chip", is_active.then_some("act"));
+    let dropdown = |name: Phrase, options: Vec<String>, selected: usize, on_select| {
+        select(chip(selected > 0), lang.say(name), options, selected, on_select)
     };
     let kinds = Kinds::ALL.map(|kinds| lang.say(kinds.phrase()).to_owned());
     let kind = Kinds::ALL.iter().position(|kinds| *kinds == filter.kinds);
-    let on_kind = change(|filter, place| {
-        filter.kinds = Kinds::ALL.get(place).copied().unwrap_or_default();
+    let on_kind = change(|filter, index| {
+        filter.kinds = Kinds::ALL.get(index).copied().unwrap_or_default();
     });
     let mut monitors = page.full_names();
     monitors.insert(0, lang.owned(Phrase::LogAllMonitors));
     let mon = filter.mon.map_or(0, |mon| mon.index() + 1);
-    let on_monitor = change(|filter, place| {
-        filter.mon = place.checked_sub(1).map(|mon| MonId(mon as u8));
+    let on_monitor = change(|filter, index| {
+        filter.mon = index.checked_sub(1).map(|mon| MonId(mon as u8));
     });
     let branch = lang.say(Phrase::LogBranch);
     html! {
         <div class="filters">
-            { pick(Phrase::LogKinds, kinds.to_vec(), kind.unwrap_or(0), on_kind) }
-            { pick(Phrase::LogMonitors, monitors, mon, on_monitor) }
+            { dropdown(Phrase::LogKinds, kinds.to_vec(), kind.unwrap_or(0), on_kind) }
+            { dropdown(Phrase::LogMonitors, monitors, mon, on_monitor) }
             <input type="search" class={chip(!filter.branch.is_empty())} placeholder={branch} aria-label={branch}
                 value={filter.branch.clone()} oninput={on_branch} spellcheck="false" autocomplete="off" />
         </div>
     }
 }
 
-fn log_row(place: usize, line: &LogLine, selected: bool, state: Classes) -> Html {
+fn log_row(index: usize, line: &LogLine, selected: bool, state: Classes) -> Html {
     let dot = line.mon.as_ref().and_then(|(_, state)| state.map(svg::state_class));
-    let (by_hand, sel) = (line.by_hand.then_some("user"), selected.then_some("sel"));
+    let (user_class, selected_class) = (line.by_hand.then_some("user"), selected.then_some("sel"));
     html! {
-        <li key={place} class={classes!(by_hand, sel, state)} role="option" id={row_id(place)}
+        <li key={index} class={classes!(user_class, selected_class, state)} role="option" id={row_id(index)}
             aria-selected={selected.to_string()} data-event={line.event.get().to_string()}>
             <span class="dim">{ &line.at }</span>
             <svg class={classes!("dot", dot)} width="10" height="10" viewBox="-6 -6 12 12" aria-hidden="true">

@@ -6,7 +6,7 @@ use monscope_core::view::{Proof, Told};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::page::stage::svg::known_mark;
+use crate::page::stage::svg::provenance_mark;
 use crate::page::state::{Change, Pace, PageHandle, use_page, use_run_at};
 
 /// The number of events listed around the playhead.
@@ -18,8 +18,8 @@ pub fn RecordedLog() -> Html {
     let (lang, list) = (page.lang, use_node_ref());
     // The current row follows the playhead more closely than other text does.
     use_run_at(Pace::Countdown, &page.run, |run| (run.revision().sources, run.with_source(|source| source.version())));
-    let (rows, passed) = page.run.with_source(|source| source.log_rows(page.selected, MAX_ROWS, lang));
-    let current = passed.checked_sub(1);
+    let (rows, past_rows) = page.run.with_source(|source| source.log_rows(page.selected, MAX_ROWS, lang));
+    let current = past_rows.checked_sub(1);
     {
         let list = list.clone();
         use_effect_with((current, current.map(|index| rows[index].at_ms), page.selected), move |_| {
@@ -28,7 +28,7 @@ pub fn RecordedLog() -> Html {
     }
     let clear_filter = {
         let list = list.clone();
-        page.on(move |page, _: MouseEvent| {
+        page.callback(move |page, _: MouseEvent| {
             // The button is about to disappear.
             let _ = list.cast::<HtmlElement>().map(|list| list.focus());
             page.dispatch(Change::Select(None));
@@ -36,10 +36,10 @@ pub fn RecordedLog() -> Html {
     };
     let scene = page.run.scene();
     let mut previous = (u64::MAX, 0);
-    let row = |(index, told): (usize, &Told)| {
+    let row = |(index, event): (usize, &Told)| {
         // A stable key keeps the focus and open details on their row while the list moves.
-        previous = (told.at_ms, if previous.0 == told.at_ms { previous.1 + 1 } else { 0 });
-        row(page, told, format!("{}-{}", previous.0, previous.1), current == Some(index))
+        previous = (event.at_ms, if previous.0 == event.at_ms { previous.1 + 1 } else { 0 });
+        row(page, event, format!("{}-{}", previous.0, previous.1), current == Some(index))
     };
     html! {
         <div class="recorded-log">
@@ -64,32 +64,32 @@ fn reveal_current(list: &NodeRef) {
     let Some(list) = list.cast::<HtmlElement>() else { return };
     let Some(row) = list.query_selector("[aria-current]").ok().flatten() else { return };
     let (outer, inner) = (list.get_bounding_client_rect(), row.get_bounding_client_rect());
-    let by = (inner.bottom() - outer.bottom()).max(0.0).min(inner.top() - outer.top());
-    list.set_scroll_top(list.scroll_top() + by as i32);
+    let offset = (inner.bottom() - outer.bottom()).max(0.0).min(inner.top() - outer.top());
+    list.set_scroll_top(list.scroll_top() + offset as i32);
 }
 
-fn row(page: &PageHandle, told: &Told, key: String, is_current: bool) -> Html {
+fn row(page: &PageHandle, event: &Told, key: String, is_current: bool) -> Html {
     let lang = page.lang;
     // Seek to the end of the millisecond, so that the event has already happened.
-    let at = Time(told.at_ms * 1_000 + 999);
+    let at = Time(event.at_ms * 1_000 + 999);
     let cause = |cause: &String| {
         html! { <p class="cause">{ with_code(&Phrase::RecordedCause.with("what", cause).text(lang)) }</p> }
     };
     let proof = |Proof { file, number, text }: &Proof| {
         html! { <p><span>{ format!("{file}:{number}") }</span>{ " " }<code>{ text.clone() }</code></p> }
     };
-    let count = if told.lines.len() == 1 { Phrase::RecordedLine } else { Phrase::RecordedLines };
+    let count = if event.lines.len() == 1 { Phrase::RecordedLine } else { Phrase::RecordedLines };
     html! {
         <li {key} aria-current={is_current.then_some("time")}>
-            { known_mark(told.known, Some(lang.say(told.known.phrase()))) }
-            <button type="button" onclick={page.on(move |page, _| page.run.go_to(at))}>{ told.clock.clone() }</button>
+            { provenance_mark(event.known, Some(lang.say(event.known.phrase()))) }
+            <button type="button" onclick={page.callback(move |page, _| page.run.go_to(at))}>{ event.clock.clone() }</button>
             <div>
-                <p>{ with_code(&told.text) }</p>
-                { for told.because.iter().map(cause) }
-                if !told.lines.is_empty() {
+                <p>{ with_code(&event.text) }</p>
+                { for event.because.iter().map(cause) }
+                if !event.lines.is_empty() {
                     <details>
-                        <summary>{ count.with("count", told.lines.len() as u64).text(lang) }</summary>
-                        { for told.lines.iter().map(proof) }
+                        <summary>{ count.with("count", event.lines.len() as u64).text(lang) }</summary>
+                        { for event.lines.iter().map(proof) }
                     </details>
                 }
             </div>

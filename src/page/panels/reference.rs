@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use crate::page::browser::scripts::run_job;
 use crate::page::state::{Change, PageHandle, use_page};
-use crate::page::widgets::{Window, blocks, use_loaded, with_code};
+use crate::page::widgets::{Modal, blocks, use_loaded, with_code};
 
 #[derive(PartialEq, Properties)]
 pub struct ReferenceProps {
@@ -20,7 +20,7 @@ pub struct ReferenceProps {
 }
 
 #[component]
-pub fn ReferenceView(props: &ReferenceProps) -> Html {
+pub fn ReferenceDialog(props: &ReferenceProps) -> Html {
     let page = &use_page();
     let (current, lang) = (props.branch, page.lang);
     let section = use_loaded((Topic::of(current.procedure()), lang), load_section);
@@ -55,7 +55,7 @@ pub fn ReferenceView(props: &ReferenceProps) -> Html {
             { for procedures.iter().map(group) }
         </div>
     };
-    html! { <Window title={lang.say(Phrase::ManualTitle)} keeps=false>{ children }</Window> }
+    html! { <Modal title={lang.say(Phrase::ManualTitle)} is_sticky=false>{ children }</Modal> }
 }
 
 /// Loads a section of the manual from the worker, which keeps the text out of the page's initial download.
@@ -68,7 +68,7 @@ async fn load_section((topic, lang): (Topic, Lang)) -> Option<Section> {
 
 fn section_view(page: &PageHandle, section: &Section) -> Html {
     let text = section.scenario.clone();
-    let onclick = page.on(move |page, _: MouseEvent| {
+    let onclick = page.callback(move |page, _: MouseEvent| {
         let Ok(scenario) = read(&text) else { return };
         page.dispatch(Change::CloseDialog);
         page.show_paused(scenario);

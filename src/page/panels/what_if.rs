@@ -14,7 +14,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::PanelEntry;
-use crate::page::browser::{icon, into_sight, now_ms, use_element};
+use crate::page::browser::{icon, now_ms, scroll_into_view, use_element};
 use crate::page::stage::svg;
 use crate::page::state::{Change, PageHandle, use_page};
 
@@ -22,80 +22,80 @@ pub const PANEL: PanelEntry = PanelEntry {
     id: "what-if",
     title: Phrase::WhatIfTitle,
     key: "4",
-    view: |page| html! { <WhatIfView moment={Moment::of(page)} /> },
+    view: |page| html! { <WhatIfView cache_key={CacheKey::from_page(page)} /> },
 };
 
 /// Opens the panel and highlights the case in which the `lost` monitors fail.
-pub fn ask(page: &PageHandle, lost: Vec<MonId>) {
+pub fn show_case(page: &PageHandle, lost: Vec<MonId>) {
     page.dispatch(Change::Tab(PANEL.id));
-    page.dispatch(Change::Lost(lost));
+    page.dispatch(Change::SelectFailure(lost));
 }
 
 /// The computation time per frame.
 const SLICE_MS: f64 = 4.0;
 
 /// The number of events between two checks of the deadline. They take about a third of a millisecond.
-const CHUNK: u32 = 150;
+const EVENTS_PER_CHECK: u32 = 150;
 
 /// A case's run opens this long before the failure.
-const BEFORE: Span = Span::from_secs(1);
+const LEAD_IN: Span = Span::from_secs(1);
 
 /// The width of the outage axis, and the duration that it covers.
-const AXIS_PX: u64 = 84;
-const AXIS: Span = Span::from_secs(20);
+const AXIS_WIDTH_PX: u64 = 84;
+const AXIS_SPAN: Span = Span::from_secs(20);
 
 /// In larger clusters, the table of pairs shows icons instead of text.
-const WORDY: usize = 6;
+const MAX_LABELED_MONITORS: usize = 6;
 
 #[derive(PartialEq, Properties)]
 struct WhatIfProps {
-    moment: Moment,
+    cache_key: CacheKey,
 }
 
 /// Identifies the state that the answers are about, so that they are not recomputed for every frame.
 #[derive(Clone, Copy, PartialEq)]
-struct Moment {
+struct CacheKey {
     loads: u32,
     history: u32,
     revision: (usize, u32),
 }
 
-impl Moment {
-    fn of(page: &PageHandle) -> Self {
+impl CacheKey {
+    fn from_page(page: &PageHandle) -> Self {
         let run = page.run.revision();
         Self { loads: run.loads, history: run.history, revision: page.run.with_player(WhatIf::revision) }
     }
 }
 
-type Kept = RefCell<WhatIf>;
+type AnalysisCell = RefCell<WhatIf>;
 
 #[component]
 fn WhatIfView(props: &WhatIfProps) -> Html {
     let page = &use_page();
-    let kept = use_memo(props.moment, |_| RefCell::new(page.run.with_player(WhatIf::at)));
-    use_work(&kept, props.moment);
-    let open = {
-        let kept = kept.clone();
-        page.on(move |page, lost: Vec<MonId>| open_run(page, &kept, lost))
+    let analysis = use_memo(props.cache_key, |_| RefCell::new(page.run.with_player(WhatIf::at)));
+    use_background_analysis(&analysis, props.cache_key);
+    let on_open = {
+        let analysis = analysis.clone();
+        page.callback(move |page, lost: Vec<MonId>| open_run(page, &analysis, lost))
     };
     let panel = use_node_ref();
-    let whatif = &*kept.borrow();
+    let what_if = &*analysis.borrow();
     // Scroll again once the cases have been rendered.
-    let is_empty = whatif.cases().is_empty();
-    let deps = (page.lost.clone(), is_empty);
+    let is_empty = what_if.cases().is_empty();
+    let deps = (page.failed_mons.clone(), is_empty);
     use_element(&panel, deps, |panel: Element| {
-        if let Ok(Some(asked)) = panel.query_selector("[aria-current]") {
-            into_sight(&asked);
+        if let Ok(Some(current_case)) = panel.query_selector("[aria-current]") {
+            scroll_into_view(&current_case);
         }
     });
-    let view = Answers { page, whatif, lang: page.lang, open: &open };
+    let view = ResultsView { page, what_if, lang: page.lang, on_open: &on_open };
     html! {
         <div class="panel what-if" ref={panel}>
             <h2 class="what">{ view.lang.say(Phrase::WhatIfHead) }</h2>
             { view.summary() }
-            if !whatif.cases().is_empty() {
-                { view.singles() }
-                { view.pairs() }
+            if !what_if.cases().is_empty() {
+                { view.singles_table() }
+                { view.pairs_table() }
                 <p class="dim">{ view.lang.say(Phrase::WhatIfNote) }</p>
             }
         </div>
@@ -104,74 +104,74 @@ fn WhatIfView(props: &WhatIfProps) -> Html {
 
 /// Runs the analysis in animation frames until it is complete, and renders again after each new result.
 #[hook]
-fn use_work(kept: &Rc<Kept>, moment: Moment) {
-    let answered = use_state(|| 0_usize);
-    let (kept, setter) = (kept.clone(), answered.setter());
-    use_effect_with(moment, move |_| {
+fn use_background_analysis(analysis: &Rc<AnalysisCell>, cache_key: CacheKey) {
+    let progress = use_state(|| 0_usize);
+    let (analysis, setter) = (analysis.clone(), progress.setter());
+    use_effect_with(cache_key, move |_| {
         let frame = Rc::new(RefCell::new(None));
-        let said = Rc::new(Cell::new(usize::MAX));
-        work_on(&frame, &kept, said, setter);
+        let last_progress = Rc::new(Cell::new(usize::MAX));
+        schedule_slice(&frame, &analysis, last_progress, setter);
         // Dropping the handle cancels the next frame.
         move || drop(frame.take())
     });
 }
 
-fn work_on(
+fn schedule_slice(
     frame: &Rc<RefCell<Option<AnimationFrame>>>,
-    kept: &Rc<Kept>,
-    said: Rc<Cell<usize>>,
+    analysis: &Rc<AnalysisCell>,
+    last_progress: Rc<Cell<usize>>,
     setter: UseStateSetter<usize>,
 ) {
-    let (weak, kept) = (Rc::downgrade(frame), kept.clone());
-    let next = request_animation_frame(move |_| {
+    let (weak, analysis) = (Rc::downgrade(frame), analysis.clone());
+    let request = request_animation_frame(move |_| {
         let Some(frame) = weak.upgrade() else { return };
-        let begun = now_ms();
-        let mut more = true;
-        let answered = {
-            let mut whatif = kept.borrow_mut();
-            while more && now_ms() - begun < SLICE_MS {
-                more = whatif.work(CHUNK);
+        let start_ms = now_ms();
+        let mut has_more = true;
+        let progress = {
+            let mut what_if = analysis.borrow_mut();
+            while has_more && now_ms() - start_ms < SLICE_MS {
+                has_more = what_if.work(EVENTS_PER_CHECK);
             }
-            whatif.answered() + whatif.cases().len() + usize::from(whatif.is_hopeless())
+            what_if.answered() + what_if.cases().len() + usize::from(what_if.is_hopeless())
         };
-        if said.replace(answered) != answered {
-            setter.set(answered);
+        if last_progress.replace(progress) != progress {
+            setter.set(progress);
         }
-        if more {
-            work_on(&frame, &kept, said, setter);
+        if has_more {
+            schedule_slice(&frame, &analysis, last_progress, setter);
         }
     });
-    *frame.borrow_mut() = Some(next);
+    *frame.borrow_mut() = Some(request);
 }
 
 /// Opens the representative run of a case, shortly before the failure.
-fn open_run(page: &PageHandle, kept: &Kept, lost: Vec<MonId>) {
-    let whatif = kept.borrow();
-    let found = whatif.cases().iter().find(|case| case.lost == lost).and_then(|case| {
+fn open_run(page: &PageHandle, analysis: &AnalysisCell, lost: Vec<MonId>) {
+    let what_if = analysis.borrow();
+    let case_run = what_if.cases().iter().find(|case| case.lost == lost).and_then(|case| {
         let answer = case.answer().map(|answer| answer.run);
-        let run = answer.or_else(|| whatif.bare_run())?;
-        Some((whatif.document(case, &run), run.at))
+        let run = answer.or_else(|| what_if.bare_run())?;
+        Some((what_if.document(case, &run), run.at))
     });
-    if let Some((mut document, at)) = found {
+    if let Some((mut document, at)) = case_run {
         if document.origin == Origin::Written {
             // The author's title no longer describes the run.
             let names: Vec<String> = lost.iter().map(|mon| page.full_name(*mon)).collect();
             let mons = page.lang.list(&names);
             document.title = Phrase::WhatIfRun.with("mons", &mons).text(page.lang);
         }
-        page.show(document, Time(at.0.saturating_sub(BEFORE.0)));
-        ask(page, lost);
+        page.show(document, Time(at.0.saturating_sub(LEAD_IN.0)));
+        show_case(page, lost);
     }
 }
 
-struct Answers<'a> {
+struct ResultsView<'a> {
     page: &'a PageHandle,
-    whatif: &'a WhatIf,
+    what_if: &'a WhatIf,
     lang: Lang,
-    open: &'a Callback<Vec<MonId>>,
+    on_open: &'a Callback<Vec<MonId>>,
 }
 
-impl Answers<'_> {
+impl ResultsView<'_> {
     /// Formats a list of monitors, such as `mon.a and mon.b`.
     fn names(&self, mons: &[MonId]) -> String {
         let names: Vec<String> = mons.iter().map(|mon| self.page.full_name(*mon)).collect();
@@ -179,74 +179,74 @@ impl Answers<'_> {
     }
 
     /// Returns the cases in which `lost_count` monitors fail.
-    fn cases(&self, lost: usize) -> impl Iterator<Item = &Case> {
-        let cases = self.whatif.cases().iter();
-        cases.filter(move |case| case.lost.len() == lost)
+    fn cases(&self, lost_count: usize) -> impl Iterator<Item = &Case> {
+        let cases = self.what_if.cases().iter();
+        cases.filter(move |case| case.lost.len() == lost_count)
     }
 
     /// Renders a sentence on how many failures the cluster tolerates.
     fn summary(&self) -> Html {
         let lang = self.lang;
-        if self.whatif.is_hopeless() {
+        if self.what_if.is_hopeless() {
             return html! { <p class="say">{ lang.say(Phrase::WhatIfHopeless) }</p> };
         }
-        if self.whatif.cases().is_empty() {
+        if self.what_if.cases().is_empty() {
             return html! { <p class="say">{ lang.say(Phrase::WhatIfSettles) }</p> };
         }
-        let spare = self.whatif.spare();
-        let with_values = |phrase: Phrase| phrase.with("spare", spare as u64).with("fatal", spare as u64 + 1);
-        let line = match spare {
+        let tolerated = self.what_if.spare();
+        let with_values = |phrase: Phrase| phrase.with("spare", tolerated as u64).with("fatal", tolerated as u64 + 1);
+        let line = match tolerated {
             0 => with_values(Phrase::WhatIfNoSpare).line(lang),
             1 => with_values(Phrase::WhatIfSpareOne).line(lang),
             _ => with_values(Phrase::WhatIfSpare).line(lang),
         };
-        let (done, all) = (self.whatif.answered(), self.whatif.cases().len());
-        let progress = Phrase::WhatIfProgress.with("n", done as u64).with("all", all as u64).text(lang);
+        let (done, total) = (self.what_if.answered(), self.what_if.cases().len());
+        let progress = Phrase::WhatIfProgress.with("n", done as u64).with("all", total as u64).text(lang);
         html! {
-            <p class="say">{ svg::line(&line) }if done < all { <small>{ progress }</small> }</p>
+            <p class="say">{ svg::line(&line) }if done < total { <small>{ progress }</small> }</p>
         }
     }
 
-    fn singles(&self) -> Html {
+    fn singles_table(&self) -> Html {
         let lang = self.lang;
-        let heads = [Phrase::WhatIfLose, Phrase::WhatIfLeads, Phrase::WhatIfQuorum, Phrase::WhatIfSeconds];
+        let headings = [Phrase::WhatIfLose, Phrase::WhatIfLeads, Phrase::WhatIfQuorum, Phrase::WhatIfSeconds];
         html! {
             <table class="losses">
                 <thead><tr>
-                    { for heads.iter().map(|head| html! { <th scope="col">{ lang.say(*head) }</th> }) }
+                    { for headings.iter().map(|head| html! { <th scope="col">{ lang.say(*head) }</th> }) }
                     <td></td>
                 </tr></thead>
-                <tbody>{ for self.cases(1).map(|case| self.single(case)) }</tbody>
+                <tbody>{ for self.cases(1).map(|case| self.single_row(case)) }</tbody>
             </table>
         }
     }
 
-    fn single(&self, case: &Case) -> Html {
+    fn single_row(&self, case: &Case) -> Html {
         let lang = self.lang;
-        let is_open = self.page.lost == case.lost;
-        let inner = match (case.survives(), case.answer()) {
-            (Some(true), Some(answer)) => self.survives(&answer),
+        let is_open = self.page.failed_mons == case.lost;
+        let content = match (case.survives(), case.answer()) {
+            (Some(true), Some(answer)) => self.outcome_cells(&answer),
             (None, _) => {
                 html! { <td colspan="3" class="dim">{ lang.say(Phrase::WhatIfWaits) }</td> }
             }
-            _ => html! { <td colspan="3">{ self.nobody(case) }</td> },
+            _ => html! { <td colspan="3">{ self.no_leader_text(case) }</td> },
         };
-        let words = html! { <>{ icon::OPEN.node() }<span>{ lang.say(Phrase::WhatIfOpen) }</span></> };
+        let label = html! { <>{ icon::OPEN.view() }<span>{ lang.say(Phrase::WhatIfOpen) }</span></> };
         html! {
             <tr class={is_open.then_some("here")}>
                 <th scope="row">
                     { self.names(&case.lost) }
-                    if self.whatif.leader() == case.lost.first().copied() {
+                    if self.what_if.leader() == case.lost.first().copied() {
                         <small>{ lang.say(Phrase::StateLeader) }</small>
                     }
                 </th>
-                { inner }
-                <td>{ self.open_button(case, words, "") }</td>
+                { content }
+                <td>{ self.open_button(case, label, "") }</td>
             </tr>
         }
     }
 
-    fn survives(&self, answer: &Answer) -> Html {
+    fn outcome_cells(&self, answer: &Answer) -> Html {
         let (leader, quorum) = match answer.run.leads {
             Some((leader, quorum)) => {
                 let scene = self.page.run.scene();
@@ -256,7 +256,7 @@ impl Answers<'_> {
             }
             None => (String::new(), String::new()),
         };
-        let px = |span: Span| (span.0.min(AXIS.0) * AXIS_PX / AXIS.0).to_string();
+        let px = |span: Span| (span.0.min(AXIS_SPAN.0) * AXIS_WIDTH_PX / AXIS_SPAN.0).to_string();
         let seconds = self.lang.span_left(answer.run.outage);
         let title = Phrase::WhatIfRange
             .with("least", tenths(answer.least.0))
@@ -267,8 +267,8 @@ impl Answers<'_> {
                 <td>{ leader }</td>
                 <td>{ quorum }</td>
                 <td class="seconds" title={title}>
-                    <svg width={AXIS_PX.to_string()} height="12" aria-hidden="true">
-                        <line class="axis" x1="0" x2={AXIS_PX.to_string()} y1="6" y2="6" />
+                    <svg width={AXIS_WIDTH_PX.to_string()} height="12" aria-hidden="true">
+                        <line class="axis" x1="0" x2={AXIS_WIDTH_PX.to_string()} y1="6" y2="6" />
                         <line class="range" x1={px(answer.least)} x2={px(answer.most)} y1="6" y2="6" />
                         <line class="middle" x1={px(answer.run.outage)} x2={px(answer.run.outage)} y1="0" y2="12" />
                     </svg>
@@ -279,21 +279,21 @@ impl Answers<'_> {
     }
 
     /// Explains why no leader is elected, with the remaining and required numbers of monitors.
-    fn nobody(&self, case: &Case) -> Html {
-        let all = self.whatif.monmap_size();
-        let phrase = if case.left < self.whatif.needed() { Phrase::WhatIfNobody } else { Phrase::WhatIfNever };
+    fn no_leader_text(&self, case: &Case) -> Html {
+        let total = self.what_if.monmap_size();
+        let phrase = if case.left < self.what_if.needed() { Phrase::WhatIfNobody } else { Phrase::WhatIfNever };
         svg::line(
             &phrase
                 .with("left", case.left as u64)
-                .with("all", all as u64)
-                .with("need", self.whatif.needed() as u64)
+                .with("all", total as u64)
+                .with("need", self.what_if.needed() as u64)
                 .line(self.lang),
         )
     }
 
-    fn open_button(&self, case: &Case, inner: Html, class: &'static str) -> Html {
-        let (open, lost) = (self.open.clone(), case.lost.clone());
-        let onclick = Callback::from(move |_: MouseEvent| open.emit(lost.clone()));
+    fn open_button(&self, case: &Case, content: Html, class: &'static str) -> Html {
+        let (on_open, lost) = (self.on_open.clone(), case.lost.clone());
+        let onclick = Callback::from(move |_: MouseEvent| on_open.emit(lost.clone()));
         let names = self.names(&case.lost);
         let name = match (case.survives(), case.answer()) {
             (Some(true), Some(answer)) => {
@@ -309,62 +309,62 @@ impl Answers<'_> {
         };
         html! {
             <button type="button" {class} title={name.clone()} aria-label={name}
-                aria-current={(self.page.lost == case.lost).then_some("true")} disabled={!case.done}
-                {onclick}>{ inner }</button>
+                aria-current={(self.page.failed_mons == case.lost).then_some("true")} disabled={!case.done}
+                {onclick}>{ content }</button>
         }
     }
 
     /// Renders a triangular table with a cell for each pair of monitors.
-    fn pairs(&self) -> Html {
+    fn pairs_table(&self) -> Html {
         let lang = self.lang;
         let pairs: Vec<&Case> = self.cases(2).collect();
         let alive: Vec<MonId> = self.cases(1).filter_map(|case| case.lost.first().copied()).collect();
         if pairs.is_empty() {
             return Html::default();
         }
-        let wordy = alive.len() <= WORDY;
-        let of = |a: MonId, b: MonId| {
+        let has_labels = alive.len() <= MAX_LABELED_MONITORS;
+        let cell = |a: MonId, b: MonId| {
             let pair = pairs.iter().find(|case| case.lost == [b, a]);
-            pair.map(|case| self.pair(case, wordy))
+            pair.map(|case| self.pair_button(case, has_labels))
         };
-        let row = |(place, mon): (usize, &MonId)| {
+        let row = |(index, mon): (usize, &MonId)| {
             html! {
                 <tr>
                     <th scope="row">{ self.page.name(*mon) }</th>
-                    { for alive[..place].iter().map(|other| html! { <td>{ for of(*mon, *other) }</td> }) }
+                    { for alive[..index].iter().map(|other| html! { <td>{ for cell(*mon, *other) }</td> }) }
                 </tr>
             }
         };
-        let foot = alive[..alive.len() - 1].iter();
+        let columns = alive[..alive.len() - 1].iter();
         html! {
             <section class="sect">
                 <h3>{ lang.say(Phrase::WhatIfPairs) }</h3>
-                <table class={classes!("pairs", (!wordy).then_some("dense"))}>
+                <table class={classes!("pairs", (!has_labels).then_some("dense"))}>
                     <tbody>{ for alive.iter().enumerate().skip(1).map(row) }</tbody>
                     <tfoot><tr><td></td>
-                        { for foot.map(|mon| html! { <th scope="col">{ self.page.name(*mon) }</th> }) }
+                        { for columns.map(|mon| html! { <th scope="col">{ self.page.name(*mon) }</th> }) }
                     </tr></tfoot>
                 </table>
             </section>
         }
     }
 
-    fn pair(&self, case: &Case, wordy: bool) -> Html {
+    fn pair_button(&self, case: &Case, has_labels: bool) -> Html {
         let lang = self.lang;
-        let (class, inner) = match (case.survives(), case.answer()) {
+        let (class, content) = match (case.survives(), case.answer()) {
             (None, _) => ("", html! { { "…" } }),
-            (Some(true), Some(answer)) if wordy => {
+            (Some(true), Some(answer)) if has_labels => {
                 let leader = answer.run.leads.map(|(leader, _)| self.page.name(leader));
                 let seconds = lang.span_left(answer.run.outage);
                 ("", html! { <><span>{ leader.unwrap_or_default() }</span><small>{ seconds }</small></> })
             }
-            (Some(true), _) => ("", icon::TICK.node()),
-            (Some(false), _) if wordy => {
-                let left = Phrase::WhatIfLeft.with("n", case.left as u64).text(lang);
-                ("none", html! { <>{ icon::CROSS.node() }{ left }</> })
+            (Some(true), _) => ("", icon::CHECK.view()),
+            (Some(false), _) if has_labels => {
+                let remaining = Phrase::WhatIfLeft.with("n", case.left as u64).text(lang);
+                ("none", html! { <>{ icon::CROSS.view() }{ remaining }</> })
             }
-            (Some(false), _) => ("none", icon::CROSS.node()),
+            (Some(false), _) => ("none", icon::CROSS.view()),
         };
-        self.open_button(case, inner, class)
+        self.open_button(case, content, class)
     }
 }

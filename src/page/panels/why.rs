@@ -21,36 +21,36 @@ pub const PANEL: PanelEntry =
     PanelEntry { id: "why", title: Phrase::WhyTitle, key: "1", view: |_| html! { <WhyView /> } };
 
 /// The number of rows in a collapsed list of causes, and how many of them show the earliest causes.
-const CAUSES: usize = 8;
-const CAUSES_LAST: usize = 2;
+const MAX_COLLAPSED_CAUSES: usize = 8;
+const EARLIEST_CAUSE_COUNT: usize = 2;
 
 /// A larger cluster has an election event in almost every frame, so the panel follows only its phases.
 const MAX_MONITORS_PER_EVENT: usize = 7;
 
 /// A jump to a cause or effect, with the previous selection and time for the Back button.
 #[derive(Clone, Copy, PartialEq)]
-struct Followed {
+struct Jump {
     from: Option<EventId>,
     at: Time,
     to: EventId,
 }
 
 /// Returns the event to explain: the selected one, or else the latest relevant one.
-pub fn asked(page: &PageHandle) -> Option<EventId> {
+pub fn explained_event(page: &PageHandle) -> Option<EventId> {
     page.run.with_player(|player| {
         let selected = page.event.filter(|id| player.known_event(*id).is_some());
         let latest = || player.latest_of_interest().map(|event| event.id);
-        selected.or_else(|| page.run.revision().explained).or_else(latest)
+        selected.or_else(|| page.run.revision().explained_event).or_else(latest)
     })
 }
 
 /// Whether playback has passed the explained event. Election events come too quickly to read an explanation of each.
 fn is_outdated(page: &PageHandle) -> bool {
     let latest = || page.run.with_player(|player| player.latest_of_interest().map(|event| event.id));
-    page.event.is_none() && page.run.playing() && page.run.revision().explained != latest()
+    page.event.is_none() && page.run.is_playing() && page.run.revision().explained_event != latest()
 }
 
-pub fn show(page: &PageHandle, event: EventId) {
+pub fn select_event(page: &PageHandle, event: EventId) {
     page.run.go_to_event(event);
     page.dispatch(Change::SelectEvent(Some(event)));
 }
@@ -73,74 +73,74 @@ fn WhyView() -> Html {
     let page = &use_page();
     use_refresh(&page.run);
     let is_outdated = is_outdated(page);
-    let event = asked(page).filter(|_| !is_outdated);
-    let told = {
+    let event = explained_event(page).filter(|_| !is_outdated);
+    let why = {
         let (run, lang) = (page.run.clone(), page.lang);
         use_memo((event, page.run.revision().history), move |(event, _)| {
             run.with_player(|player| explain(player, (*event)?, lang))
         })
     };
-    let ahead = {
+    let forecast = {
         let (run, lang) = (page.run.clone(), page.lang);
         use_memo(page.run.revision().history, move |_| run.with_player(|player| Ahead::of(player, lang)))
     };
-    let all_causes = use_state(|| None::<EventId>);
+    let expanded_event = use_state(|| None::<EventId>);
 
-    let way = use_state(Vec::<Followed>::new);
-    let short = in_short(page, ahead.as_ref().as_ref());
+    let jumps = use_state(Vec::<Jump>::new);
+    let summary = summarize(page, forecast.as_ref().as_ref());
     if is_outdated {
         let lines = page.run.phases(|phases, player| milestones(player, phases, page.lang));
         return html! {
             <div class="panel why">
-                { answered(page, &short) }
+                { summary_view(page, &summary) }
                 <Milestones {lines} />
             </div>
         };
     }
-    let Some(told) = &*told else {
+    let Some(why) = &*why else {
         return html! {
             <div class="panel why"><p class="dim">{ page.lang.say(Phrase::WhyNothing) }</p></div>
         };
     };
-    let all = *all_causes == Some(told.event);
-    let all_of_them = {
-        let event = told.event;
-        Callback::from(move |_: MouseEvent| all_causes.set(Some(event)))
+    let is_expanded = *expanded_event == Some(why.event);
+    let on_expand = {
+        let event = why.event;
+        Callback::from(move |_: MouseEvent| expanded_event.set(Some(event)))
     };
-    let follow = {
-        let way = way.clone();
-        page.on(move |page, to: EventId| {
-            let mut followed = Vec::new();
-            if is_on_way(page, &way) {
-                followed.clone_from(&way);
+    let on_jump = {
+        let jumps = jumps.clone();
+        page.callback(move |page, to: EventId| {
+            let mut history = Vec::new();
+            if can_go_back(page, &jumps) {
+                history.clone_from(&jumps);
             }
-            followed.push(Followed { from: page.event, at: page.run.now(), to });
-            way.set(followed);
-            show(page, to);
+            history.push(Jump { from: page.event, at: page.run.now(), to });
+            jumps.set(history);
+            select_event(page, to);
         })
     };
-    let effects = page.run.with_player(|player| effects(player, told.event, page.lang));
-    let before = [short.sentence.as_str(), " ", &short.more].concat();
+    let effects = page.run.with_player(|player| effects(player, why.event, page.lang));
+    let preceding_text = [summary.sentence.as_str(), " ", &summary.more].concat();
     html! {
         <div class="panel why">
-            { answered(page, &short) }
-            { way_back(page, &way) }
-            <h2 class="what">{ head(&told.head) }</h2>
-            <p class="moment">{ &told.when }</p>
-            if !told.story.is_empty() {
-                <p class="say">{ with_terms( &told.story.text(), &before) }</p>
+            { summary_view(page, &summary) }
+            { back_button(page, &jumps) }
+            <h2 class="what">{ head(&why.head) }</h2>
+            <p class="moment">{ &why.when }</p>
+            if !why.story.is_empty() {
+                <p class="say">{ with_terms( &why.story.text(), &preceding_text) }</p>
             }
-            { causes(page, &told.causes, all, (all_of_them, &follow)) }
+            { causes(page, &why.causes, is_expanded, (on_expand, &on_jump)) }
             <section class="sect">
                 <h3>
                     { page.lang.say(Phrase::WhyEffects) }
                     if effects.is_empty() { <span>{ page.lang.say(Phrase::WhyNoEffects) }</span> }
                 </h3>
-                <ol class="chain">{ for effects.iter().map(|effect| cause_line(page, effect, &follow)) }</ol>
+                <ol class="chain">{ for effects.iter().map(|effect| cause_line(page, effect, &on_jump)) }</ol>
             </section>
             <div class="foot">
-                { every_step(told, page) }
-                { stop_button(page, Some(told.event), "stop") }
+                { step_details(why, page) }
+                { breakpoint_button(page, Some(why.event), "stop") }
             </div>
         </div>
     }
@@ -154,12 +154,12 @@ struct MilestonesProps {
 #[component]
 fn Milestones(MilestonesProps { lines }: &MilestonesProps) -> Html {
     let page = &use_page();
-    let follow = page.on(show);
+    let on_jump = page.callback(select_event);
     html! {
         if !lines.is_empty() {
             <section class="sect">
                 <h3>{ page.lang.say(Strings::MilestonesTitle) }</h3>
-                <ol class="chain">{ for lines.iter().map(|line| cause_line(page, line, &follow)) }</ol>
+                <ol class="chain">{ for lines.iter().map(|line| cause_line(page, line, &on_jump)) }</ol>
             </section>
         }
     }
@@ -172,7 +172,7 @@ pub fn Summary() -> Html {
     use_refresh(&page.run);
     let (run, lang) = (page.run.clone(), page.lang);
     // A forecast would give away the story, so it comes only after the user has acted.
-    let ahead = use_memo(page.run.revision().history, move |_| {
+    let forecast = use_memo(page.run.revision().history, move |_| {
         run.with_player(|player| (player.by_hand() > 0).then(|| Ahead::of(player, lang)).flatten())
     });
     // A solved task shows the same sentence.
@@ -180,52 +180,52 @@ pub fn Summary() -> Html {
     html! {
         <div class="panel why summary">
             if !page.run.story().is_followed() && !is_solved {
-                <p class="answer">{ prose::of_run(page, &in_short(page, ahead.as_ref().as_ref()).sentence) }</p>
+                <p class="answer">{ prose::view_for_run(page, &summarize(page, forecast.as_ref().as_ref()).sentence) }</p>
             }
-            <button type="button" class="quiet" onclick={page.press(Change::Explain)}>
+            <button type="button" class="quiet" onclick={page.on_click(Change::Explain)}>
                 { page.lang.say(Phrase::WhyExplain) }</button>
         </div>
     }
 }
 
-fn answered(page: &PageHandle, InShort { sentence, more }: &InShort) -> Html {
+fn summary_view(page: &PageHandle, InShort { sentence, more }: &InShort) -> Html {
     html! {
         <>
-            <p class="answer">{ prose::of_run(page, sentence) }</p>
+            <p class="answer">{ prose::view_for_run(page, sentence) }</p>
             if !more.is_empty() {
-                <p class="since">{ prose::of_run(page, more) }</p>
+                <p class="since">{ prose::view_for_run(page, more) }</p>
             }
         </>
     }
 }
 
 /// Returns the forecast for the latest action if there is one, or else a summary of who leads and why.
-fn in_short(page: &PageHandle, ahead: Option<&Ahead>) -> InShort {
-    let coming = ahead.and_then(|ahead| ahead.say(page.run.now(), page.lang));
-    match coming {
+fn summarize(page: &PageHandle, forecast: Option<&Ahead>) -> InShort {
+    let prediction = forecast.and_then(|forecast| forecast.say(page.run.now(), page.lang));
+    match prediction {
         Some(sentence) => InShort { sentence, ..InShort::default() },
         None => page.run.with_player(|player| answer(player, page.lang)),
     }
 }
 
 /// Whether the target of the last jump is still selected.
-fn is_on_way(page: &PageHandle, way: &[Followed]) -> bool {
-    way.last().is_some_and(|last| page.event == Some(last.to))
+fn can_go_back(page: &PageHandle, jumps: &[Jump]) -> bool {
+    jumps.last().is_some_and(|last| page.event == Some(last.to))
 }
 
-fn way_back(page: &PageHandle, way: &UseStateHandle<Vec<Followed>>) -> Html {
-    let Some(last) = way.last().copied().filter(|_| is_on_way(page, way)) else {
+fn back_button(page: &PageHandle, jumps: &UseStateHandle<Vec<Jump>>) -> Html {
+    let Some(last) = jumps.last().copied().filter(|_| can_go_back(page, jumps)) else {
         return Html::default();
     };
-    let way = way.clone();
-    let onclick = page.on(move |page, _: MouseEvent| {
-        way.set(way[..way.len() - 1].to_vec());
+    let jumps = jumps.clone();
+    let onclick = page.callback(move |page, _: MouseEvent| {
+        jumps.set(jumps[..jumps.len() - 1].to_vec());
         page.run.go_to(last.at);
         page.dispatch(Change::SelectEvent(last.from));
     });
     html! {
         <button type="button" class="line way-back" {onclick}>
-            { icon::BACK.node() }{ Phrase::WhyReturn.with("at", tenths(last.at.0)).text(page.lang) }</button>
+            { icon::BACK.view() }{ Phrase::WhyReturn.with("at", tenths(last.at.0)).text(page.lang) }</button>
     }
 }
 
@@ -233,9 +233,9 @@ fn head(head: &Head) -> Html {
     html! {
         <>
             { &head.before }
-            if let Some((glyph, words)) = &head.message {
+            if let Some((glyph, label)) = &head.message {
                 { svg::glyph(*glyph, "16") }
-                <span class={["k-", glyph.hue].concat()}>{ words }</span>
+                <span class={["k-", glyph.hue].concat()}>{ label }</span>
             }
             { &head.after }
         </>
@@ -243,24 +243,24 @@ fn head(head: &Head) -> Html {
 }
 
 /// A branch as a link to its entry in the reference.
-fn link(branch: Branch, words: Html, class: &'static str, page: &PageHandle) -> Html {
+fn branch_link(branch: Branch, label: Html, class: &'static str, page: &PageHandle) -> Html {
     let name = Phrase::WhyReference.with("id", branch.id()).text(page.lang);
     // A row's number and id open the same dialog, so only the id is a tab stop.
     let tabindex = (class == "no").then_some("-1");
     html! {
         <button type="button" {class} {tabindex} title={name.clone()} aria-label={name}
-            onclick={page.press(Change::Dialog(Dialog::Reference(branch)))}>{ words }</button>
+            onclick={page.on_click(Change::Dialog(Dialog::Reference(branch)))}>{ label }</button>
     }
 }
 
 fn id_link(branch: Branch, page: &PageHandle) -> Html {
-    link(branch, html! { { branch.id() } }, "id", page)
+    branch_link(branch, html! { { branch.id() } }, "id", page)
 }
 
-fn decision(list: &List, page: &PageHandle) -> Html {
+fn decision_view(list: &List, page: &PageHandle) -> Html {
     // The handler passed through every row before the one at which it returned.
     let end = list.rows.iter().position(|row| row.end).unwrap_or(0);
-    let row = |(place, row)| step_row(row, place < end, page);
+    let row = |(index, row)| step_row(row, index < end, page);
     html! {
         <>
             <h3 class="handler">{ list.procedure.name() }<code>{ list.procedure.ceph_function() }</code></h3>
@@ -271,7 +271,7 @@ fn decision(list: &List, page: &PageHandle) -> Html {
     }
 }
 
-fn step_row(row: &Row, on_way: bool, page: &PageHandle) -> Html {
+fn step_row(row: &Row, is_on_path: bool, page: &PageHandle) -> Html {
     let lang = page.lang;
     let mark = match row.mark {
         Reached::Taken => "hit",
@@ -285,15 +285,15 @@ fn step_row(row: &Row, on_way: bool, page: &PageHandle) -> Html {
         Answer::None if row.mark == Reached::Never => lang.say(Phrase::WhyNever),
         Answer::None => "",
     };
-    let taken = row.branch.filter(|_| row.mark == Reached::Taken);
+    let taken_branch = row.branch.filter(|_| row.mark == Reached::Taken);
     let label = html! { { &row.label } };
     html! {
-        <li class={classes!(mark, row.inner.then_some("inner"), on_way.then_some("way"))}
+        <li class={classes!(mark, row.inner.then_some("inner"), is_on_path.then_some("way"))}
             aria-current={(row.mark == Reached::Taken).then_some("step")}>
             // A decision with a single step has no number, so its text takes the full width.
             if !row.label.is_empty() {
                 if let Some(branch) = row.branch {
-                    { link(branch, label, "no", page) }
+                    { branch_link(branch, label, "no", page) }
                 } else {
                     <i>{ label }</i>
                 }
@@ -302,7 +302,7 @@ fn step_row(row: &Row, on_way: bool, page: &PageHandle) -> Html {
             if !answer.is_empty() {
                 <em class={(row.answer == Answer::Failed).then_some("c-fault")}>{ answer }</em>
             }
-            if let Some(branch) = taken {
+            if let Some(branch) = taken_branch {
                 if !row.effect.is_empty() {
                     <span class="then">{ "→ " }{ svg::line(&row.effect) }</span>
                 }
@@ -313,30 +313,30 @@ fn step_row(row: &Row, on_way: bool, page: &PageHandle) -> Html {
 }
 
 /// Renders a button that sets a breakpoint on the monitor and the final branch of `event`.
-pub fn stop_button(page: &PageHandle, event: Option<EventId>, class: &'static str) -> Html {
+pub fn breakpoint_button(page: &PageHandle, event: Option<EventId>, class: &'static str) -> Html {
     // Breakpoints apply to the first run of a comparison.
     if page.run.is_second() {
         return Html::default();
     }
     let lang = page.lang;
-    let found = page.run.with_player(|player| {
+    let breakpoint = page.run.with_player(|player| {
         let event = player.known_event(event?)?;
         let (mon, branch) = (event.mon?, event.branch()?);
         Some((mon, branch.id(), player.starting_rank(mon).0))
     });
-    let title = found.map(|(mon, id, _)| {
+    let title = breakpoint.map(|(mon, id, _)| {
         let mon = page.full_name(mon);
         Phrase::WhyStopTitle.with("mon", &mon).with("id", id).text(lang)
     });
-    let onclick = page.on(move |page, _: MouseEvent| {
-        let text = found.map(|(_, id, rank)| format!("branch {id} mon {rank}"));
+    let onclick = page.callback(move |page, _: MouseEvent| {
+        let text = breakpoint.map(|(_, id, rank)| format!("branch {id} mon {rank}"));
         // The condition is always valid, because the monitor and the branch exist.
         if text.is_some_and(|text| page.run.add_breakpoint(&text).is_ok()) {
-            page.dispatch(Change::Stops(true));
+            page.dispatch(Change::ShowBreakpoints(true));
         }
     });
     html! {
-        <button type="button" {class} {title} disabled={found.is_none()} {onclick}>
+        <button type="button" {class} {title} disabled={breakpoint.is_none()} {onclick}>
             { lang.say(Phrase::WhyStop) }
         </button>
     }
@@ -344,13 +344,13 @@ pub fn stop_button(page: &PageHandle, event: Option<EventId>, class: &'static st
 
 /// Renders every step of the decision and its state changes. This is the longest section, so it is built only when
 /// open.
-fn every_step(told: &Why, page: &PageHandle) -> Html {
-    if told.steps.is_empty() {
+fn step_details(why: &Why, page: &PageHandle) -> Html {
+    if why.steps.is_empty() {
         return Html::default();
     }
-    let ontoggle = page.on(|page, event: Event| {
+    let ontoggle = page.callback(|page, event: Event| {
         let list = event.target_dyn_into::<Element>();
-        page.dispatch(Change::EveryStep(list.is_some_and(|list| list.has_attribute("open"))));
+        page.dispatch(Change::ShowAllSteps(list.is_some_and(|list| list.has_attribute("open"))));
     });
     let line = |step: &StepLine| {
         html! {
@@ -361,29 +361,29 @@ fn every_step(told: &Why, page: &PageHandle) -> Html {
         }
     };
     html! {
-        <details class="all" open={page.every_step} {ontoggle}>
-            <summary>{ page.lang.say(Phrase::WhySteps) }<span>{ told.steps.len() }</span></summary>
-            if page.every_step {
-                { for told.lists.iter().map(|list| decision(list, page)) }
-                <ol class="taken">{ for told.steps.iter().map(line) }</ol>
-                { changes(told, page) }
+        <details class="all" open={page.shows_all_steps} {ontoggle}>
+            <summary>{ page.lang.say(Phrase::WhySteps) }<span>{ why.steps.len() }</span></summary>
+            if page.shows_all_steps {
+                { for why.lists.iter().map(|list| decision_view(list, page)) }
+                <ol class="taken">{ for why.steps.iter().map(line) }</ol>
+                { changes_view(why, page) }
             }
         </details>
     }
 }
 
-fn changes(why: &Why, page: &PageHandle) -> Html {
-    let Some((who, stories)) = &why.changes else {
+fn changes_view(why: &Why, page: &PageHandle) -> Html {
+    let Some((mon_name, changes)) = &why.changes else {
         return Html::default();
     };
-    let title = Phrase::WhyChanged.with("mon", who).text(page.lang);
-    let rest = if stories.is_empty() { Phrase::WhyUnchanged } else { Phrase::WhyElse };
+    let title = Phrase::WhyChanged.with("mon", mon_name).text(page.lang);
+    let note = if changes.is_empty() { Phrase::WhyUnchanged } else { Phrase::WhyElse };
     html! {
         <section class="sect">
-            <h3>{ title }<span>{ page.lang.say(rest) }</span></h3>
+            <h3>{ title }<span>{ page.lang.say(note) }</span></h3>
             <dl class="chg">
-                { for stories.iter().map(|story| html! {
-                    <><dt>{ story.name }</dt><dd>{ svg::line(&story.words) }</dd></>
+                { for changes.iter().map(|change| html! {
+                    <><dt>{ change.name }</dt><dd>{ svg::line(&change.words) }</dd></>
                 }) }
             </dl>
         </section>
@@ -393,8 +393,8 @@ fn changes(why: &Why, page: &PageHandle) -> Html {
 fn causes(
     page: &PageHandle,
     causes: &[Cause],
-    all: bool,
-    (more, follow): (Callback<MouseEvent>, &Callback<EventId>),
+    is_expanded: bool,
+    (on_expand, on_jump): (Callback<MouseEvent>, &Callback<EventId>),
 ) -> Html {
     if causes.is_empty() {
         return Html::default();
@@ -405,34 +405,34 @@ fn causes(
         n => Phrase::WhyCauses.with("n", n as u64).text(lang),
     };
     // Collapse the middle, because the latest and the earliest causes are the most informative.
-    let (first, hidden) = if all || causes.len() <= CAUSES {
+    let (leading, hidden) = if is_expanded || causes.len() <= MAX_COLLAPSED_CAUSES {
         (causes.len(), 0)
     } else {
-        (CAUSES - 1 - CAUSES_LAST, causes.len() + 1 - CAUSES)
+        (MAX_COLLAPSED_CAUSES - 1 - EARLIEST_CAUSE_COUNT, causes.len() + 1 - MAX_COLLAPSED_CAUSES)
     };
-    let line = |cause: &Cause| cause_line(page, cause, follow);
+    let line = |cause: &Cause| cause_line(page, cause, on_jump);
     html! {
         <section class="sect">
             <h3>{ lang.say(Phrase::WhyBecause) }<span>{ count }</span></h3>
             <ol class="chain">
-                { for causes[..first].iter().map(line) }
+                { for causes[..leading].iter().map(line) }
                 if hidden > 0 {
-                    <li><button type="button" class="more" onclick={more}>
+                    <li><button type="button" class="more" onclick={on_expand}>
                         { Phrase::WhyMore.with("n", hidden as u64).text(lang) }
                     </button></li>
                 }
-                { for causes[first + hidden..].iter().map(line) }
+                { for causes[leading + hidden..].iter().map(line) }
             </ol>
         </section>
     }
 }
 
-fn cause_line(page: &PageHandle, cause: &Cause, follow: &Callback<EventId>) -> Html {
-    let (event, follow) = (cause.event, follow.clone());
+fn cause_line(page: &PageHandle, cause: &Cause, on_jump: &Callback<EventId>) -> Html {
+    let (event, on_jump) = (cause.event, on_jump.clone());
     let class = classes!(cause.missing.then_some("miss"), cause.by_hand.then_some("root"));
     html! {
         <li {class}>
-            <button type="button" onclick={Callback::from(move |_: MouseEvent| follow.emit(event))}>
+            <button type="button" onclick={Callback::from(move |_: MouseEvent| on_jump.emit(event))}>
                 <span class="dim">{ &cause.at }</span>
                 if let Some(icon) = cause.icon {
                     { svg::glyph(icon, "13") }
@@ -452,26 +452,26 @@ fn cause_line(page: &PageHandle, cause: &Cause, follow: &Callback<EventId>) -> H
 }
 
 /// Renders the buttons that select the monitor's previous or next event, or follow the latest event.
-pub fn beside_buttons(page: &PageHandle) -> Html {
+pub fn navigation_buttons(page: &PageHandle) -> Html {
     let lang = page.lang;
-    let event = asked(page);
+    let event = explained_event(page);
     let mon = page.run.with_player(|player| player.known_event(event?)?.mon);
     let mon = mon.map(|mon| page.full_name(mon)).unwrap_or_default();
-    let step = |forwards: bool, phrase: Phrase, icon: Icon| {
-        let to = event.and_then(|event| page.run.with_player(|player| beside(player, event, forwards)));
-        let words = phrase.with("mon", &mon).text(lang);
-        let onclick = page.on(move |page, _: MouseEvent| to.into_iter().for_each(|to| show(page, to)));
+    let step = |is_forward: bool, phrase: Phrase, icon: Icon| {
+        let to = event.and_then(|event| page.run.with_player(|player| beside(player, event, is_forward)));
+        let label = phrase.with("mon", &mon).text(lang);
+        let onclick = page.callback(move |page, _: MouseEvent| to.into_iter().for_each(|to| select_event(page, to)));
         html! {
-            <button type="button" class="icon-only" title={words.clone()} aria-label={words}
-                disabled={to.is_none()} {onclick}>{ icon.node() }</button>
+            <button type="button" class="icon-only" title={label.clone()} aria-label={label}
+                disabled={to.is_none()} {onclick}>{ icon.view() }</button>
         }
     };
-    let follows = page.event.is_none();
+    let is_following = page.event.is_none();
     html! {
         <span class="nav">
             <button type="button" class="icon-only" title={lang.say(Phrase::WhyFollow)}
-                aria-label={lang.say(Phrase::WhyFollow)} aria-pressed={follows.to_string()}
-                onclick={page.press(Change::SelectEvent(event.filter(|_| follows)))}>{ icon::FOLLOW.node() }</button>
+                aria-label={lang.say(Phrase::WhyFollow)} aria-pressed={is_following.to_string()}
+                onclick={page.on_click(Change::SelectEvent(event.filter(|_| is_following)))}>{ icon::FOLLOW.view() }</button>
             { step(false, Phrase::WhyPrevious, icon::BACK) }
             { step(true, Phrase::WhyNext, icon::STEP) }
         </span>

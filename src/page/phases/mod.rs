@@ -20,7 +20,7 @@ pub struct PhaseProps {
 
 #[component]
 pub fn PhaseSentence(PhaseProps { run, lang }: &PhaseProps) -> Html {
-    let claim = use_run_at(Pace::Picture, run, |run| run.phases(|phases, player| Claim::of(player, phases)));
+    let claim = use_run_at(Pace::Picture, run, |run| run.phases(|phases, player| Claim::current(player, phases)));
     let line = run.with_player(|player| claim.sentence(player, *lang));
     html! {
         <div class="phase-sentence" role="note" aria-label={lang.say(Strings::PhasesSentence)}>
@@ -32,7 +32,7 @@ pub fn PhaseSentence(PhaseProps { run, lang }: &PhaseProps) -> Html {
 #[component]
 pub fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
     let (bar, is_locked) = use_run_at(Pace::Picture, run, |run| {
-        (run.phases(|phases, player| PhaseBar::of(player, phases)), run.story().question_open())
+        (run.phases(|phases, player| PhaseBar::new(player, phases)), run.story().is_question_open())
     });
     let root = use_node_ref();
     let columns: String =
@@ -63,7 +63,7 @@ pub fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
 fn symbol(kind: PhaseKind) -> Html {
     let message = match kind {
         PhaseKind::Quorum | PhaseKind::Blocked => return Html::default(),
-        PhaseKind::Detect | PhaseKind::Wait => return icon::NEXT.node(),
+        PhaseKind::Detect | PhaseKind::Wait => return icon::NEXT.view(),
         PhaseKind::Probe => Kind::Probe,
         PhaseKind::Propose => Kind::Propose,
         PhaseKind::Vote => Kind::Ack,

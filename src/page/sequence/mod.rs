@@ -10,8 +10,8 @@ use monscope_core::view::draw::svg::{element, tenths};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::browser::{SizeWatch, has_coarse_pointer, use_element};
-use super::stage::canvas::{text_scale, theme_of};
+use super::browser::{SizeObserver, has_coarse_pointer, use_element};
+use super::stage::canvas::{read_palette, text_scale};
 use super::state::{RunHandle, use_run};
 
 /// The diagram of the election in progress, or else of the latest one.
@@ -64,7 +64,7 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
     let expanded = use_state(BTreeSet::new);
     let options = SequenceOptions { width, text_scale, lang, is_touch, expanded: Some((*expanded).clone()) };
     let drawing =
-        use_memo((Identity(sequence.clone()), options), |(sequence, options)| Drawing::new(&sequence.0, options));
+        use_memo((ByAddress(sequence.clone()), options), |(sequence, options)| Drawing::new(&sequence.0, options));
 
     let moment = use_run(run, RunHandle::target_moment);
     let current = run.phases(|phases, player| sequence.current_row(phases, player));
@@ -121,9 +121,9 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
 }
 
 /// Compares by address, which is cheaper than comparing two diagrams.
-struct Identity(Rc<Sequence>);
+struct ByAddress(Rc<Sequence>);
 
-impl PartialEq for Identity {
+impl PartialEq for ByAddress {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
@@ -135,9 +135,9 @@ fn use_measurements(node: &NodeRef) -> (f32, f32) {
     let measurements = use_state_eq(|| (0.0, 1.0));
     let setter = measurements.setter();
     use_element(node, (), move |element: Element| {
-        let scale = theme_of(&element).map_or(1.0, |theme| text_scale(&theme.font));
-        let measured = element.clone();
-        SizeWatch::new(&element, move || setter.set((measured.client_width() as f32, scale)))
+        let scale = read_palette(&element).map_or(1.0, |theme| text_scale(&theme.font));
+        let observed = element.clone();
+        SizeObserver::new(&element, move || setter.set((observed.client_width() as f32, scale)))
     });
     *measurements
 }

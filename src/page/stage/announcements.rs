@@ -9,70 +9,70 @@ use crate::page::browser::now_ms;
 use crate::page::state::{PageHandle, RunHandle, UiHandle, use_page, use_run};
 
 /// The minimum time between announcements during playback. Changes that are outdated by then are skipped.
-const PAUSE_MS: f64 = 1_500.0;
+const MIN_INTERVAL_MS: f64 = 1_500.0;
 
 #[derive(PartialEq, Properties)]
-pub struct AloudProps {
+pub struct LiveRegionProps {
     /// Whether to stay silent until the element is focused, as it should when it autoplays in a host page.
-    pub unasked: bool,
+    pub waits_for_focus: bool,
 }
 
 #[derive(Default)]
-struct Reader {
-    aloud: Aloud,
-    words: String,
-    said_ms: f64,
+struct AnnouncerState {
+    narrator: Aloud,
+    text: String,
+    announced_ms: f64,
     /// Whether announcements have started.
-    heard: bool,
+    is_enabled: bool,
     playing: bool,
     /// The time, the last logged event and the history revision at the previous update.
-    place: (Time, u32, u32),
+    position: (Time, u32, u32),
 }
 
-impl Reader {
-    fn follow(&mut self, run: &RunHandle, ui: &UiHandle) {
+impl AnnouncerState {
+    fn update(&mut self, run: &RunHandle, ui: &UiHandle) {
         let revision = run.revision();
-        let place = (run.now(), revision.last_logged, revision.history);
-        let acted = place.2 != self.place.2;
-        let moved = place != self.place;
-        let (played, plays) = (self.playing, run.playing());
-        (self.place, self.playing) = (place, plays);
+        let position = (run.now(), revision.last_logged, revision.history);
+        let has_history_changed = position.2 != self.position.2;
+        let has_moved = position != self.position;
+        let (was_playing, is_playing) = (self.playing, run.is_playing());
+        (self.position, self.playing) = (position, is_playing);
         if run.is_recorded() {
             let scene = run.scene();
-            self.words = run.with_source(|source| source.verdict(&scene, ui.lang)).headline.text();
+            self.text = run.with_source(|source| source.verdict(&scene, ui.lang)).headline.text();
             return;
         }
         let now = now_ms();
         let (scene, lang) = (run.scene(), ui.lang);
-        let words = run.with_player(|player| {
-            if plays {
-                let due = acted || now - self.said_ms >= PAUSE_MS;
-                due.then(|| self.aloud.passes(player, &scene, lang))?
+        let text = run.with_player(|player| {
+            if is_playing {
+                let is_due = has_history_changed || now - self.announced_ms >= MIN_INTERVAL_MS;
+                is_due.then(|| self.narrator.passes(player, &scene, lang))?
             } else {
-                let by_hand = moved || played;
-                by_hand.then(|| self.aloud.arrives(player, &scene, lang))
+                let has_stepped = has_moved || was_playing;
+                has_stepped.then(|| self.narrator.arrives(player, &scene, lang))
             }
         });
-        if let Some(words) = words {
-            (self.words, self.said_ms) = (words, now);
+        if let Some(text) = text {
+            (self.text, self.announced_ms) = (text, now);
         }
     }
 }
 
 #[component]
-pub fn AloudLine(props: &AloudProps) -> Html {
+pub fn LiveRegion(props: &LiveRegionProps) -> Html {
     let PageHandle { run, ui } = &use_page();
     use_run(run, |run| run.revision().redraws);
     let node = use_node_ref();
-    let reader = use_mut_ref(Reader::default);
-    let mut reader = reader.borrow_mut();
-    let inside = || {
+    let state = use_mut_ref(AnnouncerState::default);
+    let mut state = state.borrow_mut();
+    let has_focus = || {
         let page = node.cast::<Element>()?.closest(".monscope").ok()??;
         page.matches(":focus-within").ok()
     };
-    reader.heard = reader.heard || !props.unasked || inside() == Some(true);
-    if reader.heard {
-        reader.follow(run, ui);
+    state.is_enabled = state.is_enabled || !props.waits_for_focus || has_focus() == Some(true);
+    if state.is_enabled {
+        state.update(run, ui);
     }
-    html! { <p class="aloud" role="status" ref={node}>{ reader.words.clone() }</p> }
+    html! { <p class="aloud" role="status" ref={node}>{ state.text.clone() }</p> }
 }

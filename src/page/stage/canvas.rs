@@ -17,17 +17,17 @@ extern "C" {
 
     /// Sets the palette and the font.
     #[wasm_bindgen(method)]
-    fn dress(this: &Painter, colours: Array, font: &str);
+    fn dress(this: &Painter, colors: Array, font: &str);
 
     #[wasm_bindgen(method)]
-    fn paint(this: &Painter, numbers: Float32Array, words: &str);
+    fn paint(this: &Painter, numbers: Float32Array, text: &str);
 
     /// Like `paint`, but synchronous. Available only for a painter on the main thread.
     #[wasm_bindgen(method)]
-    fn draw(this: &Painter, numbers: Float32Array, words: &str);
+    fn draw(this: &Painter, numbers: Float32Array, text: &str);
 
     #[wasm_bindgen(method)]
-    fn pulse(this: &Painter, x: f32, y: f32, radius: f32, colour: u32, length: u32);
+    fn pulse(this: &Painter, x: f32, y: f32, radius: f32, color: u32, duration_ms: u32);
 
     #[wasm_bindgen(method)]
     fn end(this: &Painter);
@@ -36,7 +36,7 @@ extern "C" {
 pub struct Canvas {
     painter: Painter,
     /// Device pixels per CSS pixel.
-    pub ratio: f32,
+    pub pixel_ratio: f32,
     /// The element's CSS zoom.
     pub zoom: f32,
     pub size: (f32, f32),
@@ -51,23 +51,23 @@ impl Drop for Canvas {
 impl Canvas {
     /// Returns `None` if no painter can be created for the canvas.
     pub fn new(canvas: &HtmlCanvasElement) -> Option<Self> {
-        Some(Self { painter: scripts::painter(canvas, false)?, ratio: 1.0, zoom: 1.0, size: (0.0, 0.0) })
+        Some(Self { painter: scripts::painter(canvas, false)?, pixel_ratio: 1.0, zoom: 1.0, size: (0.0, 0.0) })
     }
 
-    pub fn dress(&self, theme: &Palette) {
-        dress(&self.painter, theme);
+    pub fn set_palette(&self, theme: &Palette) {
+        set_palette(&self.painter, theme);
     }
 
     /// Updates the pixel ratio. Returns whether it changed, which requires a full repaint.
-    pub fn follow_screen(&mut self) -> bool {
-        let ratio = window().map_or(1.0, |window| window.device_pixel_ratio());
-        let ratio = (ratio as f32 * self.zoom).clamp(1.0, 4.0);
-        std::mem::replace(&mut self.ratio, ratio) != ratio
+    pub fn update_pixel_ratio(&mut self) -> bool {
+        let pixel_ratio = window().map_or(1.0, |window| window.device_pixel_ratio());
+        let pixel_ratio = (pixel_ratio as f32 * self.zoom).clamp(1.0, 4.0);
+        std::mem::replace(&mut self.pixel_ratio, pixel_ratio) != pixel_ratio
     }
 
     /// Repaints the area between the x coordinates `from` and `to`.
     pub fn paint(&self, shapes: &[Shape], (from, to): (f32, f32)) {
-        let mut commands = Commands::new(self.size, self.ratio, (from, to));
+        let mut commands = Commands::new(self.size, self.pixel_ratio, (from, to));
         commands.add(shapes);
         let numbers = Float32Array::from(&commands.numbers[..]);
         self.painter.paint(numbers, &commands.words);
@@ -75,22 +75,22 @@ impl Canvas {
 
     /// Starts an expanding ring with the next picture, to draw attention to a change.
     pub fn pulse(&self, (x, y): Point, radius: f32, hue: &str, duration_ms: u32) {
-        let colour = HUES.iter().position(|known| *known == hue).unwrap_or_default();
-        self.painter.pulse(x, y, radius, colour as u32, duration_ms);
+        let color = HUES.iter().position(|name| *name == hue).unwrap_or_default();
+        self.painter.pulse(x, y, radius, color as u32, duration_ms);
     }
 }
 
-fn dress(painter: &Painter, theme: &Palette) {
-    let colours = theme.colours.iter().map(JsValue::from);
-    painter.dress(colours.collect(), &theme.font);
+fn set_palette(painter: &Painter, theme: &Palette) {
+    let colors = theme.colours.iter().map(JsValue::from);
+    painter.dress(colors.collect(), &theme.font);
 }
 
 /// Paints `shapes` on a new, detached canvas. Returns `None` if the browser cannot create one.
-pub fn painted(shapes: &[Shape], size: (f32, f32), theme: &Palette, fine: f32) -> Option<HtmlCanvasElement> {
+pub fn rasterize(shapes: &[Shape], size: (f32, f32), theme: &Palette, pixel_ratio: f32) -> Option<HtmlCanvasElement> {
     let canvas = new_canvas()?;
     let painter = scripts::painter(&canvas, true)?;
-    dress(&painter, theme);
-    let mut commands = Commands::new(size, fine, (0.0, size.0));
+    set_palette(&painter, theme);
+    let mut commands = Commands::new(size, pixel_ratio, (0.0, size.0));
     commands.add(shapes);
     let numbers = Float32Array::from(&commands.numbers[..]);
     painter.draw(numbers, &commands.words);
@@ -103,7 +103,7 @@ fn new_canvas() -> Option<HtmlCanvasElement> {
 }
 
 /// Reads the colors and the font that apply inside `element`. Returns `None` on a DOM error.
-pub fn theme_of(element: &Element) -> Option<Palette> {
+pub fn read_palette(element: &Element) -> Option<Palette> {
     let probe = element.owner_document()?.create_element("i").ok()?;
     let probe: HtmlElement = probe.dyn_into().ok()?;
     probe.set_hidden(true);
@@ -111,12 +111,12 @@ pub fn theme_of(element: &Element) -> Option<Palette> {
     let style = window()?.get_computed_style(&probe).ok()??;
     // Reading or setting a standard property cannot fail.
     let read = |name| style.get_property_value(name).unwrap_or_default();
-    let colours = HUES.map(|hue| {
+    let colors = HUES.map(|hue| {
         let value = ["var(--", hue, ")"].concat();
         let _ = probe.style().set_property("color", &value);
         read("color")
     });
-    let theme = Palette { colours: colours.to_vec(), font: read("font-family") };
+    let theme = Palette { colours: colors.to_vec(), font: read("font-family") };
     probe.remove();
     Some(theme)
 }

@@ -31,22 +31,25 @@ pub fn use_second_ring(second: Option<&PageHandle>, first: &Ring) -> Option<Ring
 
 /// Marks the element while its scenario is a comparison, so that `www/element/room.js` gives it more height.
 #[hook]
-pub fn use_room_for_two(root: &NodeRef, page: &PageHandle) {
-    let compares = page.run.with_player(|player| !player.scenario().compare.is_empty());
-    use_element(root, compares, move |root: Element| {
+pub fn use_comparison_height(root: &NodeRef, page: &PageHandle) {
+    let is_comparison = page.run.with_player(|player| !player.scenario().compare.is_empty());
+    use_element(root, is_comparison, move |root: Element| {
         let host = root.get_root_node().dyn_into::<ShadowRoot>().ok()?.host();
-        host.toggle_attribute_with_force("data-compares", compares).ok()
+        host.toggle_attribute_with_force("data-compares", is_comparison).ok()
     });
 }
 
 /// Renders the sentence and table that compare both runs, in place of the verdict.
 pub fn difference(first: &PageHandle, second: &PageHandle, has_notes: bool) -> Html {
     let lang = first.lang;
-    let Difference { sentence, rows } = first.run.with_player(|one| {
-        let real = first.run.comparison(|it| Some(real_difference(one, compared_real_run(it)?, lang))).flatten();
-        real.unwrap_or_else(|| second.run.with_player(|other| Difference::of(one, other, lang)))
+    let Difference { sentence, rows } = first.run.with_player(|player| {
+        let real = first
+            .run
+            .comparison(|comparison| Some(real_difference(player, compared_real_run(comparison)?, lang)))
+            .flatten();
+        real.unwrap_or_else(|| second.run.with_player(|other| Difference::of(player, other, lang)))
     });
-    let heads = [Phrase::CompareRun, Phrase::CompareLeader, Phrase::CompareElections, Phrase::CompareBlockedTime];
+    let headings = [Phrase::CompareRun, Phrase::CompareLeader, Phrase::CompareElections, Phrase::CompareBlockedTime];
     let warnings = first.run.comparison(|comparison| comparison_warnings(comparison).to_vec()).unwrap_or_default();
     let row = |row: Row| {
         let blocked = blocked_text(&row, lang);
@@ -63,10 +66,10 @@ pub fn difference(first: &PageHandle, second: &PageHandle, has_notes: bool) -> H
         <div class="verdict difference" part="verdict">
             <h1>{ sentence }</h1>
             <table aria-label={lang.say(Phrase::CompareTable)}>
-                <thead><tr>{ for heads.map(|head| html! { <th scope="col">{ lang.say(head) }</th> }) }</tr></thead>
+                <thead><tr>{ for headings.map(|head| html! { <th scope="col">{ lang.say(head) }</th> }) }</tr></thead>
                 <tbody>{ for rows.map(row) }</tbody>
             </table>
-            <>{ for warnings.iter().map(|it| html! { <p class="caveat">{ with_code(&it.text(lang)) }</p> }) }</>
+            <>{ for warnings.iter().map(|note| html! { <p class="caveat">{ with_code(&note.text(lang)) }</p> }) }</>
             if has_notes {
                 { verdict::note(first) }
             }
@@ -79,11 +82,11 @@ pub fn heading(page: &PageHandle) -> Html {
     let verdict = verdict::current(page);
     let is_inspected = page.inspected().run == page.run;
     let class = classes!("run-heading", page.run.is_second().then_some("second"), is_inspected.then_some("on"));
-    let stop = page.run.with_player(stopped_at).map(|at| page.lang.span_left(Span(at.0)));
+    let stop_time = page.run.with_player(stopped_at).map(|at| page.lang.span_left(Span(at.0)));
     html! {
         <div {class}>
             <h2>{ page.run_label() }</h2>
-            if let Some(at) = stop {
+            if let Some(at) = stop_time {
                 <p>{ Strings::CompareStoppedState.with("at", at).text(page.lang) }</p>
             } else {
                 <p>{ line(&verdict.headline) }{ " " }{ line(&verdict.count) }</p>

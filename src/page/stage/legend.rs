@@ -7,16 +7,16 @@ use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
 use crate::page::state::{Change, Menu, Pace, use_page, use_run_at};
-use crate::page::widgets::tip;
+use crate::page::widgets::tooltip_text;
 
-pub const FLIGHTS_KEY: &str = "F";
+pub const MESSAGE_LIST_KEY: &str = "F";
 
 /// One row for each type of message that is in flight. A click anywhere on it opens the list of messages.
 #[component]
 pub fn Legend() -> Html {
     let page = use_page();
     let counts = use_run_at(Pace::Picture, &page.run, |run| counts(&run.scene()));
-    let (lang, list) = (page.lang, page.press(Change::Open(Menu::Flights)));
+    let (lang, open_list) = (page.lang, page.on_click(Change::OpenMenu(Menu::MessageList)));
     let row = |(kind, count): (Kind, u32)| {
         html! {
             <li>
@@ -30,9 +30,9 @@ pub fn Legend() -> Html {
         <div class="legend">
             <h2>{ lang.say(Phrase::PageInFlight) }<span>{ counts.iter().sum::<u32>() }</span></h2>
             <ul>{ for ROWS.into_iter().zip(counts).filter(|(_, count)| *count > 0).map(row) }</ul>
-            <button type="button" aria-haspopup="menu" aria-keyshortcuts={FLIGHTS_KEY}
-                title={tip(lang, Phrase::MenuFlights, FLIGHTS_KEY, Phrase::HintFlights)}
-                aria-label={lang.say(Phrase::MenuFlights)} onclick={list}></button>
+            <button type="button" aria-haspopup="menu" aria-keyshortcuts={MESSAGE_LIST_KEY}
+                title={tooltip_text(lang, Phrase::MenuFlights, MESSAGE_LIST_KEY, Phrase::HintFlights)}
+                aria-label={lang.say(Phrase::MenuFlights)} onclick={open_list}></button>
         </div>
     }
 }

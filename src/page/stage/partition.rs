@@ -7,7 +7,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::ring::Ring;
-use crate::page::browser::put_at;
+use crate::page::browser::set_position;
 use crate::page::state::use_page;
 
 #[derive(PartialEq, Properties)]
@@ -32,20 +32,20 @@ pub fn PartitionButtons(props: &PartitionButtonsProps) -> Html {
         }
     });
     let Some(controls) = &*controls else { return Html::default() };
-    let heal = page.on(|page, event: MouseEvent| {
+    let heal = page.callback(|page, event: MouseEvent| {
         // The button is about to be removed, and keyboard shortcuts need the focus to stay in the page.
         let ancestor = event.target_dyn_into::<Element>().and_then(|button| button.closest("[tabindex]").ok()?);
         if let Some(ancestor) = ancestor {
             let _ = ancestor.unchecked_into::<HtmlElement>().focus();
         }
-        page.act(Action::Heal(None));
+        page.apply(Action::Heal(None));
     });
     let side = |side: &SideControl| {
         let member = side.member;
         html! {
             <button type="button" class="side-caption" aria-label={side.name.clone()} title={side.name.clone()}
                 aria-pressed={side.is_followed.to_string()}
-                onclick={page.on(move |page, _| page.run.follow_side(member))}></button>
+                onclick={page.callback(move |page, _| page.run.follow_side(member))}></button>
         }
     };
     // A press on a button must not catch a message or start a lasso.
@@ -64,10 +64,10 @@ fn position_buttons(container: &Element, controls: &PartitionControls) {
     let buttons = container.children();
     let button = |index: u32| buttons.item(index).map(JsCast::unchecked_into::<HtmlElement>);
     if let Some(heal) = button(0) {
-        put_at(&heal, controls.heal.0, controls.heal.1);
+        set_position(&heal, controls.heal.0, controls.heal.1);
     }
     for (button, SideControl { caption, .. }) in (1..).map_while(button).zip(&controls.sides) {
-        put_at(&button, caption.left, caption.top);
+        set_position(&button, caption.left, caption.top);
         for (name, length) in [("width", caption.right - caption.left), ("height", caption.bottom - caption.top)] {
             let _ = button.style().set_property(name, &format!("{}px", length as u32));
         }

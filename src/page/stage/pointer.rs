@@ -11,199 +11,202 @@ use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
 
 use super::ring::Ring;
-use crate::page::state::{Change, Held, Menu, PageHandle, RunHandle, Tool, UiHandle};
+use crate::page::state::{Change, Menu, PageHandle, PauseGuard, RunHandle, Tool, UiHandle};
 
 /// The hit radius of a moving message, for mouse and touch.
-const REACH: (f32, f32) = (16.0, 26.0);
+const HIT_RADIUS_PX: (f32, f32) = (16.0, 26.0);
 
 /// The distance at which a press becomes a drag, for mouse and touch.
-const CLICK: (f32, f32) = (5.0, 12.0);
+const DRAG_THRESHOLD_PX: (f32, f32) = (5.0, 12.0);
 
 /// The minimum distance between two points of the lasso.
-const STEP: f32 = 3.0;
+const MIN_SEGMENT_PX: f32 = 3.0;
 
 #[derive(Clone, Default, PartialEq)]
-enum Grip {
+enum Gesture {
     #[default]
-    Nothing,
+    Idle,
     /// The position of the press, and the id of the message under it, if any.
     Pressed((f32, f32), Option<u32>),
-    Draws(Vec<(f32, f32)>),
+    Lasso(Vec<(f32, f32)>),
     /// A lasso was just completed, so the click event that follows is ignored.
-    Drew,
+    LassoFinished,
 }
 
 #[derive(Clone)]
-pub struct Press {
+pub struct PointerHandler {
     run: RunHandle,
     ring: Ring,
     ui: UiHandle,
-    grip: Rc<RefCell<Grip>>,
-    held: Rc<RefCell<Option<Held>>>,
+    gesture: Rc<RefCell<Gesture>>,
+    pause_guard: Rc<RefCell<Option<PauseGuard>>>,
     path: NodeRef,
 }
 
 #[hook]
-pub fn use_press(run: &RunHandle, ring: &Ring, ui: &UiHandle) -> Press {
-    Press {
+pub fn use_pointer_handler(run: &RunHandle, ring: &Ring, ui: &UiHandle) -> PointerHandler {
+    PointerHandler {
         run: run.clone(),
         ring: ring.clone(),
         ui: ui.clone(),
-        grip: use_mut_ref(Grip::default),
-        held: use_mut_ref(|| None),
+        gesture: use_mut_ref(Gesture::default),
+        pause_guard: use_mut_ref(|| None),
         path: use_node_ref(),
     }
 }
 
-impl Press {
-    pub fn line(&self) -> Html {
+impl PointerHandler {
+    pub fn lasso_view(&self) -> Html {
         html! { <svg class="lasso" aria-hidden="true"><path ref={self.path.clone()} /></svg> }
     }
 
     /// Returns a callback that passes an event and its position in ring coordinates to `handler`.
-    pub fn on(&self, act: fn(&Self, &PointerEvent, (f32, f32))) -> Callback<PointerEvent> {
+    pub fn callback(&self, handler: fn(&Self, &PointerEvent, (f32, f32))) -> Callback<PointerEvent> {
         let this = self.clone();
         Callback::from(move |event: PointerEvent| {
             let bounds = this.ring.element().get_bounding_client_rect();
             let x = f64::from(event.client_x()) - bounds.left();
             let y = f64::from(event.client_y()) - bounds.top();
-            act(&this, &event, (x as f32, y as f32));
+            handler(&this, &event, (x as f32, y as f32));
         })
     }
 
     /// Starts a gesture. Pressing a message suspends playback until the pointer is released.
-    pub fn down(&self, event: &PointerEvent, at: (f32, f32)) {
+    pub fn on_down(&self, event: &PointerEvent, position: (f32, f32)) {
         if !event.is_primary() || self.run.is_recorded() {
             return;
         }
-        let message = self.message(event, at);
+        let message = self.message_at(event, position);
         if message.is_some() {
-            *self.held.borrow_mut() = Some(self.run.hold());
+            *self.pause_guard.borrow_mut() = Some(self.run.suspend());
             capture(event);
         }
-        *self.grip.borrow_mut() = Grip::Pressed(at, message);
+        *self.gesture.borrow_mut() = Gesture::Pressed(position, message);
     }
 
     /// Returns the message under the pointer, unless another tool is active or the pointer is on a monitor.
-    fn message(&self, event: &PointerEvent, (x, y): (f32, f32)) -> Option<u32> {
+    fn message_at(&self, event: &PointerEvent, (x, y): (f32, f32)) -> Option<u32> {
         if self.ui.tool != Tool::Select {
             return None;
         }
-        let in_disc = |id: MonId| {
-            let spot = self.ring.spot(id);
-            spot.is_some_and(|(sx, sy, r)| f32::hypot(sx - x, sy - y) < r)
+        let hits_monitor = |id: MonId| {
+            let circle = self.ring.monitor_circle(id);
+            circle.is_some_and(|(cx, cy, r)| f32::hypot(cx - x, cy - y) < r)
         };
-        let reach = if is_finger(event) { REACH.1 } else { REACH.0 };
-        let mark = self.ring.hit(x, y, reach)?;
+        let radius = if is_touch(event) { HIT_RADIUS_PX.1 } else { HIT_RADIUS_PX.0 };
+        let mark = self.ring.message_at(x, y, radius)?;
         let scene = self.run.scene();
-        let on_disc = scene.monitors.iter().any(|m| in_disc(m.id));
-        (!on_disc).then_some(mark.id)
+        let is_on_monitor = scene.monitors.iter().any(|monitor| hits_monitor(monitor.id));
+        (!is_on_monitor).then_some(mark.id)
     }
 
     /// Starts or extends the lasso, once the pointer has moved far enough.
-    pub fn moves(&self, event: &PointerEvent, at: (f32, f32)) {
-        let mut grip = self.grip.borrow_mut();
-        if let Grip::Pressed(from, message) = *grip {
-            let finger = is_finger(event);
+    pub fn on_move(&self, event: &PointerEvent, position: (f32, f32)) {
+        let mut gesture = self.gesture.borrow_mut();
+        if let Gesture::Pressed(from, message) = *gesture {
+            let uses_touch = is_touch(event);
             // A touch drag scrolls the page, unless the Partition tool is active.
-            let draws = match self.ui.tool {
+            let can_lasso = match self.ui.tool {
                 Tool::Partition => true,
-                Tool::Select => !finger && message.is_none(),
+                Tool::Select => !uses_touch && message.is_none(),
                 _ => false,
             };
-            let far = f32::hypot(at.0 - from.0, at.1 - from.1);
-            let pressed = event.buttons() & 1 == 1;
-            if !draws || !pressed || far < if finger { CLICK.1 } else { CLICK.0 } {
+            let distance = f32::hypot(position.0 - from.0, position.1 - from.1);
+            let is_pressed = event.buttons() & 1 == 1;
+            if !can_lasso
+                || !is_pressed
+                || distance < if uses_touch { DRAG_THRESHOLD_PX.1 } else { DRAG_THRESHOLD_PX.0 }
+            {
                 return;
             }
             capture(event);
-            *grip = Grip::Draws(vec![from]);
+            *gesture = Gesture::Lasso(vec![from]);
         }
-        let Grip::Draws(outline) = &mut *grip else {
+        let Gesture::Lasso(outline) = &mut *gesture else {
             return;
         };
-        let last = outline.last().copied().unwrap_or(at);
-        if f32::hypot(at.0 - last.0, at.1 - last.1) < STEP {
+        let last = outline.last().copied().unwrap_or(position);
+        if f32::hypot(position.0 - last.0, position.1 - last.1) < MIN_SEGMENT_PX {
             return;
         }
-        outline.push(at);
-        self.show(outline);
-        let inside = self.inside(outline);
-        drop(grip);
-        if inside != self.ui.picked {
-            self.ui.dispatch(Change::PickAll(inside));
+        outline.push(position);
+        self.draw_lasso(outline);
+        let enclosed = self.enclosed_monitors(outline);
+        drop(gesture);
+        if enclosed != self.ui.picked {
+            self.ui.dispatch(Change::PickAll(enclosed));
         }
     }
 
-    pub fn up(&self, _event: &PointerEvent, (x, y): (f32, f32)) {
-        self.let_go();
-        let grip = self.grip.take();
-        let Grip::Draws(outline) = grip else {
-            *self.grip.borrow_mut() = grip;
+    pub fn on_up(&self, _event: &PointerEvent, (x, y): (f32, f32)) {
+        self.resume_playback();
+        let gesture = self.gesture.take();
+        let Gesture::Lasso(outline) = gesture else {
+            *self.gesture.borrow_mut() = gesture;
             return;
         };
-        *self.grip.borrow_mut() = Grip::Drew;
-        self.show(&[]);
-        let inside = self.inside(&outline);
-        if inside.is_empty() {
+        *self.gesture.borrow_mut() = Gesture::LassoFinished;
+        self.draw_lasso(&[]);
+        let enclosed = self.enclosed_monitors(&outline);
+        if enclosed.is_empty() {
             return;
         }
         if self.ui.tool == Tool::Select {
-            self.ui.dispatch(Change::Open(Menu::Several(x, y)));
+            self.ui.dispatch(Change::OpenMenu(Menu::Selection(x, y)));
         } else {
-            PageHandle::new(&self.run, &self.ui).cut_off(&inside);
+            PageHandle::new(&self.run, &self.ui).partition(&enclosed);
         }
     }
 
-    pub fn cancel(&self, _event: &PointerEvent, _at: (f32, f32)) {
-        if let Grip::Draws(_) = self.grip.take() {
-            self.show(&[]);
+    pub fn on_cancel(&self, _event: &PointerEvent, _position: (f32, f32)) {
+        if let Gesture::Lasso(_) = self.gesture.take() {
+            self.draw_lasso(&[]);
             self.ui.dispatch(Change::PickAll(Vec::new()));
         }
-        self.let_go();
+        self.resume_playback();
     }
 
-    fn let_go(&self) {
-        let held = self.held.take();
-        drop(held);
+    fn resume_playback(&self) {
+        let pause_guard = self.pause_guard.take();
+        drop(pause_guard);
     }
 
     /// Ends the gesture on a click event. Returns whether the click was consumed.
-    pub fn takes_click(&self) -> bool {
-        self.let_go();
-        match self.grip.take() {
-            Grip::Pressed(_, Some(message)) => {
-                self.ui.dispatch(Change::Open(Menu::Message(message)));
+    pub fn consume_click(&self) -> bool {
+        self.resume_playback();
+        match self.gesture.take() {
+            Gesture::Pressed(_, Some(message)) => {
+                self.ui.dispatch(Change::OpenMenu(Menu::Message(message)));
                 true
             }
-            Grip::Drew => true,
-            Grip::Nothing | Grip::Pressed(..) | Grip::Draws(_) => false,
+            Gesture::LassoFinished => true,
+            Gesture::Idle | Gesture::Pressed(..) | Gesture::Lasso(_) => false,
         }
     }
 
-    fn inside(&self, outline: &[(f32, f32)]) -> Vec<MonId> {
+    fn enclosed_monitors(&self, outline: &[(f32, f32)]) -> Vec<MonId> {
         let scene = self.run.scene();
-        let inside = |id: &MonId| {
-            let spot = self.ring.spot(*id);
-            spot.is_some_and(|(x, y, _)| encloses(outline, (x, y)))
+        let is_enclosed = |id: &MonId| {
+            let circle = self.ring.monitor_circle(*id);
+            circle.is_some_and(|(x, y, _)| encloses(outline, (x, y)))
         };
-        scene.monitors.iter().map(|m| m.id).filter(inside).collect()
+        scene.monitors.iter().map(|monitor| monitor.id).filter(is_enclosed).collect()
     }
 
-    fn show(&self, outline: &[(f32, f32)]) {
-        let mut d = String::new();
+    fn draw_lasso(&self, outline: &[(f32, f32)]) {
+        let mut path_data = String::new();
         for (x, y) in outline {
-            d.push_str(if d.is_empty() { "M" } else { "L" });
-            d.push_str(&[tenths(*x), tenths(*y)].join(" "));
+            path_data.push_str(if path_data.is_empty() { "M" } else { "L" });
+            path_data.push_str(&[tenths(*x), tenths(*y)].join(" "));
         }
         if let Some(path) = self.path.cast::<Element>() {
             // Fails only for an invalid attribute name.
-            let _ = path.set_attribute("d", &d);
+            let _ = path.set_attribute("d", &path_data);
         }
     }
 }
 
-fn is_finger(event: &PointerEvent) -> bool {
+fn is_touch(event: &PointerEvent) -> bool {
     event.pointer_type() == "touch"
 }
 

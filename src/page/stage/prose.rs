@@ -11,11 +11,11 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::svg::state_class;
-use crate::page::browser::{into_sight, use_element};
+use crate::page::browser::{scroll_into_view, use_element};
 use crate::page::state::{PageHandle, RunHandle, use_page};
 
 /// The monitor that the story's current step is about.
-pub fn told(run: &RunHandle) -> Option<MonId> {
+pub fn step_monitor(run: &RunHandle) -> Option<MonId> {
     // Beside a real run, a note can be about that run alone.
     let has_recording = run.is_recorded() || run.with_player(|player| has_real_run(player.scenario()));
     let scene = (run.story().is_followed() && !has_recording).then(|| run.scene())?;
@@ -35,7 +35,7 @@ pub fn view(page: &PageHandle, text: &str) -> Html {
 }
 
 /// Renders a text that is about the run of `page` only.
-pub fn of_run(page: &PageHandle, text: &str) -> Html {
+pub fn view_for_run(page: &PageHandle, text: &str) -> Html {
     with_icons(page, text, None)
 }
 
@@ -45,17 +45,17 @@ fn with_icons(page: &PageHandle, text: &str, compared: Option<&Scene>) -> Html {
     let mut pieces = pieces(text, &names);
     let punctuation: Vec<_> = (0..pieces.len()).map(|index| take_punctuation(&mut pieces, index)).collect();
     let piece = |(piece, (before, after)): (Piece<'_>, (&str, &str))| match piece {
-        Piece::Text(words) => html! { { words.to_owned() } },
-        Piece::Code(words) => html! { <span class="command-name">{ before }<b>{ words }</b>{ after }</span> },
-        Piece::Mon(mon, words) => {
+        Piece::Text(text) => html! { { text.to_owned() } },
+        Piece::Code(text) => html! { <span class="command-name">{ before }<b>{ text }</b>{ after }</span> },
+        Piece::Mon(mon, text) => {
             let state = icon_state(mon, &scene, compared).map(state_class);
             let rank = scene.mon(mon).and_then(|mon| mon.rank).map(|rank| rank.0.to_string());
             html! {
                 <span class={classes!("named", state)}>
-                    <i aria-hidden="true" data-rank={rank}></i><b>{ words.to_owned() }</b></span>
+                    <i aria-hidden="true" data-rank={rank}></i><b>{ text.to_owned() }</b></span>
             }
         }
-        Piece::Term(term, word) => explained(term, word),
+        Piece::Term(term, word) => glossary_term(term, word),
     };
     pieces.into_iter().zip(punctuation).map(piece).collect()
 }
@@ -76,7 +76,7 @@ fn take_punctuation<'a>(pieces: &mut [Piece<'a>], index: usize) -> (&'a str, &'a
 }
 
 /// Renders a glossary term, which shows its definition on hover or focus.
-fn explained(term: &'static Term, word: &str) -> Html {
+fn glossary_term(term: &'static Term, word: &str) -> Html {
     html! { <GlossaryTerm {term} word={word.to_owned()} /> }
 }
 
@@ -90,26 +90,26 @@ struct GlossaryTermProps {
 fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
     let page = &use_page();
     // The definition is rendered only on demand, so that it does not interfere with searching or copying the sentence.
-    let asked_for = use_state_eq(|| None::<&'static Term>);
-    let ask = {
-        let (asked_for, term) = (asked_for.setter(), *term);
-        Callback::from(move |()| asked_for.set(Some(term)))
+    let open_term = use_state_eq(|| None::<&'static Term>);
+    let on_open = {
+        let (open_term, term) = (open_term.setter(), *term);
+        Callback::from(move |()| open_term.set(Some(term)))
     };
     // A hidden definition would still keep its panel scrolled.
     let on_hidden = {
-        let asked_for = asked_for.setter();
+        let open_term = open_term.setter();
         Callback::from(move |event: TransitionEvent| {
             let term = event.target_dyn_into::<Element>().and_then(|tooltip| tooltip.closest(".term").ok()?);
             if term.is_some_and(|term| term.matches(":hover, :focus-within") == Ok(false)) {
-                asked_for.set(None);
+                open_term.set(None);
             }
         })
     };
     let tooltip = use_node_ref();
     // The tooltip may extend past the bottom of a panel.
-    use_element(&tooltip, *asked_for, |tooltip: Element| into_sight(&tooltip));
-    let show = gallery::find(term.scenario).map(|entry| {
-        let open = page.on(move |page, _: MouseEvent| page.tell(entry));
+    use_element(&tooltip, *open_term, |tooltip: Element| scroll_into_view(&tooltip));
+    let example_button = gallery::find(term.scenario).map(|entry| {
+        let open = page.callback(move |page, _: MouseEvent| page.open_built_in(entry));
         html! {
             <button type="button" class="quiet" title={page.lang.told(entry.headline())} onclick={open}>
                 { page.lang.say(Phrase::TermShow) }</button>
@@ -117,12 +117,12 @@ fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
     });
     let meaning = term.means(page.lang);
     html! {
-        <span class="term" onmouseover={ask.reform(|_| ())} onfocusin={ask.reform(|_| ())}>
+        <span class="term" onmouseover={on_open.reform(|_| ())} onfocusin={on_open.reform(|_| ())}>
             // A `button` element would let a following comma wrap onto the next line.
             <span role="button" tabindex="0" aria-label={format!("{word}: {meaning}")}>{ word.clone() }</span>
-            if *asked_for == Some(*term) {
+            if *open_term == Some(*term) {
                 <span class="meaning" role="tooltip" ref={tooltip} ontransitionend={on_hidden}>
-                    <b>{ term.title(page.lang) }</b>{ " " }{ meaning }{ " " }{ show }
+                    <b>{ term.title(page.lang) }</b>{ " " }{ meaning }{ " " }{ example_button }
                 </span>
             }
         </span>
@@ -130,16 +130,16 @@ fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
 }
 
 /// Renders `text` with tooltips for the glossary terms that do not already occur in `preceding`.
-pub fn with_terms(text: &str, before: &str) -> Html {
-    let known = pieces(before, &[]);
-    let is_known = |term| {
-        let is_it = |piece: &Piece<'_>| matches!(piece, Piece::Term(told, _) if *told == term);
-        known.iter().any(is_it)
+pub fn with_terms(text: &str, preceding: &str) -> Html {
+    let earlier_pieces = pieces(preceding, &[]);
+    let is_repeated = |term| {
+        let is_same_term = |piece: &Piece<'_>| matches!(piece, Piece::Term(other, _) if *other == term);
+        earlier_pieces.iter().any(is_same_term)
     };
     let piece = |piece: Piece<'_>| match piece {
-        Piece::Term(term, word) if !is_known(term) => explained(term, word),
-        Piece::Text(words) | Piece::Code(words) | Piece::Mon(_, words) | Piece::Term(_, words) => {
-            html! { { words.to_owned() } }
+        Piece::Term(term, word) if !is_repeated(term) => glossary_term(term, word),
+        Piece::Text(text) | Piece::Code(text) | Piece::Mon(_, text) | Piece::Term(_, text) => {
+            html! { { text.to_owned() } }
         }
     };
     pieces(text, &[]).into_iter().map(piece).collect()

@@ -44,8 +44,8 @@ pub const fn state_class(state: State) -> &'static str {
 }
 
 /// The mark for observed, inferred or unknown. Without a `label`, the text beside it must name it.
-pub fn known_mark(known: Known, label: Option<&'static str>) -> Html {
-    let class = match known {
+pub fn provenance_mark(provenance: Known, label: Option<&'static str>) -> Html {
+    let class = match provenance {
         Known::InLog => "observed",
         Known::Concluded => "inferred",
         Known::Unknown => "unknown",

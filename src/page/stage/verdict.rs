@@ -23,23 +23,23 @@ pub fn with_note(page: &PageHandle, has_notes: bool) -> Html {
 fn Headline() -> Html {
     let page = use_page();
     let lang = page.lang;
-    let v = use_run_at(Pace::Picture, &page.run.clone(), move |_| current(&page));
-    let headline = v.headline.text();
-    let calm = v.headline.0.len() == 1;
+    let verdict = use_run_at(Pace::Picture, &page.run.clone(), move |_| current(&page));
+    let headline = verdict.headline.text();
+    let is_plain = verdict.headline.0.len() == 1;
     // Definitions go in an attribute, so that screen readers do not read them as part of the headline.
     let word = |word: &str| {
-        let meaning = Term::of(word).map(|term| term.means(lang)).filter(|_| calm);
+        let meaning = Term::of(word).map(|term| term.means(lang)).filter(|_| is_plain);
         html! { <><span data-meaning={meaning}>{ word.to_owned() }</span>{ " " }</> }
     };
     html! {
         <>
             <h1>
-                if calm { { for headline.split(' ').map(word) } } else { { line(&v.headline) } }
-                { line(&v.count) }
+                if is_plain { { for headline.split(' ').map(word) } } else { { line(&verdict.headline) } }
+                { line(&verdict.count) }
             </h1>
-            <p>{ line(&v.line) }</p>
-            if !v.since.is_empty() {
-                <p class="since">{ line(&v.since) }</p>
+            <p>{ line(&verdict.line) }</p>
+            if !verdict.since.is_empty() {
+                <p class="since">{ line(&verdict.since) }</p>
             }
         </>
     }

@@ -9,12 +9,12 @@ use monscope_core::view::wording::{Phrase, Said};
 
 use super::PageHandle;
 use super::ui_state::{Change, Menu, Tool};
-use crate::page::browser::prefers_less_motion;
+use crate::page::browser::prefers_reduced_motion;
 
 impl PageHandle {
     /// Applies an action to the cluster, or shows an error if it is invalid.
-    pub fn act(&self, action: Action) {
-        self.forget_future();
+    pub fn apply(&self, action: Action) {
+        self.deselect_future_event();
         if self.is_editing() {
             self.prepare_new_line();
         }
@@ -22,33 +22,35 @@ impl PageHandle {
         let (now, is_second) = (self.run.now(), self.run.is_second());
         let translated = self.run.comparison(|comparison| comparison.for_both(now, action.clone(), is_second));
         let action = translated.unwrap_or(Ok(action));
-        if let Err(reason) = action.and_then(|action| self.run.first().act(action).map_err(Said::from)) {
+        if let Err(reason) = action.and_then(|action| self.run.first().apply(action).map_err(Said::from)) {
             self.notify(true, Phrase::NoticeNot.with("what", reason.text(self.lang)).line(self.lang));
         }
     }
 
     /// Undoes the user's last action. If this run has none, restores the previous run.
-    pub fn take_back(&self) {
+    pub fn undo(&self) {
         if self.is_editing() {
             return self.undo_line();
         }
         if self.run.with_player(|player| player.last_by_user().is_none()) && self.run.restore_previous() {
-            return self.dispatch(Change::Loaded);
+            return self.dispatch(Change::RunLoaded);
         }
         self.run.undo();
-        self.forget_future();
+        self.deselect_future_event();
     }
 
     /// Returns the action that [`Self::undo`] would revert.
     pub fn last_action(&self) -> Option<Action> {
-        let written = self.with_draft(|draft| draft.last_action().cloned());
-        written.unwrap_or_else(|| self.run.with_player(|player| player.last_by_user().cloned())).map(|it| it.action)
+        let draft_action = self.with_draft(|draft| draft.last_action().cloned());
+        draft_action
+            .unwrap_or_else(|| self.run.with_player(|player| player.last_by_user().cloned()))
+            .map(|step| step.action)
     }
 
     /// Deselects an event that lies in the future, which an action discards.
-    fn forget_future(&self) {
-        let happened = self.inspected().run.with_player(|player| player.world().last_event());
-        if self.event.is_some_and(|event| event.get() > happened) {
+    fn deselect_future_event(&self) {
+        let last_event = self.inspected().run.with_player(|player| player.world().last_event());
+        if self.event.is_some_and(|event| event.get() > last_event) {
             self.dispatch(Change::SelectEvent(None));
         }
     }
@@ -56,17 +58,17 @@ impl PageHandle {
     /// Applies `tool` to a monitor. Returns `false` for the Select tool or an unknown monitor.
     pub fn apply_to_monitor(&self, tool: Tool, id: MonId) -> bool {
         let scene = self.run.scene();
-        let Some(mon) = scene.mon(id) else {
+        let Some(monitor) = scene.mon(id) else {
             return false;
         };
-        self.act(match tool {
+        self.apply(match tool {
             Tool::Select => return false,
-            Tool::Kill if mon.state == Some(State::Down) => Action::Restart(vec![id]),
+            Tool::Kill if monitor.state == Some(State::Down) => Action::Restart(vec![id]),
             Tool::Kill => Action::Kill(vec![id]),
             Tool::Restart => Action::Restart(vec![id]),
-            Tool::Pause if mon.paused => Action::Resume(vec![id]),
+            Tool::Pause if monitor.paused => Action::Resume(vec![id]),
             Tool::Pause => Action::Pause(vec![id]),
-            Tool::Exit if mon.participating => Action::QuorumExit(id),
+            Tool::Exit if monitor.participating => Action::QuorumExit(id),
             Tool::Exit => Action::QuorumEnter(id),
             Tool::Partition => {
                 self.dispatch(Change::Pick(id));
@@ -76,7 +78,7 @@ impl PageHandle {
                 match self.picked.first() {
                     Some(first) if *first != id => {
                         // Open the link's menu, which is a keyboard user's only way to choose the direction of the cut.
-                        self.dispatch(Change::Open(Menu::Link(*first, id, None)));
+                        self.dispatch(Change::OpenMenu(Menu::Link(*first, id, None)));
                         self.dispatch(Change::Pick(*first));
                     }
                     _ => self.dispatch(Change::Pick(id)),
@@ -92,7 +94,7 @@ impl PageHandle {
         let both = true;
         let scene = self.run.scene();
         let cuts = &scene.cuts;
-        self.act(if cuts.contains(&(from, to)) || cuts.contains(&(to, from)) {
+        self.apply(if cuts.contains(&(from, to)) || cuts.contains(&(to, from)) {
             Action::Heal(Some(HealLink { from, to, both }))
         } else {
             let how = How::Drop;
@@ -101,21 +103,21 @@ impl PageHandle {
     }
 
     /// Partitions `side` from the remaining monitors, if there are any.
-    pub fn cut_off(&self, side: &[MonId]) {
+    pub fn partition(&self, side: &[MonId]) {
         if let Some(action) = self.run.with_player(|player| menu::cut_off(player, side)) {
-            self.act(action);
+            self.apply(action);
             self.dispatch(Change::Tool(Tool::Select));
         }
     }
 
     /// Opens a built-in story, which plays up to its first note.
-    pub fn tell(&self, entry: &Entry) {
+    pub fn open_built_in(&self, entry: &Entry) {
         let run = self.run.first();
-        let may_play = !run.is_autoplay_disabled() && !prefers_less_motion();
-        self.put(entry.scenario(), Time::ZERO, false);
+        let may_play = !run.is_autoplay_disabled() && !prefers_reduced_motion();
+        self.load(entry.scenario(), Time::ZERO, false);
         run.story().set_pauses_at_notes(Some(Time::ZERO));
-        if let Some(plays) = run.story().skip_startup(may_play) {
-            run.set_playing(plays);
+        if let Some(should_play) = run.story().skip_startup(may_play) {
+            run.set_playing(should_play);
         } else {
             run.story().go_to_step(0);
         }
@@ -124,33 +126,33 @@ impl PageHandle {
 
     /// Loads a scenario and plays it from `at`.
     pub fn show(&self, scenario: Scenario, at: Time) {
-        self.put(scenario, at, true);
+        self.load(scenario, at, true);
     }
 
     /// Opens a scenario paused at its first note.
     pub fn show_paused(&self, scenario: Scenario) {
         let at = scenario.notes.first().map_or(Time::ZERO, |note| note.at);
-        self.put(scenario, at, false);
+        self.load(scenario, at, false);
     }
 
     /// Like [`Self::show`], but stays paused if the page was asked not to play automatically.
     pub fn open(&self, scenario: Scenario, at: Time) {
-        self.put(scenario, at, !self.run.is_autoplay_disabled());
+        self.load(scenario, at, !self.run.is_autoplay_disabled());
     }
 
-    fn put(&self, scenario: Scenario, at: Time, plays: bool) {
+    fn load(&self, scenario: Scenario, at: Time, should_play: bool) {
         let run = self.run.first();
         run.show_recording(None);
         run.replace(scenario);
         if at > Time::ZERO {
             run.go_to(at);
         }
-        run.set_playing(plays && !prefers_less_motion());
-        self.dispatch(Change::Loaded);
+        run.set_playing(should_play && !prefers_reduced_motion());
+        self.dispatch(Change::RunLoaded);
     }
 
     /// Returns the label for restoring the previous run, which [`Self::undo`] does once this run has no actions left.
-    pub fn run_before(&self) -> Option<String> {
+    pub fn previous_run_label(&self) -> Option<String> {
         self.run.with_previous(|scenario| {
             let title = title(scenario, self.lang);
             Phrase::BackTo.with("title", title).text(self.lang)
@@ -164,7 +166,7 @@ impl PageHandle {
         self.run.story().set_pauses_at_notes(Some(Time::ZERO));
         self.run.set_src(src.map(Into::into));
         self.run.story().go_to_step(0);
-        self.dispatch(Change::Loaded);
+        self.dispatch(Change::RunLoaded);
         self.dispatch(Change::Collapse);
     }
 }

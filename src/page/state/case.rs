@@ -76,7 +76,7 @@ impl Submission {
     }
 
     /// Whether the user brought the evidence, so that more can be added to it.
-    pub const fn is_users(&self) -> bool {
+    pub const fn is_from_user(&self) -> bool {
         !matches!(self.cause, Cause::Example(_) | Cause::Document)
     }
 }
@@ -169,7 +169,7 @@ impl CaseState {
             CaseChange::Downloading => self.is_downloading = true,
             CaseChange::Submit(submission) => {
                 if submission.starts_case() {
-                    self.set_aside(self.pending.clone());
+                    self.save_as_previous(self.pending.clone());
                 }
                 self.finish(Vec::new());
                 self.pending = Some(submission);
@@ -179,7 +179,7 @@ impl CaseState {
             CaseChange::Open(open) => {
                 self.finish(Vec::new());
                 if open.evidence.starts_case() {
-                    self.set_aside(self.evidence());
+                    self.save_as_previous(self.evidence());
                     self.is_anonymous = false;
                 }
                 self.derived_keys.extend(open.case.named.keys.iter().chain(&open.case.anonymous.keys).cloned());
@@ -194,7 +194,7 @@ impl CaseState {
             CaseChange::Simulate(label, loads) => self.simulation = Some((label, loads)),
             CaseChange::MarkDerived(key) => self.derived_keys.push(key),
             CaseChange::Close => {
-                self.set_aside(self.evidence());
+                self.save_as_previous(self.evidence());
                 let Self { previous, derived_keys, .. } = std::mem::take(self);
                 *self = Self { previous, derived_keys, ..Self::default() }
             }
@@ -210,8 +210,8 @@ impl CaseState {
         self.open.as_ref().map(|open| open.evidence.clone())
     }
 
-    fn set_aside(&mut self, evidence: Option<Shared<Submission>>) {
-        if let Some(evidence) = evidence.filter(|evidence| evidence.is_users()) {
+    fn save_as_previous(&mut self, evidence: Option<Shared<Submission>>) {
+        if let Some(evidence) = evidence.filter(|evidence| evidence.is_from_user()) {
             let Self { chosen_method, is_anonymous, .. } = *self;
             self.previous = Some(PreviousCase { files: evidence.files.clone(), chosen_method, is_anonymous });
         }
@@ -224,7 +224,7 @@ impl CaseState {
 
     /// The label of the simulation that is still loaded, given the run's load count.
     pub fn simulation_label(&self, loads: u32) -> Option<&str> {
-        self.simulation.as_ref().filter(|(_, started)| *started == loads).map(|(label, _)| label.as_str())
+        self.simulation.as_ref().filter(|(_, start_loads)| *start_loads == loads).map(|(label, _)| label.as_str())
     }
 
     /// Whether there is a cluster to draw beside the report.

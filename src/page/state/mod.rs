@@ -17,9 +17,9 @@ use yew::prelude::*;
 
 pub use editor::{EDITOR_TAB, EditorHandle};
 pub use experiments::Experiment;
-pub use run::{Held, Pace, RunHandle, Subscription, use_run, use_run_at};
+pub use run::{Pace, PauseGuard, RunHandle, Subscription, use_run, use_run_at};
 pub use sandbox::{SANDBOX_START, sandbox_scenario};
-pub use ui_state::{Axis, Change, Dialog, Menu, Notice, Parts, Theme, Tool, Ui, UiHandle, View};
+pub use ui_state::{Axis, Change, Dialog, Menu, Notice, Theme, Tool, UiHandle, UiState, View, VisibleParts};
 
 /// The context that gives components access to the run and the UI state.
 #[derive(Clone, PartialEq)]
@@ -35,9 +35,9 @@ pub fn use_page() -> PageHandle {
 }
 
 impl Deref for PageHandle {
-    type Target = Ui;
+    type Target = UiState;
 
-    fn deref(&self) -> &Ui {
+    fn deref(&self) -> &UiState {
         &self.ui
     }
 }
@@ -75,19 +75,19 @@ impl PageHandle {
         self.ui.dispatch(change);
     }
 
-    pub fn on<E>(&self, act: impl Fn(&Self, E) + 'static) -> Callback<E> {
+    pub fn callback<E>(&self, handler: impl Fn(&Self, E) + 'static) -> Callback<E> {
         let page = self.clone();
-        Callback::from(move |event| act(&page, event))
+        Callback::from(move |event| handler(&page, event))
     }
 
     /// Returns a click handler that dispatches `change`.
-    pub fn press(&self, change: Change) -> Callback<MouseEvent> {
-        self.on(move |page, _| page.dispatch(change.clone()))
+    pub fn on_click(&self, change: Change) -> Callback<MouseEvent> {
+        self.callback(move |page, _| page.dispatch(change.clone()))
     }
 
-    pub fn notify(&self, bad: bool, line: Line) {
+    pub fn notify(&self, is_error: bool, line: Line) {
         let lines = vec![line];
-        self.dispatch(Change::Say(Some(Notice { bad, lines })));
+        self.dispatch(Change::Notice(Some(Notice { is_error, lines })));
     }
 
     /// Returns a monitor's name without the `mon.` prefix.

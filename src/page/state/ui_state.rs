@@ -64,8 +64,8 @@ pub enum Menu {
     /// A message's menu, identified by the id of its send event.
     Message(u32),
     /// The menu for the picked monitors, at a position on the stage.
-    Several(f32, f32),
-    Flights,
+    Selection(f32, f32),
+    MessageList,
     Share,
     Overlays,
     /// The top bar's overflow menu on a narrow page.
@@ -82,7 +82,7 @@ pub enum Dialog {
 
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct Notice {
-    pub bad: bool,
+    pub is_error: bool,
     pub lines: Vec<Line>,
 }
 
@@ -91,35 +91,35 @@ const THEMES: [(Theme, &str); 3] = [(Theme::Auto, "auto"), (Theme::Light, "light
 
 /// The parts of the page that are shown.
 #[derive(Clone, Default, PartialEq)]
-pub struct Parts {
+pub struct VisibleParts {
     /// The parts listed in the `show` option, or `None` for all.
-    pub named: Option<Vec<Panel>>,
-    no_bar: bool,
+    pub requested: Option<Vec<Panel>>,
+    hides_bar: bool,
 }
 
-impl Parts {
+impl VisibleParts {
     /// Derives the parts from the options. An embedded element that selects only some parts has no top bar.
-    pub fn of(options: &PageOptions, standalone: bool) -> Self {
-        let named = options.show.clone();
-        Self { no_bar: options.embed || !standalone && named.is_some(), named }
+    pub fn from_options(options: &PageOptions, standalone: bool) -> Self {
+        let requested = options.show.clone();
+        Self { hides_bar: options.embed || !standalone && requested.is_some(), requested }
     }
 
-    pub const fn all(&self) -> bool {
-        self.named.is_none()
+    pub const fn has_all(&self) -> bool {
+        self.requested.is_none()
     }
 
     pub fn has(&self, part: Panel) -> bool {
-        let named = self.named.as_ref();
-        named.is_none_or(|named| named.contains(&part))
+        let requested = self.requested.as_ref();
+        requested.is_none_or(|requested| requested.contains(&part))
     }
 
-    pub const fn bar(&self) -> bool {
-        !self.no_bar
+    pub const fn has_bar(&self) -> bool {
+        !self.hides_bar
     }
 }
 
 #[derive(Clone, Default, PartialEq)]
-pub struct Ui {
+pub struct UiState {
     pub lang: Lang,
     pub tool: Tool,
     /// The monitors picked for the active tool: one end of a link, or one side of a partition.
@@ -129,8 +129,8 @@ pub struct Ui {
     /// Whether the panels and menus describe the second run of a comparison.
     pub inspects_second: bool,
     pub axis: Axis,
-    pub stops: bool,
-    pub settings: bool,
+    pub shows_breakpoints: bool,
+    pub shows_settings: bool,
     /// The open tab of the Experiments sheet.
     pub experiment: Option<Experiment>,
     pub menu: Option<Menu>,
@@ -138,30 +138,30 @@ pub struct Ui {
     pub notice: Option<Notice>,
     pub theme: Theme,
     /// Counts changes of the computed colors, so that canvases know when to repaint.
-    pub colours: u32,
-    pub parts: Parts,
+    pub color_revision: u32,
+    pub parts: VisibleParts,
     /// The id of the open panel, or empty for the first one.
     pub tab: &'static str,
     /// The failed monitors of the case that is selected in the What if panel.
-    pub lost: Vec<MonId>,
+    pub failed_mons: Vec<MonId>,
 
-    pub dragging: bool,
+    pub is_dragging: bool,
     /// Whether a story advances automatically, after enough time to read each note.
-    pub by_itself: bool,
+    pub auto_advance: bool,
     /// Whether the user has expanded the Why panel beside a story.
-    pub explains: bool,
+    pub is_why_expanded: bool,
     /// Whether presenter mode is on, in which the cluster and the note fill the page.
-    pub presents: bool,
+    pub is_presenting: bool,
     /// Whether a panel has been opened in presenter mode.
-    pub presents_panel: bool,
+    pub has_presenter_panel: bool,
     /// Whether the presenter has blanked the screen.
-    pub blank: bool,
+    pub is_blank: bool,
     /// Whether the less common tools are unfolded.
-    pub all_tools: bool,
+    pub shows_all_tools: bool,
     /// Whether Why lists every step of a decision.
-    pub every_step: bool,
+    pub shows_all_steps: bool,
     /// Whether the second row of playback controls is shown.
-    pub time_controls: bool,
+    pub shows_time_controls: bool,
     pub view: View,
     /// The search in the list under Learn.
     pub query: String,
@@ -180,45 +180,45 @@ pub enum Change {
     SelectEvent(Option<EventId>),
     InspectSecond(bool),
     Axis(Axis),
-    Stops(bool),
+    ShowBreakpoints(bool),
     Settings(bool),
     Experiment(Option<Experiment>),
-    Open(Menu),
+    OpenMenu(Menu),
     CloseMenu,
     Dialog(Dialog),
     CloseDialog,
-    Say(Option<Notice>),
+    Notice(Option<Notice>),
     Theme(Theme),
     /// The system or the host page has changed the colors.
-    Colours,
-    Parts(Parts),
+    ColorsChanged,
+    Parts(VisibleParts),
     Tab(&'static str),
     /// Selects the What if case in which these monitors fail.
-    Lost(Vec<MonId>),
+    SelectFailure(Vec<MonId>),
 
     Dragging(bool),
     /// Dismisses one thing, such as the open menu, the active tool or the selection.
     Escape,
-    ByItself(bool),
+    AutoAdvance(bool),
     Explain,
     /// Folds the panel beside a story back to one sentence.
     Collapse,
     Present(bool),
     Blank(bool),
-    AllTools(bool),
-    EveryStep(bool),
+    ShowAllTools(bool),
+    ShowAllSteps(bool),
     TimeControls(bool),
     View(View),
     Search(String),
     Case(CaseChange),
-    Loaded,
+    RunLoaded,
     /// The editor has replaced the run.
     Edited {
         has_same_monitors: bool,
     },
 }
 
-impl Reducible for Ui {
+impl Reducible for UiState {
     type Action = Change;
 
     fn reduce(self: Rc<Self>, change: Change) -> Rc<Self> {
@@ -230,24 +230,24 @@ impl Reducible for Ui {
                 ui.menu = None;
             }
             Change::Pick(mon) => match ui.picked.iter().position(|picked| *picked == mon) {
-                Some(place) => {
-                    ui.picked.remove(place);
+                Some(index) => {
+                    ui.picked.remove(index);
                 }
                 None => ui.picked.push(mon),
             },
             Change::PickAll(mons) => ui.picked = mons,
             Change::Select(mon) => ui.selected = mon,
             Change::SelectEvent(event) => ui.event = event,
-            Change::InspectSecond(second) if second == ui.inspects_second => {}
+            Change::InspectSecond(is_second) if is_second == ui.inspects_second => {}
             // Each run has its own events, messages and monitors.
-            Change::InspectSecond(second) => {
-                (ui.inspects_second, ui.event, ui.menu, ui.picked) = (second, None, None, Vec::new());
+            Change::InspectSecond(is_second) => {
+                (ui.inspects_second, ui.event, ui.menu, ui.picked) = (is_second, None, None, Vec::new());
             }
             Change::Axis(axis) => ui.axis = axis,
-            Change::Stops(stops) => ui.stops = stops,
-            Change::Settings(settings) => (ui.settings, ui.experiment, ui.menu) = (settings, None, None),
-            Change::Experiment(experiment) => (ui.experiment, ui.settings, ui.menu) = (experiment, false, None),
-            Change::Open(menu) => {
+            Change::ShowBreakpoints(is_shown) => ui.shows_breakpoints = is_shown,
+            Change::Settings(is_shown) => (ui.shows_settings, ui.experiment, ui.menu) = (is_shown, None, None),
+            Change::Experiment(experiment) => (ui.experiment, ui.shows_settings, ui.menu) = (experiment, false, None),
+            Change::OpenMenu(menu) => {
                 if let Menu::Monitor(mon) = menu {
                     ui.selected = Some(mon);
                 }
@@ -263,40 +263,40 @@ impl Reducible for Ui {
             Change::CloseDialog => {
                 ui.dialog = None;
                 // An error is no longer relevant once the dialog is dismissed.
-                ui.notice = ui.notice.take().filter(|notice| !notice.bad);
+                ui.notice = ui.notice.take().filter(|notice| !notice.is_error);
             }
-            Change::Say(notice) => ui.notice = notice,
+            Change::Notice(notice) => ui.notice = notice,
             Change::Theme(theme) => ui.theme = theme,
-            Change::Colours => ui.colours += 1,
+            Change::ColorsChanged => ui.color_revision += 1,
             Change::Parts(parts) => ui.parts = parts,
             Change::Tab(tab) => {
                 ui.tab = tab;
-                ui.presents_panel = ui.presents;
+                ui.has_presenter_panel = ui.is_presenting;
             }
-            Change::Lost(lost) => ui.lost = lost,
+            Change::SelectFailure(lost) => ui.failed_mons = lost,
 
-            Change::Dragging(dragging) => ui.dragging = dragging,
-            Change::ByItself(by_itself) => ui.by_itself = by_itself,
-            Change::Explain => ui.explains = true,
-            Change::Collapse => (ui.tab, ui.explains, ui.event) = ("", false, None),
-            Change::Present(presents) => {
-                if presents {
+            Change::Dragging(is_dragging) => ui.is_dragging = is_dragging,
+            Change::AutoAdvance(auto_advance) => ui.auto_advance = auto_advance,
+            Change::Explain => ui.is_why_expanded = true,
+            Change::Collapse => (ui.tab, ui.is_why_expanded, ui.event) = ("", false, None),
+            Change::Present(is_presenting) => {
+                if is_presenting {
                     (ui.view, ui.experiment) = (View::Run, None);
                 }
-                (ui.presents, ui.presents_panel, ui.blank, ui.menu) = (presents, false, false, None);
+                (ui.is_presenting, ui.has_presenter_panel, ui.is_blank, ui.menu) = (is_presenting, false, false, None);
             }
-            Change::Blank(blank) => ui.blank = blank,
+            Change::Blank(is_blank) => ui.is_blank = is_blank,
             Change::Escape => ui.escape(),
-            Change::EveryStep(shown) => ui.every_step = shown,
-            Change::AllTools(shown) => ui.all_tools = shown,
-            Change::TimeControls(shown) => ui.time_controls = shown,
+            Change::ShowAllSteps(is_shown) => ui.shows_all_steps = is_shown,
+            Change::ShowAllTools(is_shown) => ui.shows_all_tools = is_shown,
+            Change::TimeControls(is_shown) => ui.shows_time_controls = is_shown,
             Change::View(view) => {
                 ui = Self {
                     view,
                     menu: None,
                     dialog: None,
-                    settings: false,
-                    all_tools: false,
+                    shows_settings: false,
+                    shows_all_tools: false,
                     experiment: None,
                     tool: Tool::Select,
                     picked: Vec::new(),
@@ -308,10 +308,10 @@ impl Reducible for Ui {
             Change::Edited { has_same_monitors } => {
                 (ui.event, ui.menu) = (None, None);
                 if !has_same_monitors {
-                    (ui.selected, ui.picked, ui.lost) = (None, Vec::new(), Vec::new());
+                    (ui.selected, ui.picked, ui.failed_mons) = (None, Vec::new(), Vec::new());
                 }
             }
-            Change::Loaded => {
+            Change::RunLoaded => {
                 ui = Self {
                     lang: ui.lang,
                     theme: ui.theme,
@@ -320,11 +320,11 @@ impl Reducible for Ui {
                     tab: if ui.tab == EDITOR_TAB { "" } else { ui.tab },
                     editor: ui.editor,
                     axis: ui.axis,
-                    all_tools: ui.all_tools,
-                    by_itself: ui.by_itself,
-                    explains: ui.explains,
-                    every_step: ui.every_step,
-                    presents: ui.presents,
+                    shows_all_tools: ui.shows_all_tools,
+                    auto_advance: ui.auto_advance,
+                    is_why_expanded: ui.is_why_expanded,
+                    shows_all_steps: ui.shows_all_steps,
+                    is_presenting: ui.is_presenting,
                     case: ui.case,
                     query: ui.query,
                     ..Self::default()
@@ -339,25 +339,25 @@ impl Reducible for Ui {
     }
 }
 
-impl Ui {
+impl UiState {
     pub fn theme_name(&self) -> &'static str {
-        let found = THEMES.iter().find(|(theme, _)| *theme == self.theme);
-        found.map_or("", |(_, name)| name)
+        let entry = THEMES.iter().find(|(theme, _)| *theme == self.theme);
+        entry.map_or("", |(_, name)| name)
     }
 
     pub fn next_theme(&self) -> Theme {
-        let here = THEMES.iter().position(|(theme, _)| *theme == self.theme);
-        THEMES[here.map_or(0, |here| here + 1) % THEMES.len()].0
+        let index = THEMES.iter().position(|(theme, _)| *theme == self.theme);
+        THEMES[index.map_or(0, |index| index + 1) % THEMES.len()].0
     }
 
     /// The name of the sheet that covers the panels.
     pub fn sheet(&self) -> Option<&'static str> {
-        self.settings.then_some("settings").or(self.experiment.map(|_| "experiments"))
+        self.shows_settings.then_some("settings").or(self.experiment.map(|_| "experiments"))
     }
 
     fn close_menu(&mut self) -> bool {
         let closed = self.menu.take();
-        if let Some(Menu::Several(..)) = closed {
+        if let Some(Menu::Selection(..)) = closed {
             self.picked.clear();
         }
         closed.is_some()
@@ -371,29 +371,29 @@ impl Ui {
     }
 
     fn escape(&mut self) {
-        if std::mem::take(&mut self.blank) || self.close_menu() || self.dialog.take().is_some() {
+        if std::mem::take(&mut self.is_blank) || self.close_menu() || self.dialog.take().is_some() {
             return;
         }
         if self.tool != Tool::Select {
             self.tool = Tool::Select;
             self.picked.clear();
         } else if self.sheet().is_some() {
-            (self.settings, self.experiment) = (false, None);
-        } else if self.view == View::Lessons || self.view != View::Run && !self.parts.bar() {
+            (self.shows_settings, self.experiment) = (false, None);
+        } else if self.view == View::Lessons || self.view != View::Run && !self.parts.has_bar() {
             self.view = View::Run;
         } else if self.notice.is_some() {
             self.notice = None;
-        } else if self.stops && !self.presents {
-            self.stops = false;
+        } else if self.shows_breakpoints && !self.is_presenting {
+            self.shows_breakpoints = false;
         } else if self.event.is_some() {
             self.event = None;
-        } else if self.time_controls && !self.presents {
-            self.time_controls = false;
+        } else if self.shows_time_controls && !self.is_presenting {
+            self.shows_time_controls = false;
         } else if self.selected.take().is_none() {
             // Close the presenter's panel first. The next Escape leaves presenter mode.
-            self.presents = std::mem::take(&mut self.presents_panel);
+            self.is_presenting = std::mem::take(&mut self.has_presenter_panel);
         }
     }
 }
 
-pub type UiHandle = UseReducerHandle<Ui>;
+pub type UiHandle = UseReducerHandle<UiState>;

@@ -19,7 +19,7 @@ pub(super) fn view(page: &PageHandle, position: &Position) -> Html {
     match &position.phase {
         Phase::Note => note(page, position),
         Phase::Question(ask) => question(page, *ask),
-        Phase::Answered(ask) => answered(page, position, *ask),
+        Phase::Answered(ask) => answered_question(page, position, *ask),
         Phase::Task(ask, status) => task(page, *ask, status),
         Phase::Left => html! { <p>{ page.lang.say(Phrase::StoryLeft) }</p> },
     }
@@ -53,7 +53,7 @@ fn note(page: &PageHandle, position: &Position) -> Html {
         })
     });
     // While the run plays on, the note may no longer be true.
-    let is_past = position.advancing && position.step > Some(0);
+    let is_past = position.is_advancing && position.step > Some(0);
     let (verdicts, other_answers) = verdicts(page);
     html! {
         <>
@@ -68,7 +68,7 @@ fn note(page: &PageHandle, position: &Position) -> Html {
 fn heading(page: &PageHandle, ask: usize) -> Html {
     let text = page.run.with_player(|player| player.scenario().question_in(ask, page.lang).to_owned());
     // An open question replaces the page's headline, which would give the answer away.
-    let level = if page.run.story().question_open() { "h1" } else { "h2" };
+    let level = if page.run.story().is_question_open() { "h1" } else { "h2" };
     // Without the label, the heading's accessible name would include the definitions of its glossary terms.
     html! { <@{level} class="question" tabindex="-1" aria-label={text.clone()}>{ prose::view(page, &text) }</@> }
 }
@@ -76,7 +76,7 @@ fn heading(page: &PageHandle, ask: usize) -> Html {
 fn question(page: &PageHandle, ask: usize) -> Html {
     let labels = page.run.with_player(|player| answer_labels(player.scenario(), ask, page.lang));
     let is_short = labels.iter().all(|label| label.range.is_some() || label.text.len() <= SHORT_ANSWER_BYTES);
-    let has_hint = !page.presents && labels.iter().any(|label| label.monitor.is_some());
+    let has_hint = !page.is_presenting && labels.iter().any(|label| label.monitor.is_some());
     let (scene, (verdicts, other_answers)) = (page.run.scene(), verdicts(page));
     let answer = |(index, label): (usize, &AnswerLabel)| {
         let rank = label.monitor.and_then(|mon| scene.mon(mon)?.rank);
@@ -110,7 +110,7 @@ fn question(page: &PageHandle, ask: usize) -> Html {
     }
 }
 
-fn answered(page: &PageHandle, position: &Position, ask: usize) -> Html {
+fn answered_question(page: &PageHandle, position: &Position, ask: usize) -> Html {
     let status = page.run.story().with_lesson(|lesson, player| {
         let labels = answer_labels(player.scenario(), ask, page.lang);
         let status = match lesson.chosen(ask) {
@@ -122,7 +122,7 @@ fn answered(page: &PageHandle, position: &Position, ask: usize) -> Html {
     let (verdicts, other_answers) = verdicts(page);
     html! {
         <>
-            if let Some(text) = note_text(page).filter(|_| !position.advancing) {
+            if let Some(text) = note_text(page).filter(|_| !position.is_advancing) {
                 <p class="lead">{ prose::view(page, &text) }</p>
             }
             { heading(page, ask) }
@@ -186,7 +186,7 @@ fn ending(page: &PageHandle, position: &Position) -> Html {
     };
     let related = |entry: &'static Entry| {
         html! {
-            <button type="button" class="text-button related" onclick={page.on(move |page, _| page.tell(entry))}>
+            <button type="button" class="text-button related" onclick={page.callback(move |page, _| page.open_built_in(entry))}>
                 { Phrase::StoryAlso.with("title", page.lang.told(entry.headline())).text(page.lang) }
             </button>
         }
@@ -219,7 +219,7 @@ fn task(page: &PageHandle, ask: usize, status: &TaskStatus) -> Html {
                 }
             </>
         },
-        TaskStatus::Solved => solved(page),
+        TaskStatus::Solved => solved_task(page),
         TaskStatus::Failed(reason) => html! { <p class="outcome-box">{ prose::view(page, &reason.text(lang)) }</p> },
     };
     html! {
@@ -233,7 +233,7 @@ fn task(page: &PageHandle, ask: usize, status: &TaskStatus) -> Html {
     }
 }
 
-fn solved(page: &PageHandle) -> Html {
+fn solved_task(page: &PageHandle) -> Html {
     let (lang, scene) = (page.lang, page.run.scene());
     let summary = page.run.story().with_lesson(|lesson, _| task_summary(lesson, &scene, lang));
     html! {
@@ -241,7 +241,7 @@ fn solved(page: &PageHandle) -> Html {
             <p class="outcome-box right"><b>{ lang.say(Phrase::TaskSolved) }</b>{ " " }{ summary }</p>
             // This text changes as the run plays, so a screen reader would announce it repeatedly.
             <p class="lead" aria-live="off">
-                { prose::of_run(page, &page.run.with_player(|player| why::answer(player, lang).sentence)) }
+                { prose::view_for_run(page, &page.run.with_player(|player| why::answer(player, lang).sentence)) }
             </p>
         </>
     }

@@ -22,10 +22,10 @@ pub(super) struct Placement {
 
 #[hook]
 pub(super) fn use_placement(page: &PageHandle) -> Option<Placement> {
-    use_loaded((current(page), page.lang), placement).flatten()
+    use_loaded((current_lesson(page), page.lang), fetch_placement).flatten()
 }
 
-async fn placement((path, lang): (Option<LessonPath>, Lang)) -> Option<Placement> {
+async fn fetch_placement((path, lang): (Option<LessonPath>, Lang)) -> Option<Placement> {
     let path = path?;
     let lessons = fetch_index(&path).await.ok()?;
     let index = lessons.iter().position(|lesson| *lesson == path)?;
@@ -41,31 +41,31 @@ pub(super) fn lesson_title(path: &LessonPath, scenario: Option<&Scenario>, lang:
     scenario.map(|scenario| scenario.title_in(lang)).filter(|title| !title.is_empty()).unwrap_or(&path.name).to_owned()
 }
 
-pub(super) fn current(page: &PageHandle) -> Option<LessonPath> {
+pub(super) fn current_lesson(page: &PageHandle) -> Option<LessonPath> {
     LessonPath::parse(&page.run.src()?)
 }
 
 /// The id that the open lesson or built-in story has in the list.
 pub(super) fn entry_id(page: &PageHandle) -> Option<String> {
     let story = || page.run.with_player(|player| Some(player.built_in()?.slug.to_owned()));
-    current(page).map(|path| path.url()).or_else(story)
+    current_lesson(page).map(|path| path.url()).or_else(story)
 }
 
-fn absolute(url: &str) -> Option<String> {
+fn absolute_url(url: &str) -> Option<String> {
     let base = window()?.document()?.base_uri().ok()??;
     Some(Url::new_with_base(url, &base).ok()?.href())
 }
 
 /// The built-in course, as a path without a lesson name. It is relative to the document where possible.
 pub(super) fn built_in(lang: Lang) -> Option<LessonPath> {
-    let (folder, document) = (site_folder()?, absolute("./").unwrap_or_default());
+    let (folder, document) = (site_folder()?, absolute_url("./").unwrap_or_default());
     let course = format!("{}course/", folder.strip_prefix(&document).unwrap_or(&folder));
     Some(LessonPath { course, name: String::new(), language: lang.tag().to_owned() })
 }
 
 /// The URL of the standalone page with this lesson.
 pub(super) fn page_url(lesson: &LessonPath, lang: Lang) -> Option<String> {
-    let (folder, src) = (site_folder()?, absolute(&lesson.url())?);
+    let (folder, src) = (site_folder()?, absolute_url(&lesson.url())?);
     let src = String::from(js_sys::encode_uri_component(src.strip_prefix(&folder).unwrap_or(&src)));
     Some(format!("{folder}index.html#src={}&lang={}", src.replace("%2F", "/"), lang.tag()))
 }
@@ -93,11 +93,11 @@ pub(super) async fn open(page: PageHandle, path: LessonPath) {
 
 /// Opens the lesson after the current one, if there is one.
 pub(super) fn open_next(page: &PageHandle) {
-    let (page, Some(path)) = (page.clone(), current(page)) else { return };
+    let (page, Some(path)) = (page.clone(), current_lesson(page)) else { return };
     spawn_local(async move {
         let lessons = fetch_index(&path).await.unwrap_or_default();
         let next = lessons.into_iter().skip_while(|lesson| *lesson != path).nth(1);
-        if let Some(next) = next.filter(|_| current(&page).as_ref() == Some(&path)) {
+        if let Some(next) = next.filter(|_| current_lesson(&page).as_ref() == Some(&path)) {
             open(page, next).await;
         }
     });

@@ -8,7 +8,7 @@ use web_sys::{CustomEvent, CustomEventInit, Element, ShadowRoot};
 use yew::prelude::*;
 
 use super::{Position, content};
-use crate::page::browser::{SizeWatch, into_sight, prefers_less_motion, to_js, use_element};
+use crate::page::browser::{SizeObserver, prefers_reduced_motion, scroll_into_view, to_js, use_element};
 use crate::page::state::PageHandle;
 use crate::page::widgets::focus;
 
@@ -20,21 +20,21 @@ const MAX_WATCH_MS: u32 = 15_000;
 pub(super) fn use_playback(page: &PageHandle, position: &Position) {
     let is_lesson = page.run.story().has_questions();
     let has_next = matches!(position.phase, Phase::Note | Phase::Answered(_)) && !position.is_end();
-    let has_loop = || page.run.story().with_lesson(Lesson::pending_loop).is_some() && !prefers_less_motion();
-    let at_once = match position.step {
+    let has_loop = || page.run.story().with_lesson(Lesson::pending_loop).is_some() && !prefers_reduced_motion();
+    let immediate_command = match position.step {
         _ if page.run.seek_progress().is_some() || !position.follows_script() => None,
         None if is_lesson => Some(Command::GoTo(0)),
-        _ => (!position.advancing && has_loop()).then_some(Command::Loop),
+        _ => (!position.is_advancing && has_loop()).then_some(Command::Loop),
     };
-    let delay_ms = match (is_lesson, position.advancing) {
+    let delay_ms = match (is_lesson, position.is_advancing) {
         _ if !has_next => None,
         // A presenter decides when the class has seen enough.
-        (true, true) if !page.presents => Some(MAX_WATCH_MS),
-        (false, false) if page.by_itself => Some(reading_ms(&content::note_text(page).unwrap_or_default())),
+        (true, true) if !page.is_presenting => Some(MAX_WATCH_MS),
+        (false, false) if page.auto_advance => Some(reading_ms(&content::note_text(page).unwrap_or_default())),
         _ => None,
     };
     let (run, loads) = (page.run.clone(), page.run.revision().loads);
-    use_effect_with((at_once, loads), {
+    use_effect_with((immediate_command, loads), {
         let run = run.clone();
         move |(command, _)| command.iter().for_each(|command| run.story().command(*command))
     });
@@ -95,7 +95,7 @@ pub(super) fn focus_story(container: &Element) {
     let find = |selector| container.query_selector(selector).ok().flatten();
     let target = find(".story .primary.solid").or_else(|| find(".story .question"));
     // Focusing alone would center the target, and scroll the cluster off a phone's screen.
-    target.iter().for_each(into_sight);
+    target.iter().for_each(scroll_into_view);
     focus(target);
 }
 
@@ -120,7 +120,7 @@ pub(super) fn use_scrolling(page: &PageHandle, text: &NodeRef, position: &Positi
     use_element(text, step, |text: Element| {
         text.set_scroll_top(0);
         let watched = text.clone();
-        SizeWatch::new(&watched, move || {
+        SizeObserver::new(&watched, move || {
             let overflows = text.scroll_height() > text.client_height();
             let _ = if overflows { text.set_attribute("tabindex", "0") } else { text.remove_attribute("tabindex") };
         })

@@ -15,7 +15,7 @@ use crate::page::state::{Change, PageHandle, SANDBOX_START, View, sandbox_scenar
 pub(super) fn view(page: &PageHandle, position: &Position, placement: Option<&Placement>) -> Html {
     let lang = page.lang;
     let back = lang.say(Phrase::StoryBack);
-    let primary = match primary(page, position, placement) {
+    let primary = match primary_action(page, position, placement) {
         Some((label, onclick)) => {
             let is_pending = matches!(&position.phase, Phase::Task(_, status) if *status != TaskStatus::Solved);
             let class = classes!("primary", if is_pending { "line" } else { "solid" });
@@ -29,40 +29,44 @@ pub(super) fn view(page: &PageHandle, position: &Position, placement: Option<&Pl
             if position.follows_script() {
                 <button type="button" class="line icon-only" aria-label={back} title={back}
                     disabled={position.step.unwrap_or(0) == 0} onclick={on_click(page, Command::Back)}>
-                    { icon::BACK.node() }
+                    { icon::BACK.view() }
                 </button>
             }
             { primary }
-            { secondary(page, position) }
+            { secondary_control(page, position) }
             <Recorder position={position.clone()} />
         </div>
     }
 }
 
-fn primary(page: &PageHandle, at: &Position, placement: Option<&Placement>) -> Option<(Said, Callback<MouseEvent>)> {
-    let (phrase, command) = match at.phase {
+fn primary_action(
+    page: &PageHandle,
+    position: &Position,
+    placement: Option<&Placement>,
+) -> Option<(Said, Callback<MouseEvent>)> {
+    let (phrase, command) = match position.phase {
         Phase::Left => (Phrase::StoryReturn, Command::Return),
         Phase::Task(..) => (Phrase::TaskLeave, Command::Return),
-        Phase::Question(_) if page.presents => (Phrase::QuestionReveal, Command::Next),
+        Phase::Question(_) if page.is_presenting => (Phrase::QuestionReveal, Command::Next),
         Phase::Question(_) => return None,
-        _ if at.is_end() => return Some(sequel(page, placement)),
-        _ if at.advancing => (Phrase::StorySkip, Command::Next),
+        _ if position.is_end() => return Some(final_step_action(page, placement)),
+        _ if position.is_advancing => (Phrase::StorySkip, Command::Next),
         _ => (Phrase::StoryContinue, Command::Next),
     };
     Some((phrase.into(), on_click(page, command)))
 }
 
 /// Returns the label and handler of the primary button on the last step.
-fn sequel(page: &PageHandle, placement: Option<&Placement>) -> (Said, Callback<MouseEvent>) {
+fn final_step_action(page: &PageHandle, placement: Option<&Placement>) -> (Said, Callback<MouseEvent>) {
     let is_last_story = page.run.with_player(|player| player.built_in()) == GALLERY.last();
     if let Some(title) = placement.and_then(|placement| placement.next_title.as_ref()) {
-        (Phrase::LessonNext.with("title", title), page.on(|page, _| course::open_next(page)))
+        (Phrase::LessonNext.with("title", title), page.callback(|page, _| course::open_next(page)))
     } else if can_navigate(page) && (placement.is_some() || is_last_story) {
         let label = Phrase::LessonNext.with("title", page.lang.say(Phrase::NavSandbox));
-        (label, page.on(|page, _| page.open(sandbox_scenario(page.lang), SANDBOX_START)))
+        (label, page.callback(|page, _| page.open(sandbox_scenario(page.lang), SANDBOX_START)))
     } else if let Some(entry) = content::related_stories(page).first().copied() {
         let label = Phrase::StoryNextTitle.with("title", page.lang.told(entry.headline()));
-        (label, page.on(move |page, _| page.tell(entry)))
+        (label, page.callback(move |page, _| page.open_built_in(entry)))
     } else if can_navigate(page) {
         (Strings::LearnAll.into(), show_list(page))
     } else {
@@ -71,17 +75,17 @@ fn sequel(page: &PageHandle, placement: Option<&Placement>) -> (Said, Callback<M
 }
 
 fn can_navigate(page: &PageHandle) -> bool {
-    page.parts.bar() && !page.presents
+    page.parts.has_bar() && !page.is_presenting
 }
 
 fn show_list(page: &PageHandle) -> Callback<MouseEvent> {
-    page.on(|page, _| {
+    page.callback(|page, _| {
         page.run.set_playing(false);
         page.dispatch(Change::View(View::Lessons));
     })
 }
 
-fn secondary(page: &PageHandle, position: &Position) -> Html {
+fn secondary_control(page: &PageHandle, position: &Position) -> Html {
     let button = |phrase: Phrase, command: Command| {
         let onclick = on_click(page, command);
         // Keyed, so that a focused button does not turn into another one.
@@ -91,14 +95,14 @@ fn secondary(page: &PageHandle, position: &Position) -> Html {
     };
     match position.phase {
         Phase::Task(ask, _) => button(Phrase::TaskRetry, Command::StartTask(ask)),
-        Phase::Question(_) if !page.presents => button(Phrase::QuestionSkip, Command::Next),
-        Phase::Note if !position.advancing && !page.run.story().with_lesson(Lesson::due_questions).is_empty() => {
+        Phase::Question(_) if !page.is_presenting => button(Phrase::QuestionSkip, Command::Next),
+        Phase::Note if !position.is_advancing && !page.run.story().with_lesson(Lesson::due_questions).is_empty() => {
             button(Phrase::LessonReplay, Command::Replay)
         }
         Phase::Note if !page.run.story().has_questions() && !position.is_end() => html! {
             <label class="check">
-                <input type="checkbox" checked={page.by_itself}
-                    onclick={page.press(Change::ByItself(!page.by_itself))} />
+                <input type="checkbox" checked={page.auto_advance}
+                    onclick={page.on_click(Change::AutoAdvance(!page.auto_advance))} />
                 { page.lang.say(Phrase::StoryByItself) }
             </label>
         },

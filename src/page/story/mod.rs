@@ -29,17 +29,17 @@ struct Position {
     step: Option<usize>,
     step_count: usize,
     /// Whether the run is playing toward the next step.
-    advancing: bool,
+    is_advancing: bool,
 }
 
 impl Position {
-    fn of(page: &PageHandle) -> Self {
-        let playing = page.run.playing();
+    fn from_page(page: &PageHandle) -> Self {
+        let playing = page.run.is_playing();
         page.run.story().with_lesson(|lesson, player| Self {
             phase: lesson.phase(player),
             step: lesson.step_index(player),
             step_count: lesson.steps().len(),
-            advancing: playing && !lesson.is_looping(),
+            is_advancing: playing && !lesson.is_looping(),
         })
     }
 
@@ -58,7 +58,7 @@ pub fn Story() -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().redraws);
     let (section, text) = (use_node_ref(), use_node_ref());
-    let position = Position::of(page);
+    let position = Position::from_page(page);
     let placement = use_placement(page);
     effects::use_playback(page, &position);
     effects::use_answer_events(page, &section);
@@ -82,15 +82,15 @@ pub fn Story() -> Html {
 fn header(page: &PageHandle, position: &Position, placement: Option<&Placement>) -> Html {
     let lang = page.lang;
     let name = page.run.with_player(|player| title(player.scenario(), lang).to_owned());
-    let count = |phrase: Phrase, index: usize, all: usize| {
-        phrase.with("n", index as u64 + 1).with("all", all as u64).text(lang)
+    let counter = |phrase: Phrase, index: usize, total: usize| {
+        phrase.with("n", index as u64 + 1).with("all", total as u64).text(lang)
     };
     let (current, last_reachable) =
         (position.step.unwrap_or(0), page.run.story().with_lesson(|it, _| it.last_reachable()));
     // Presenter mode has no dots to show what is being counted.
-    let place = if page.presents { Phrase::StoryStep } else { Phrase::StoryPlace };
+    let step_phrase = if page.is_presenting { Phrase::StoryStep } else { Phrase::StoryPlace };
     let dot = |step: usize| {
-        let name = count(Phrase::StoryStep, step, position.step_count);
+        let name = counter(Phrase::StoryStep, step, position.step_count);
         html! {
             <li class={classes!((step < current).then_some("been"), (step == current).then_some("current"))}>
                 <button type="button" aria-label={name.clone()} title={name}
@@ -101,7 +101,7 @@ fn header(page: &PageHandle, position: &Position, placement: Option<&Placement>)
     };
     let has_course = page.run.story().has_questions() && (placement.is_some() || course::built_in(lang).is_some());
     let is_draft = placement.is_none() && page.is_trying_draft();
-    let show_all = page.on(|page, _: MouseEvent| {
+    let show_all = page.callback(|page, _: MouseEvent| {
         page.run.set_playing(false);
         page.dispatch(Change::View(View::Lessons));
     });
@@ -110,13 +110,13 @@ fn header(page: &PageHandle, position: &Position, placement: Option<&Placement>)
             <div class="story-title">
                 <b>{ name }</b>
                 if let Some(placement) = placement {
-                    <span>{ count(Phrase::LessonPlace, placement.index, placement.count) }</span>
+                    <span>{ counter(Phrase::LessonPlace, placement.index, placement.count) }</span>
                 }
             </div>
             <div class="story-links">
-                if is_draft || page.parts.all() && page.parts.bar() {
+                if is_draft || page.parts.has_all() && page.parts.has_bar() {
                     <button type="button" class="text-button" title={lang.say(Strings::EditorOpen)}
-                        onclick={page.on(|page, _| page.edit_story())}>
+                        onclick={page.callback(|page, _| page.edit_story())}>
                         { lang.say(if is_draft { Strings::EditorReturn } else { Strings::EditorEdit }) }</button>
                 }
                 if has_course && !is_draft {
@@ -127,7 +127,7 @@ fn header(page: &PageHandle, position: &Position, placement: Option<&Placement>)
             if position.follows_script() {
                 <div class="steps-bar">
                     <ol>{ for (0..position.step_count).map(dot) }</ol>
-                    <span>{ count(place, current, position.step_count) }</span>
+                    <span>{ counter(step_phrase, current, position.step_count) }</span>
                     if content::is_takeaway(page, position) {
                         <b>{ lang.say(Phrase::LessonTakeaway) }</b>
                     }
@@ -146,12 +146,12 @@ fn send(page: &PageHandle, command: Command) {
     page.run.story().command(command);
     if matches!(command, Command::StartTask(_) | Command::Return) {
         // The selected monitor, event and tool belonged to the previous run.
-        page.dispatch(Change::Loaded);
+        page.dispatch(Change::RunLoaded);
     }
 }
 
 fn on_click(page: &PageHandle, command: Command) -> Callback<MouseEvent> {
-    page.on(move |page, _| send(page, command))
+    page.callback(move |page, _| send(page, command))
 }
 
 /// Answers the open question with a monitor, if that is one of its answers.
@@ -166,10 +166,10 @@ pub fn answer_with_monitor(page: &PageHandle, monitor: MonId) {
 /// Goes to the next step, as a clicker does. At an open question, it reveals the answer. At the end of a
 /// presentation, it opens the next lesson or story.
 pub fn next_step(page: &PageHandle) {
-    if !page.presents || !Position::of(page).is_end() {
+    if !page.is_presenting || !Position::from_page(page).is_end() {
         send(page, Command::Next);
     } else if let Some(story) = content::related_stories(page).first() {
-        page.tell(story);
+        page.open_built_in(story);
     } else {
         course::open_next(page);
     }

@@ -43,7 +43,7 @@ pub(super) fn Recorder(RecorderProps { position }: &RecorderProps) -> Html {
             save(&progress);
         } else if position.is_end()
             // An embedded story with no link to the Learn list stores nothing on the host site.
-            && (page.parts.bar() || page.run.story().has_questions())
+            && (page.parts.has_bar() || page.run.story().has_questions())
             && let Some(id) = course::entry_id(&page)
         {
             record_finished(&mut progress, &id);

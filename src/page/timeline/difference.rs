@@ -15,19 +15,19 @@ pub(super) fn DifferenceMarker() -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().redraws);
     let (node, run) = (use_node_ref(), &page.run);
-    let found = run.comparison(|comparison| Some((comparison.first_difference()?, comparison.end()))).flatten();
+    let difference = run.comparison(|comparison| Some((comparison.first_difference()?, comparison.end()))).flatten();
     // In a lesson, a difference that lies ahead could give an answer away.
-    let found =
-        found.filter(|(at, _)| !run.story().question_open() && (*at <= run.now() || !run.story().has_unanswered()));
-    use_element(&node, found, move |marker: Element| {
-        let (at, end) = found?;
+    let difference = difference
+        .filter(|(at, _)| !run.story().is_question_open() && (*at <= run.now() || !run.story().has_unanswered()));
+    use_element(&node, difference, move |marker: Element| {
+        let (at, end) = difference?;
         let style = marker.unchecked_into::<HtmlElement>().style();
         style.set_property("--per-mille", &(at.0 * 1_000 / end.0.max(1)).to_string()).ok()
     });
-    let Some((at, _)) = found else {
+    let Some((at, _)) = difference else {
         return Html::default();
     };
-    let onclick = page.on(move |page, _| {
+    let onclick = page.callback(move |page, _| {
         page.run.set_playing(false);
         page.run.go_to(at);
     });

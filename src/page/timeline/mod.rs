@@ -20,10 +20,10 @@ use yew::prelude::*;
 
 use super::state::{Axis, PageHandle, View, use_page, use_run};
 use difference::DifferenceMarker;
-use pointer::{Hands, Watches};
+use pointer::{Observers, TimelineController};
 
 /// With more lanes there is no room for their names.
-const MAX_LABELLED_LANES: usize = 10;
+const MAX_LABELED_LANES: usize = 10;
 
 /// Longer names do not fit beside the lanes with `mon.` in front.
 const MAX_FULL_NAME_CHARS: usize = 5;
@@ -40,33 +40,36 @@ pub struct TimelineProps {
 pub fn Timeline(props: &TimelineProps) -> Html {
     let page = use_page();
     use_run(&page.run, |run| run.revision().redraws);
-    let strip = use_node_ref();
-    let hands = use_mut_ref(|| None::<(Rc<Hands>, Watches)>);
+    let root = use_node_ref();
+    let controller = use_mut_ref(|| None::<(Rc<TimelineController>, Observers)>);
     {
-        let (page, strip, verdict) = (page.clone(), strip.clone(), props.verdict.clone());
+        let (page, root, verdict) = (page.clone(), root.clone(), props.verdict.clone());
         use_effect(move || {
-            let mut hands = hands.borrow_mut();
-            if hands.is_none() {
-                *hands = strip.cast().and_then(|strip| Hands::begin(&strip, page.run.clone(), page.ui.clone()));
+            let mut controller = controller.borrow_mut();
+            if controller.is_none() {
+                *controller =
+                    root.cast().and_then(|root| TimelineController::attach(&root, page.run.clone(), page.ui.clone()));
             }
-            if let Some((hands, _)) = &*hands {
-                hands.update(page.ui.clone(), &verdict);
+            if let Some((controller, _)) = &*controller {
+                controller.update(page.ui.clone(), &verdict);
             }
         });
     }
     let revision = page.run.revision();
-    let existing = page.run.scene().monitors.iter().filter(|mon| mon.exists()).count();
+    let monitor_count = page.run.scene().monitors.iter().filter(|mon| mon.exists()).count();
     let lanes = if page.run.is_recorded() { page.run.scene().monitors.len() } else { page.run.with_player(lane_count) };
-    let names = use_memo((revision.loads, revision.sources, page.selected, existing, lanes), |_| names(&page, lanes));
+    let names = use_memo((revision.loads, revision.sources, page.selected, monitor_count, lanes), |_| {
+        lane_labels(&page, lanes)
+    });
     // While a question is open, moving in time could reveal its answer.
-    let is_locked = page.run.story().question_open();
+    let is_locked = page.run.story().is_question_open();
     let (run_label, is_second) = (page.run_label(), page.run.is_second());
     let label = match &run_label {
         Some(run) => Phrase::CompareTimeline.with("timeline", Phrase::StripLabel).with("run", run),
         None => Phrase::StripLabel.into(),
     };
     html! {
-        <div class={classes!("strip", is_second.then_some("second"), is_locked.then_some("locked"))} ref={strip}>
+        <div class={classes!("strip", is_second.then_some("second"), is_locked.then_some("locked"))} ref={root}>
             if let Some(run) = &run_label {
                 <span class="run-name" aria-hidden="true">{ run }</span>
             }
@@ -98,17 +101,17 @@ pub fn has_phase_axis(page: &PageHandle) -> bool {
         && page.parts.has(Panel::Timeline)
         && !page.run.is_recorded()
         && !is_compared
-        && !page.presents
+        && !page.is_presenting
 }
 
-fn names(page: &PageHandle, lanes: usize) -> Html {
+fn lane_labels(page: &PageHandle, lanes: usize) -> Html {
     let scene = page.run.scene();
     let name = |id: MonId, name: &str| match name.len() {
         ..=MAX_FULL_NAME_CHARS => ["mon.", name].concat(),
         _ if page.run.is_recorded() => name.to_owned(),
         _ => page.run.with_player(|player| short_name(player, id)),
     };
-    let monitors = scene.monitors.iter().take(lanes).filter(|_| lanes <= MAX_LABELLED_LANES);
+    let monitors = scene.monitors.iter().take(lanes).filter(|_| lanes <= MAX_LABELED_LANES);
     let item = |mon: &MonScene| {
         let class = (page.selected == Some(mon.id)).then_some("sel");
         html! { <li {class}>{ mon.exists().then(|| name(mon.id, &mon.name)) }</li> }

@@ -53,7 +53,7 @@ pub fn SimulationBanner() -> Html {
         None => lang.owned(Phrase::CaseSimulation),
     };
     let report = page.case.report().filter(|_| belongs_to_case(page));
-    let back = page.on(|page, _: MouseEvent| {
+    let on_back = page.callback(|page, _: MouseEvent| {
         let is_imported = page.run.with_player(|player| player.scenario().origin != Origin::Written);
         if is_imported && !belongs_to_case(page) && !page.case.is_busy() {
             diagnose_run(page, None);
@@ -69,7 +69,7 @@ pub fn SimulationBanner() -> Html {
                     <span>{ lang.say(Phrase::CaseObserved) }</span><h2>{ &report.verdict }</h2>
                 </div>
             }
-            <button type="button" class="line" ref={button} onclick={back}>{ lang.say(Phrase::CaseBack) }</button>
+            <button type="button" class="line" ref={button} onclick={on_back}>{ lang.say(Phrase::CaseBack) }</button>
         </section>
     }
 }

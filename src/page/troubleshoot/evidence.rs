@@ -4,7 +4,7 @@ use monscope_core::view::wording::Phrase;
 use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use super::intake::{list, take_files, take_text};
+use super::intake::{collect_files, open_files, open_text};
 use crate::page::browser::use_element;
 use crate::page::state::case::{CaseChange, Cause, OpenCase, Submission};
 use crate::page::state::{Change, PageHandle, use_page};
@@ -31,16 +31,16 @@ pub(super) fn EvidenceForm(props: &EvidenceFormProps) -> Html {
     }
     let onsubmit = {
         let field = field.clone();
-        page.on(move |page, event: SubmitEvent| {
+        page.callback(move |page, event: SubmitEvent| {
             event.prevent_default();
             let text = field.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
-            take_text(page, &text);
+            open_text(page, &text);
             submitted.replace(text);
         })
     };
-    let onchange = page.on(|page, event: Event| {
+    let onchange = page.callback(|page, event: Event| {
         if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
-            take_files(page, input.files().as_ref().map(list).unwrap_or_default());
+            open_files(page, input.files().as_ref().map(collect_files).unwrap_or_default());
             // Otherwise choosing the same file again would do nothing.
             input.set_value("");
         }
@@ -64,9 +64,9 @@ pub(super) fn EvidenceForm(props: &EvidenceFormProps) -> Html {
 pub(super) fn section(page: &PageHandle, open: &OpenCase) -> Html {
     let evidence = &open.evidence;
     // File names can identify a cluster.
-    let is_listed = evidence.is_users() && !page.case.is_anonymous;
+    let is_listed = evidence.is_from_user() && !page.case.is_anonymous;
     let files = evidence.files.iter().enumerate().filter(|_| is_listed);
-    let (title, hint) = match evidence.is_users() {
+    let (title, hint) = match evidence.is_from_user() {
         true => (Phrase::CaseEvidence, Phrase::CaseEvidenceHint),
         false => (Phrase::CaseOwnEvidence, Phrase::CaseOwnEvidenceHint),
     };
@@ -87,7 +87,7 @@ pub(super) fn section(page: &PageHandle, open: &OpenCase) -> Html {
 
 fn row(page: &PageHandle, files: &[File], index: usize, file: &File) -> Html {
     let files = files.to_vec();
-    let onclick = page.on(move |page, _: MouseEvent| {
+    let onclick = page.callback(move |page, _: MouseEvent| {
         let mut rest = files.clone();
         rest.remove(index);
         let change = if rest.is_empty() { CaseChange::Close } else { Submission::new(Cause::Removed, rest).into() };
@@ -116,7 +116,7 @@ pub(super) fn outcome(page: &PageHandle, open: &OpenCase) -> Html {
         _ => return Html::default(),
     };
     let files = [previous, &evidence.files].concat();
-    let merge = page.on(move |page, _: MouseEvent| {
+    let merge = page.callback(move |page, _: MouseEvent| {
         page.dispatch(Change::Case(Submission::new(Cause::Added(0), files.clone()).into()));
     });
     html! {

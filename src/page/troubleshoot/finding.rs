@@ -10,8 +10,8 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::parts::steps;
-use crate::page::browser::{into_sight, scripts};
-use crate::page::stage::svg::known_mark;
+use crate::page::browser::{scripts, scroll_into_view};
+use crate::page::stage::svg::provenance_mark;
 use crate::page::state::PageHandle;
 use crate::page::widgets::with_code;
 
@@ -35,27 +35,27 @@ fn severity(entry: &Entry, lang: Lang) -> Html {
 
 fn entry(page: &PageHandle, entry: &Entry) -> Html {
     let lang = page.lang;
-    let known = match entry.confidence {
+    let certainty = match entry.confidence {
         Confidence::Observed => Known::InLog,
         Confidence::Inferred => Known::Concluded,
         _ => Known::Unknown,
     };
-    let show = entry.at().map(|at| {
-        let onclick = page.on(move |page, event: MouseEvent| {
+    let show_button = entry.at().map(|at| {
+        let onclick = page.callback(move |page, event: MouseEvent| {
             page.run.set_playing(false);
             page.run.go_to(at);
             // On a narrow page the stage is below the report.
             let root = event.target_dyn_into::<Element>().and_then(|button| button.closest(".monscope").ok()?);
-            root.and_then(|root| root.query_selector(".stage").ok()?).iter().for_each(into_sight);
+            root.and_then(|root| root.query_selector(".stage").ok()?).iter().for_each(scroll_into_view);
         });
         html! { <button type="button" class="link" {onclick}>{ lang.say(Phrase::DiagnosisShow) }</button> }
     });
     html! {
         <li>
             <div class="finding-title">
-                { known_mark(known, None) }
+                { provenance_mark(certainty, None) }
                 <p class={entry.severity.map(|_| "strong")}>{ with_code(&entry.title) }</p>
-                { show }
+                { show_button }
             </div>
             <p class="dim">
                 { severity(entry, lang) }{ entry.confidence.label(lang) }
@@ -73,16 +73,16 @@ fn entry(page: &PageHandle, entry: &Entry) -> Html {
 
 /// Renders links to the related story and lesson, which open in a new tab so that the report stays open. Returns `None`
 /// if a bundler has renamed the page's files.
-fn learn_more(more: &LearnMore, lang: Lang) -> Option<Html> {
+fn learn_more(links: &LearnMore, lang: Lang) -> Option<Html> {
     let (folder, tag) = (scripts::site_folder()?, lang.tag());
-    let lesson = LessonPath { course: "course/".to_owned(), name: more.lesson.clone(), language: tag.to_owned() };
-    let link = |name: &str, value: &str, words: Phrase| {
+    let lesson = LessonPath { course: "course/".to_owned(), name: links.lesson.clone(), language: tag.to_owned() };
+    let link = |name: &str, value: &str, label: Phrase| {
         let href = format!("{folder}index.html#{name}={value}&lang={tag}");
-        html! { <a {href} target="_blank" rel="noopener">{ lang.say(words) }</a> }
+        html! { <a {href} target="_blank" rel="noopener">{ lang.say(label) }</a> }
     };
     Some(html! {
         <p>
-            { link("scenario", &format!("{}&notes=wait", more.story), Phrase::CaseWatchStory) }
+            { link("scenario", &format!("{}&notes=wait", links.story), Phrase::CaseWatchStory) }
             { " · " }
             { link("src", &lesson.url(), Phrase::CaseTakeLesson) }
         </p>

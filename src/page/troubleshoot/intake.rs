@@ -14,28 +14,28 @@ use crate::page::state::case::{CaseChange, Cause, Submission};
 use crate::page::state::{Change, Notice, PageHandle, View};
 
 /// Opens files or text that were dropped or pasted on the page.
-pub fn take(page: &PageHandle, data: &DataTransfer) {
+pub fn open_transfer(page: &PageHandle, data: &DataTransfer) {
     match data.files().filter(|files| files.length() > 0) {
-        Some(files) => take_files(page, list(&files)),
-        None => data.get_data("text/plain").iter().filter(|it| !it.is_empty()).for_each(|it| take_text(page, it)),
+        Some(files) => open_files(page, collect_files(&files)),
+        None => data.get_data("text/plain").iter().filter(|it| !it.is_empty()).for_each(|it| open_text(page, it)),
     }
 }
 
-pub(super) fn list(files: &FileList) -> Vec<File> {
+pub(super) fn collect_files(files: &FileList) -> Vec<File> {
     (0..files.length()).filter_map(|index| files.get(index)).collect()
 }
 
-pub(super) fn take_text(page: &PageHandle, text: &str) {
-    if open_if_written(page, text) {
+pub(super) fn open_text(page: &PageHandle, text: &str) {
+    if try_open_scenario(page, text) {
         return;
     }
-    let known = known_files(page);
+    let existing = known_files(page);
     let name = |number: u64| Phrase::CasePasted.with("number", number).text(page.lang);
-    let name = (1..).map(name).find(|name| known.iter().all(|file| file.name() != *name)).unwrap_or_default();
+    let name = (1..).map(name).find(|name| existing.iter().all(|file| file.name() != *name)).unwrap_or_default();
     submit(page, text_file(&name, text).into_iter().collect());
 }
 
-pub(super) fn take_files(page: &PageHandle, files: Vec<File>) {
+pub(super) fn open_files(page: &PageHandle, files: Vec<File>) {
     let page = page.clone();
     spawn_local(async move {
         // Only the worker reads large files, because the page's memory never shrinks.
@@ -45,7 +45,7 @@ pub(super) fn take_files(page: &PageHandle, files: Vec<File>) {
             _ => None,
         };
         let text = text.and_then(|text| text.as_string()).filter(|text| !text.contains(char::REPLACEMENT_CHARACTER));
-        if !text.is_some_and(|text| open_if_written(&page, &text)) {
+        if !text.is_some_and(|text| try_open_scenario(&page, &text)) {
             submit(&page, files);
         }
     });
@@ -56,45 +56,45 @@ pub(super) fn text_file(name: &str, text: &str) -> Option<File> {
 }
 
 /// Opens `text` without waiting for the worker if it is a valid, non-imported scenario. Returns whether it did.
-fn open_if_written(page: &PageHandle, text: &str) -> bool {
+fn try_open_scenario(page: &PageHandle, text: &str) -> bool {
     let scenario = read(text).ok().filter(|scenario| scenario.origin == Origin::Written);
     page.editor.set_source(scenario.is_some().then(|| text.to_owned()));
     scenario.map(|scenario| open_scenario(page, scenario, Vec::new())).is_some()
 }
 
 pub(super) fn open_scenario(page: &PageHandle, mut scenario: Scenario, remarks: Vec<String>) {
-    let (at, notice) = opened(&mut scenario, page.lang);
+    let (at, notice) = prepare_document(&mut scenario, page.lang);
     let mut lines = notice.map_or_else(Vec::new, |notice| notice.lines);
     lines.extend(remarks.into_iter().map(Line::plain));
     page.run.show_recording(None);
     page.open(scenario, at);
     page.dispatch(Change::Case(CaseChange::Finish(Vec::new())));
-    page.dispatch(Change::Say((!lines.is_empty()).then_some(Notice { bad: false, lines })));
+    page.dispatch(Change::Notice((!lines.is_empty()).then_some(Notice { is_error: false, lines })));
 }
 
 /// The user's evidence, including what is still being read.
-fn users_files(page: &PageHandle) -> &[File] {
+fn user_files(page: &PageHandle) -> &[File] {
     let open = page.case.open.as_ref().map(|open| &open.evidence);
-    let latest = page.case.pending.as_ref().or(open).filter(|evidence| evidence.is_users());
+    let latest = page.case.pending.as_ref().or(open).filter(|evidence| evidence.is_from_user());
     latest.map_or(&[], |evidence| &evidence.files)
 }
 
 /// Returns the files to add new evidence to. Empty, which starts a new case, unless the current case is in view.
 fn known_files(page: &PageHandle) -> &[File] {
-    if page.view == View::Troubleshoot || is_simulating(page) { users_files(page) } else { &[] }
+    if page.view == View::Troubleshoot || is_simulating(page) { user_files(page) } else { &[] }
 }
 
-fn submit(page: &PageHandle, new: Vec<File>) {
+fn submit(page: &PageHandle, new_files: Vec<File>) {
     let is_same =
         |a: &File, b: &File| (a.name(), a.size(), a.last_modified()) == (b.name(), b.size(), b.last_modified());
-    let known = known_files(page);
-    let submission = if known.is_empty() {
-        Submission::new(Cause::NewCase, new)
+    let existing = known_files(page);
+    let submission = if existing.is_empty() {
+        Submission::new(Cause::NewCase, new_files)
     } else {
         let mut files: Vec<File> =
-            known.iter().filter(|file| !new.iter().any(|it| is_same(it, file))).cloned().collect();
+            existing.iter().filter(|file| !new_files.iter().any(|it| is_same(it, file))).cloned().collect();
         let cause = Cause::Added(files.len());
-        files.extend(new);
+        files.extend(new_files);
         Submission::new(cause, files)
     };
     page.dispatch(Change::Case(submission.into()));
@@ -102,16 +102,16 @@ fn submit(page: &PageHandle, new: Vec<File>) {
 
 /// Returns the instant at which to open a document, and any remarks about it. An imported cluster opens in the state
 /// that Ceph printed.
-pub fn opened(scenario: &mut Scenario, lang: Lang) -> (Time, Option<Notice>) {
+pub fn prepare_document(scenario: &mut Scenario, lang: Lang) -> (Time, Option<Notice>) {
     let remarks = scenario.remarks();
     let at = as_printed(scenario).map(|(at, _)| at);
-    let mut lines: Vec<Line> = remarks.iter().map(|said| Line::plain(said.text(lang))).collect();
+    let mut lines: Vec<Line> = remarks.iter().map(|remark| Line::plain(remark.text(lang))).collect();
     let engine = scenario.engine.unwrap_or(ENGINE);
     if engine != ENGINE {
         let phrase = if engine > ENGINE { Phrase::NoticeNewer } else { Phrase::NoticeOlder };
         lines.push(lang.plain(phrase));
     }
-    let notice = (!lines.is_empty()).then_some(Notice { bad: false, lines });
+    let notice = (!lines.is_empty()).then_some(Notice { is_error: false, lines });
     let is_new = matches!(scenario.origin, Origin::Ceph { .. }) && scenario.engine.is_none();
     (at.unwrap_or(if is_new { NO_LEADER_AT } else { Time::ZERO }), notice)
 }

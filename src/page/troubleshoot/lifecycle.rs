@@ -12,7 +12,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::AbortController;
 use yew::prelude::*;
 
-use super::intake::{open_scenario, opened, text_file};
+use super::intake::{open_scenario, prepare_document, text_file};
 use super::{local_files, storage};
 use crate::page::browser::{now_ms, scripts};
 use crate::page::state::case::{CaseChange, Cause, OpenCase, Shared, Submission};
@@ -24,7 +24,7 @@ const PROGRESS_INTERVAL_MS: f64 = 200.0;
 /// Keeps the case in sync with the rest of the page. Called once, by `App`.
 #[hook]
 pub fn use_case(page: &PageHandle, standalone: bool) {
-    use_arrivals(page, standalone);
+    use_automatic_cases(page, standalone);
     use_worker(page, standalone);
     use_stage(page);
     let state = &page.case;
@@ -40,7 +40,7 @@ pub fn use_case(page: &PageHandle, standalone: bool) {
 
 /// Opens the cases that the user does not submit: the CLI's files, imported documents and the case before a reload.
 #[hook]
-fn use_arrivals(page: &PageHandle, standalone: bool) {
+fn use_automatic_cases(page: &PageHandle, standalone: bool) {
     let token = use_memo((), |()| standalone.then(local_files::token).flatten());
     let is_first = use_mut_ref(|| true);
     let page = page.clone();
@@ -65,7 +65,7 @@ fn use_arrivals(page: &PageHandle, standalone: bool) {
             saved.restore(&page);
         } else if let Some(keeps_run) = keeps_run {
             diagnose_run(&page, text);
-            if !keeps_run && page.parts.all() && page.run.with_player(|player| opens_report(player.scenario())) {
+            if !keeps_run && page.parts.has_all() && page.run.with_player(|player| opens_report(player.scenario())) {
                 page.dispatch(Change::View(View::Troubleshoot));
             }
         }
@@ -91,8 +91,8 @@ pub(super) fn diagnose_run(page: &PageHandle, text: Option<Rc<str>>) {
 #[hook]
 fn use_worker(page: &PageHandle, standalone: bool) {
     // The page's state can change while a job runs, so the job reads the latest handle.
-    let latest = use_mut_ref(|| page.clone());
-    latest.replace(page.clone());
+    let latest_page = use_mut_ref(|| page.clone());
+    latest_page.replace(page.clone());
     let controller = use_memo(page.case.pending.clone(), |_| AbortController::new().ok());
     {
         let controller = controller.clone();
@@ -103,7 +103,10 @@ fn use_worker(page: &PageHandle, standalone: bool) {
     use_effect_with(page.case.pending.clone(), move |pending| {
         let is_current = Rc::new(Cell::new(true));
         if let Some((submission, controller)) = pending.clone().zip(controller.as_ref().clone()) {
-            spawn_local(Task { page: latest, submission, is_current: is_current.clone(), standalone }.run(controller));
+            spawn_local(
+                DiagnosisTask { page: latest_page, submission, is_current: is_current.clone(), standalone }
+                    .run(controller),
+            );
         }
         move || {
             is_current.set(false);
@@ -113,7 +116,7 @@ fn use_worker(page: &PageHandle, standalone: bool) {
 }
 
 #[derive(Clone)]
-struct Task {
+struct DiagnosisTask {
     page: Rc<RefCell<PageHandle>>,
     submission: Shared<Submission>,
     /// Cleared when another submission replaces this one, or the element is removed.
@@ -121,7 +124,7 @@ struct Task {
     standalone: bool,
 }
 
-impl Task {
+impl DiagnosisTask {
     fn page(&self) -> Option<PageHandle> {
         self.is_current.get().then(|| self.page.borrow().clone())
     }
@@ -149,7 +152,7 @@ impl Task {
         };
         match scripts::run_job(job, self.submission.files.clone(), page.lang, &controller, on_progress).await {
             Some(Response::Diagnosed(outcome)) => self.finish(outcome).await,
-            _ => self.refuse(vec![page.lang.owned(Phrase::CaseNoWorker)]),
+            _ => self.reject(vec![page.lang.owned(Phrase::CaseNoWorker)]),
         }
     }
 
@@ -168,27 +171,27 @@ impl Task {
             }
             Outcome::Scenario { text, remarks } => match read(&text) {
                 Ok(scenario) => open_scenario(&page, scenario, remarks),
-                Err(error) => self.refuse(vec![error.text(page.lang)]),
+                Err(error) => self.reject(vec![error.text(page.lang)]),
             },
-            Outcome::Refused(errors) => self.refuse(errors),
+            Outcome::Refused(errors) => self.reject(errors),
         }
     }
 
     fn show_report(&self, page: &PageHandle) {
         if page.view != View::Troubleshoot && !self.submission.is_automatic() {
-            page.dispatch(Change::Say(None));
+            page.dispatch(Change::Notice(None));
             page.dispatch(Change::View(View::Troubleshoot));
         }
     }
 
     /// Reports why the evidence was rejected. Outside Troubleshoot, the run stays on screen with a notice.
-    fn refuse(&self, errors: Vec<String>) {
+    fn reject(&self, errors: Vec<String>) {
         let Some(page) = self.page() else { return };
         if page.view == View::Troubleshoot {
             return page.dispatch(Change::Case(CaseChange::Finish(errors)));
         }
         let lines = errors.iter().map(|error| code_as_strong(error)).chain([page.lang.plain(Phrase::NoticeBad)]);
-        page.dispatch(Change::Say(Some(Notice { bad: true, lines: lines.collect() })));
+        page.dispatch(Change::Notice(Some(Notice { is_error: true, lines: lines.collect() })));
         page.dispatch(Change::Case(CaseChange::Finish(Vec::new())));
     }
 }
@@ -206,14 +209,14 @@ fn code_as_strong(text: &str) -> Line {
 #[hook]
 fn use_stage(page: &PageHandle) {
     // The case that was shown last, and the position in its recording.
-    let shown = use_mut_ref(|| None::<Shared<OpenCase>>);
+    let shown_case = use_mut_ref(|| None::<Shared<OpenCase>>);
     let position = use_memo(page.case.open.clone(), |_| Cell::new(None::<Time>));
     let page = page.clone();
     let open = page.case.open.clone().filter(|_| page.view == View::Troubleshoot);
     use_effect_with((open, page.case.is_anonymous), move |(open, _)| {
         let run = page.run.clone();
         let tracker = open.as_ref().map(|open| {
-            let is_new = shown.replace(Some(open.clone())).as_ref() != Some(open);
+            let is_new = shown_case.replace(Some(open.clone())).as_ref() != Some(open);
             load_scenario(&page, is_new && !open.evidence.is_automatic() || page.case.simulation.is_some());
             run.show_recording(page.case.recording().cloned());
             position.get().filter(|_| run.is_recorded()).into_iter().for_each(|at| run.go_to(at));
@@ -237,7 +240,7 @@ fn load_scenario(page: &PageHandle, is_outdated: bool) {
     let is_loaded = variant.keys.contains(&page.run.with_player(|player| cluster_key(player.scenario())));
     let text = variant.scenario.as_ref().filter(|_| is_outdated || !is_loaded);
     if let Some(mut scenario) = text.and_then(|text| read(text).ok()) {
-        let (at, _) = opened(&mut scenario, page.lang);
+        let (at, _) = prepare_document(&mut scenario, page.lang);
         page.run.replace(scenario);
         page.run.go_to(at);
         page.dispatch(Change::Case(CaseChange::ScenarioLoaded));

@@ -6,7 +6,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{File, Response, window};
 
-use super::intake::take_files;
+use super::intake::open_files;
 use crate::page::state::case::CaseChange;
 use crate::page::state::{Change, PageHandle};
 
@@ -24,7 +24,7 @@ pub(super) fn open(page: &PageHandle, token: String) {
     let page = page.clone();
     spawn_local(async move {
         match download(&token).await {
-            Ok(files) if !files.is_empty() => take_files(&page, files),
+            Ok(files) if !files.is_empty() => open_files(&page, files),
             failed => {
                 let message = failed.err().and_then(|error| error.as_string());
                 let message = message.unwrap_or_else(|| page.lang.owned(Phrase::CaseNoServer));

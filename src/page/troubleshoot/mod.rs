@@ -22,7 +22,7 @@ use super::state::{Change, PageHandle, View, use_page};
 use super::widgets::{focus, icon_button};
 use crate::page::widgets::with_code;
 pub use banner::{SimulationBanner, belongs_to_case, is_simulating, is_users_cluster};
-pub use intake::{opened, take};
+pub use intake::{open_transfer, prepare_document};
 pub use lifecycle::{opens_report, use_case};
 
 /// The text column: the symptoms, or the report once there is evidence.
@@ -30,7 +30,7 @@ pub use lifecycle::{opens_report, use_case};
 pub fn Troubleshoot() -> Html {
     let page = &use_page();
     // Hide the start screen while a case loads automatically, or it would flash briefly.
-    let is_arriving = page.case.is_downloading || page.case.pending.as_ref().is_some_and(|it| it.is_automatic());
+    let is_loading = page.case.is_downloading || page.case.pending.as_ref().is_some_and(|it| it.is_automatic());
     let (root, is_open) = (use_node_ref(), page.case.open.is_some());
     let was_open = use_mut_ref(|| is_open);
     use_element(&root, is_open, move |root: Element| {
@@ -41,8 +41,8 @@ pub fn Troubleshoot() -> Html {
     });
     html! {
         <div class="troubleshoot" ref={root}>
-            if !page.parts.bar() {
-                <button type="button" class="line case-close" onclick={page.press(Change::View(View::Run))}>
+            if !page.parts.has_bar() {
+                <button type="button" class="line case-close" onclick={page.on_click(Change::View(View::Run))}>
                     { page.lang.say(Phrase::PageClose) }
                 </button>
             }
@@ -52,7 +52,7 @@ pub fn Troubleshoot() -> Html {
             </div>
             if page.case.open.is_some() {
                 <report::Report />
-            } else if !is_arriving {
+            } else if !is_loading {
                 <start::Start />
             }
         </div>
@@ -72,7 +72,7 @@ fn progress(page: &PageHandle) -> Html {
         // Announcing every update would drown out everything else.
         <div class="case-notice" aria-live="off">
             <p>{ text.text(page.lang) }</p>
-            <button type="button" class="line" onclick={page.press(Change::Case(CaseChange::Stop))}>
+            <button type="button" class="line" onclick={page.on_click(Change::Case(CaseChange::Stop))}>
                 { page.lang.say(Phrase::CaseStop) }
             </button>
         </div>
@@ -83,7 +83,7 @@ fn errors(page: &PageHandle) -> Html {
     if page.case.errors.is_empty() {
         return Html::default();
     }
-    let dismiss = page.press(Change::Case(CaseChange::DismissErrors));
+    let dismiss = page.on_click(Change::Case(CaseChange::DismissErrors));
     html! {
         <div class="case-notice failed">
             <div>

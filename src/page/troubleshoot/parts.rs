@@ -29,7 +29,7 @@ fn commands(commands: &[String]) -> Html {
 }
 
 /// The script that collects evidence, for the chosen deployment method.
-pub(super) fn collection(page: &PageHandle) -> Html {
+pub(super) fn collection_section(page: &PageHandle) -> Html {
     let (lang, mut install) = (page.lang, Install::default());
     install.method = page.case.method();
     install.namespace = page.case.variant().and_then(rook_namespace);
@@ -51,7 +51,7 @@ pub(super) fn collection(page: &PageHandle) -> Html {
 }
 
 /// Renders the selector for the deployment method, which determines the suggested commands.
-pub(super) fn method_choice(page: &PageHandle) -> Html {
+pub(super) fn method_selector(page: &PageHandle) -> Html {
     let name = |method| match method {
         Method::Cephadm => "cephadm",
         Method::Rook => "Rook",
@@ -60,7 +60,8 @@ pub(super) fn method_choice(page: &PageHandle) -> Html {
         _ => page.lang.say(Phrase::DiagnosisPackages),
     };
     let chosen = Method::ALL.iter().position(|method| *method == page.case.method()).unwrap_or_default();
-    let choose = page.on(|page, index: usize| page.dispatch(Change::Case(CaseChange::Method(Method::ALL[index]))));
+    let choose =
+        page.callback(|page, index: usize| page.dispatch(Change::Case(CaseChange::Method(Method::ALL[index]))));
     let label = page.lang.say(Phrase::CaseMethod);
     let names = Method::ALL.map(|method| name(method).to_owned());
     html! { <label class="method">{ label }{ select("", label, names, chosen, choose) }</label> }

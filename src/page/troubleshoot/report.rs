@@ -11,13 +11,13 @@ use web_sys::{Element, window};
 use yew::prelude::*;
 
 use super::banner::simulate;
-use super::parts::{CopyButton, collection, method_choice, steps};
+use super::parts::{CopyButton, collection_section, method_selector, steps};
 use super::{evidence, finding};
-use crate::page::browser::{into_sight, use_element};
+use crate::page::browser::{scroll_into_view, use_element};
 use crate::page::panels::recorded_log::RecordedLog;
 use crate::page::state::case::{CaseChange, OpenCase};
 use crate::page::state::{Change, PageHandle, use_page};
-use crate::page::widgets::{blocks, choice, focus, with_code};
+use crate::page::widgets::{blocks, focus, toggle_group, with_code};
 
 #[component]
 pub(super) fn Report() -> Html {
@@ -42,7 +42,7 @@ pub(super) fn Report() -> Html {
             if is_requested || root.closest(".monscope:focus-within").is_ok_and(|page| page.is_some()) {
                 // The report may be hidden until the next render.
                 spawn_local(async move {
-                    root.query_selector(".case-head").ok().flatten().iter().for_each(into_sight);
+                    root.query_selector(".case-head").ok().flatten().iter().for_each(scroll_into_view);
                     focus(root.query_selector("h2").ok().flatten());
                 });
             }
@@ -55,7 +55,7 @@ pub(super) fn Report() -> Html {
     let has_log = page.case.recording().is_some_and(|recording| recording.has_duration());
     let is_log = has_log && *shows_log;
     let tabs = [(false, lang.say(Phrase::CaseReportTab)), (true, lang.say(Phrase::CaseLogTab))];
-    let choose = page.on(move |page, log: bool| {
+    let choose = page.callback(move |page, log: bool| {
         shows_log.set(log);
         if !log {
             page.dispatch(Change::Select(None));
@@ -65,7 +65,7 @@ pub(super) fn Report() -> Html {
         <section class="case" part="diagnosis" aria-label={lang.say(Phrase::DiagnosisTitle)} ref={root.clone()}>
             <div class="case-head">
                 <p class="dim">{ evidence::outcome(page, open) }<span>{ &variant.summary }</span></p>
-                if has_log { { choice(&tabs, is_log, &choose) } }
+                if has_log { { toggle_group(&tabs, is_log, &choose) } }
             </div>
             <div class={classes!("case-report", is_log.then_some("behind-log"))}>
                 { body(page, open, variant, report) }
@@ -111,12 +111,12 @@ fn body(page: &PageHandle, open: &OpenCase, variant: &Variant, report: &CaseRepo
             { paragraphs(&variant.warnings, "case-warning") }
             <div class="case-row case-section">
                 { heading(first_heading) }
-                { method_choice(page) }
+                { method_selector(page) }
             </div>
             { finding::list(page, &report.findings) }
             if !report.next.is_empty() {
                 if !report.findings.is_empty() { { heading(Strings::CaseCollectTitle) } }
-                { collection(page) }
+                { collection_section(page) }
             }
             if let Some(plan) = &report.restart_plan {
                 if !report.findings.is_empty() { { heading(Phrase::ReportRestartPlan) } }
@@ -170,7 +170,7 @@ fn simulations(page: &PageHandle, variant: &Variant, report: &CaseReport) -> Htm
             <li class="case-row">
                 <p><b>{ &simulation.label }</b><br />{ simulation.result.clone() }</p>
                 <button type="button" class={if simulation.kind == SimulationKind::Fix { "solid" } else { "line" }}
-                    aria-label={label} onclick={page.on(move |page, _| simulate(page, &chosen))}>{ text }</button>
+                    aria-label={label} onclick={page.callback(move |page, _| simulate(page, &chosen))}>{ text }</button>
             </li>
         }
     };
@@ -201,37 +201,37 @@ fn guide(guide: &Guide) -> Html {
 fn actions(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Html {
     let lang = page.lang;
     let is_anonymous = page.case.is_anonymous;
-    let field = root.clone();
-    let add = move |_| focus(field.cast::<Element>().and_then(|root| root.query_selector("textarea").ok()?));
+    let form_root = root.clone();
+    let focus_form = move |_| focus(form_root.cast::<Element>().and_then(|root| root.query_selector("textarea").ok()?));
     // Show the real names in a notice, which is neither copied nor printed with the report.
     let report_root = root.clone();
-    let show_names = page.on(move |page, _: MouseEvent| {
+    let show_names = page.callback(move |page, _: MouseEvent| {
         let names = page.case.open.as_ref().map_or("", |open| real_names(&open.case));
         page.notify(false, Strings::RealNames.with("names", names).line(page.lang));
         // On a phone, notices are above the report. Scroll there once the notice has been rendered.
         let app = report_root.cast::<Element>().and_then(|root| root.closest(".monscope").ok()?);
-        spawn_local(
-            async move { app.and_then(|app| app.query_selector(".notices").ok()?).iter().for_each(into_sight) },
-        );
+        spawn_local(async move {
+            app.and_then(|app| app.query_selector(".notices").ok()?).iter().for_each(scroll_into_view)
+        });
     });
     let has_names = page.case.open.as_ref().is_some_and(|open| !real_names(&open.case).is_empty());
     let print = |_| window().iter().for_each(|window| _ = window.print());
     html! {
         <div class="case-actions">
-            if page.case.open.as_ref().is_some_and(|open| open.evidence.is_users()) {
-                <button type="button" class="line" onclick={add}>{ lang.say(Phrase::CaseAddEvidence) }</button>
+            if page.case.open.as_ref().is_some_and(|open| open.evidence.is_from_user()) {
+                <button type="button" class="line" onclick={focus_form}>{ lang.say(Phrase::CaseAddEvidence) }</button>
             }
             <CopyButton text={report.markdown.clone()} label={Phrase::CaseCopyMarkdown} class="line" />
             <button type="button" class={if is_anonymous { "solid" } else { "line" }}
                 aria-pressed={is_anonymous.to_string()} title={lang.say(Phrase::CaseAnonymizeTip)}
-                onclick={page.press(Change::Case(CaseChange::Anonymize(!is_anonymous)))}>
+                onclick={page.on_click(Change::Case(CaseChange::Anonymize(!is_anonymous)))}>
                 { lang.say(Phrase::CaseAnonymize) }
             </button>
             if is_anonymous && has_names {
                 <button type="button" class="line" onclick={show_names}>{ lang.say(Strings::CaseShowNames) }</button>
             }
             <button type="button" class="line" onclick={print}>{ lang.say(Phrase::CasePrint) }</button>
-            <button type="button" class="line" onclick={page.press(Change::Case(CaseChange::Close))}>
+            <button type="button" class="line" onclick={page.on_click(Change::Case(CaseChange::Close))}>
                 { lang.say(Phrase::CaseNew) }
             </button>
         </div>
@@ -244,8 +244,8 @@ fn open_quotes_for_printing(root: &Element) -> Option<[EventListener; 2]> {
     let listen = |event: &'static str, selector: &'static str, is_open: bool| {
         let root = root.clone();
         EventListener::new(&window, event, move |_| {
-            let Ok(found) = root.query_selector_all(selector) else { return };
-            for details in (0..found.length()).filter_map(|index| found.item(index)?.dyn_into::<Element>().ok()) {
+            let Ok(nodes) = root.query_selector_all(selector) else { return };
+            for details in (0..nodes.length()).filter_map(|index| nodes.item(index)?.dyn_into::<Element>().ok()) {
                 ["open", "data-printing"]
                     .iter()
                     .for_each(|name| _ = details.toggle_attribute_with_force(name, is_open));

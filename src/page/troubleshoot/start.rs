@@ -6,7 +6,7 @@ use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
 use super::evidence::EvidenceForm;
-use super::parts::{collection, method_choice};
+use super::parts::{collection_section, method_selector};
 use crate::page::state::case::{CaseChange, Cause, Submission};
 use crate::page::state::{Change, PageHandle, use_page};
 use crate::page::widgets::with_code;
@@ -15,7 +15,7 @@ use crate::page::widgets::with_code;
 pub(super) fn Start() -> Html {
     let page = &use_page();
     let lang = page.lang;
-    let reopen = page.press(Change::Case(CaseChange::Reopen));
+    let reopen = page.on_click(Change::Case(CaseChange::Reopen));
     html! {
         <section class="case-start" aria-label={lang.say(Phrase::TroubleshootTitle)}>
             <h2 tabindex="-1">{ lang.say(Phrase::CaseStartTitle) }</h2>
@@ -24,9 +24,9 @@ pub(super) fn Start() -> Html {
             }
             <div class="case-row">
                 <h3>{ lang.say(Strings::CaseCollectTitle) }</h3>
-                { method_choice(page) }
+                { method_selector(page) }
             </div>
-            { collection(page) }
+            { collection_section(page) }
             <h3>{ lang.say(Phrase::CaseStartPaste) }</h3>
             <EvidenceForm rows={7} />
             <h3>{ lang.say(Strings::CaseExamples) }</h3>
@@ -39,7 +39,7 @@ fn symptom(page: &PageHandle, symptom: Symptom) -> Html {
     let lang = page.lang;
     let title = lang.say(symptom.title());
     let label = Phrase::CaseExampleOf.with("symptom", title.replace('`', "")).text(lang);
-    let onclick = page.on(move |page, _: MouseEvent| {
+    let onclick = page.callback(move |page, _: MouseEvent| {
         page.dispatch(Change::Case(Submission::new(Cause::Example(symptom), Vec::new()).into()));
     });
     html! {

@@ -23,7 +23,7 @@ const OPTIONS_KEY: &str = "monscope-case-options";
 const VERSION_PREFIX: &str = "v1:";
 
 #[derive(Default, Serialize, Deserialize)]
-pub(super) struct Saved {
+pub(super) struct SavedCase {
     /// The keys of the case's scenarios.
     pub keys: Vec<String>,
     example: Option<Symptom>,
@@ -32,7 +32,7 @@ pub(super) struct Saved {
     files: Vec<(String, f64, Vec<u8>)>,
 }
 
-impl Saved {
+impl SavedCase {
     pub fn restore(self, page: &PageHandle) {
         let dispatch = |change| page.dispatch(Change::Case(change));
         if self.files.is_empty() && self.example.is_none() {
@@ -55,7 +55,7 @@ impl Saved {
     }
 }
 
-pub(super) fn load() -> Option<Saved> {
+pub(super) fn load() -> Option<SavedCase> {
     read(EVIDENCE_KEY)
 }
 
@@ -63,7 +63,7 @@ pub(super) fn load() -> Option<Saved> {
 pub(super) async fn save(evidence: &Submission, case: &Case, is_current: &Cell<bool>) -> bool {
     let example = if let Cause::Example(symptom) = evidence.cause { Some(symptom) } else { None };
     let keys = [&case.named.keys[..], &case.anonymous.keys].concat();
-    let mut saved = Saved { keys, example, is_document: evidence.cause == Cause::Document, files: Vec::new() };
+    let mut saved = SavedCase { keys, example, is_document: evidence.cause == Cause::Document, files: Vec::new() };
     // This replaces the previous case even if the files do not fit.
     write(EVIDENCE_KEY, &saved);
     if let Some(masked) = masked_files(case) {

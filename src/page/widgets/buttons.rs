@@ -10,18 +10,22 @@ use crate::page::browser::{Icon, icon};
 pub fn icon_button(icon: Icon, name: &str, onclick: Callback<MouseEvent>) -> Html {
     html! {
         <button type="button" class="icon-only" aria-label={name.to_owned()} title={name.to_owned()} {onclick}>
-            { icon.node() }
+            { icon.view() }
         </button>
     }
 }
 
 /// Renders a row of mutually exclusive toggle buttons.
-pub fn choice<T: Copy + PartialEq + 'static>(options: &[(T, &'static str)], on: T, choose: &Callback<T>) -> Html {
-    let option = |(value, words): &(T, &'static str)| {
-        let (value, is_on) = (*value, *value == on);
+pub fn toggle_group<T: Copy + PartialEq + 'static>(
+    options: &[(T, &'static str)],
+    selected: T,
+    on_select: &Callback<T>,
+) -> Html {
+    let option = |(value, label): &(T, &'static str)| {
+        let (value, is_selected) = (*value, *value == selected);
         html! {
-            <button type="button" class={is_on.then_some("on")} aria-pressed={is_on.to_string()}
-                onclick={choose.reform(move |_: MouseEvent| value)}>{ *words }</button>
+            <button type="button" class={is_selected.then_some("on")} aria-pressed={is_selected.to_string()}
+                onclick={on_select.reform(move |_: MouseEvent| value)}>{ *label }</button>
         }
     };
     html! { <span class="choice" role="group">{ for options.iter().map(option) }</span> }
@@ -32,16 +36,16 @@ pub fn select(
     class: impl Into<Classes>,
     name: &'static str,
     options: impl IntoIterator<Item = String>,
-    on: usize,
-    choose: Callback<usize>,
+    selected: usize,
+    on_select: Callback<usize>,
 ) -> Html {
     let onchange = Callback::from(move |event: Event| {
         if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
-            choose.emit(select.selected_index().max(0) as usize);
+            on_select.emit(select.selected_index().max(0) as usize);
         }
     });
-    let option = |(place, words): (usize, String)| {
-        html! { <option selected={place == on}>{ words }</option> }
+    let option = |(index, label): (usize, String)| {
+        html! { <option selected={index == selected}>{ label }</option> }
     };
     html! {
         <select class={class.into()} aria-label={name} title={name} {onchange}>
@@ -51,14 +55,14 @@ pub fn select(
 }
 
 /// Formats a tool's tooltip from its name, shortcut and description.
-pub fn tip(lang: Lang, tool: Phrase, key: &str, what: Phrase) -> String {
-    let (tool, what) = (lang.say(tool), lang.say(what));
-    Phrase::ToolTip.with("tool", tool).with("key", key).with("what", what).text(lang)
+pub fn tooltip_text(lang: Lang, tool: Phrase, key: &str, description: Phrase) -> String {
+    let (tool, description) = (lang.say(tool), lang.say(description));
+    Phrase::ToolTip.with("tool", tool).with("key", key).with("what", description).text(lang)
 }
 
 /// Appends a keyboard shortcut to a control's description.
-pub fn with_key(lang: Lang, what: &str, key: &str) -> String {
-    Phrase::TipKey.with("what", what).with("key", key).text(lang)
+pub fn with_shortcut(lang: Lang, description: &str, key: &str) -> String {
+    Phrase::TipKey.with("what", description).with("key", key).text(lang)
 }
 
 /// A link that opens in place, unless the user asks for another tab. Without a URL it is a button.
@@ -80,14 +84,14 @@ pub fn link(url: Option<String>, current: Option<&'static str>, open: Callback<(
 pub fn page_link(url: String, name: Phrase, lang: Lang, options: impl Fn() -> PageOptions + 'static) -> Html {
     let (href, name) = (url.clone(), lang.say(name));
     // The run changes in every frame, so the URL is completed only when the link is pressed.
-    let complete = Callback::from(move |event: Event| {
+    let update_href = Callback::from(move |event: Event| {
         if let Some(link) = event.target_dyn_into::<Element>().and_then(|target| target.closest("a").ok()?) {
             let _ = link.set_attribute("href", &format!("{url}#lang={}&{}", lang.tag(), options().to_fragment(None)));
         }
     });
     html! {
         <a class="out" {href} target="_blank" rel="noopener" aria-label={name} title={name}
-            onclick={complete.reform(|event: MouseEvent| event.into())}
-            onpointerdown={complete.reform(|event: PointerEvent| event.into())}>{ icon::OPEN.node() }</a>
+            onclick={update_href.reform(|event: MouseEvent| event.into())}
+            onpointerdown={update_href.reform(|event: PointerEvent| event.into())}>{ icon::OPEN.view() }</a>
     }
 }

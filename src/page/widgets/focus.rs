@@ -15,26 +15,26 @@ pub fn focus(element: Option<Element>) {
 }
 
 /// Returns the focused element in the shadow root that contains `node`.
-fn focused(near: &Node) -> Option<Element> {
-    let root = near.get_root_node().dyn_into::<ShadowRoot>().ok()?;
+fn active_element(node: &Node) -> Option<Element> {
+    let root = node.get_root_node().dyn_into::<ShadowRoot>().ok()?;
     root.active_element()
 }
 
 /// Returns the enabled buttons of the list that contains `from`, and the index of `from` among them.
 pub fn siblings(from: &Element) -> Option<(Vec<Element>, usize)> {
     let list = from.closest("[role=menu], [role=tablist], .row").ok()??;
-    let found = list.query_selector_all("button:enabled").ok()?;
-    let items: Vec<Element> = (0..found.length()).filter_map(|i| found.item(i)?.dyn_into().ok()).collect();
-    let here = items.iter().position(|item| item == from)?;
-    Some((items, here))
+    let buttons = list.query_selector_all("button:enabled").ok()?;
+    let items: Vec<Element> = (0..buttons.length()).filter_map(|i| buttons.item(i)?.dyn_into().ok()).collect();
+    let index = items.iter().position(|item| item == from)?;
+    Some((items, index))
 }
 
 /// Returns the list item that an arrow key, Home or End moves to, wrapping around. Returns `None` for other keys.
-pub fn along(event: &KeyboardEvent) -> Option<Element> {
-    let (items, here) = siblings(&event.target_dyn_into()?)?;
+pub fn arrow_key_target(event: &KeyboardEvent) -> Option<Element> {
+    let (items, index) = siblings(&event.target_dyn_into()?)?;
     let to = match event.key().as_str() {
-        "ArrowRight" | "ArrowDown" => here + 1,
-        "ArrowLeft" | "ArrowUp" => here + items.len() - 1,
+        "ArrowRight" | "ArrowDown" => index + 1,
+        "ArrowLeft" | "ArrowUp" => index + items.len() - 1,
         "Home" => 0,
         "End" => items.len() - 1,
         _ => return None,
@@ -45,7 +45,7 @@ pub fn along(event: &KeyboardEvent) -> Option<Element> {
 
 /// Handles arrow keys in a tab list by focusing and opening the adjacent tab.
 pub fn on_tab_key(event: KeyboardEvent) {
-    if let Some(tab) = along(&event) {
+    if let Some(tab) = arrow_key_target(&event) {
         tab.unchecked_ref::<HtmlElement>().click();
         focus(Some(tab));
     }
@@ -54,16 +54,16 @@ pub fn on_tab_key(event: KeyboardEvent) {
 /// Focuses the first match of `selector` in `node`, or else `node` itself, whenever `deps` change. Restores the
 /// previous focus on unmount.
 #[hook]
-pub fn use_borrowed_focus<T: PartialEq + 'static>(node: &NodeRef, what: T, into: &'static str) {
+pub fn use_popup_focus<T: PartialEq + 'static>(node: &NodeRef, deps: T, selector: &'static str) {
     let opener = use_mut_ref(|| None::<Option<Element>>);
-    let (node, opened_by) = (node.clone(), Rc::clone(&opener));
-    let inside = node.clone();
+    let (node, opener_slot) = (node.clone(), Rc::clone(&opener));
+    let popup = node.clone();
     // Not an effect: on a slow machine, yew yields before running effects, so the next key could reach the old target.
-    use_memo(what, move |_| {
+    use_memo(deps, move |_| {
         spawn_local(async move {
             if let Some(element) = node.cast::<Element>() {
-                opened_by.borrow_mut().get_or_insert_with(|| focused(&element));
-                focus(element.query_selector(into).ok().flatten().or(Some(element)));
+                opener_slot.borrow_mut().get_or_insert_with(|| active_element(&element));
+                focus(element.query_selector(selector).ok().flatten().or(Some(element)));
             }
         });
     });
@@ -71,9 +71,9 @@ pub fn use_borrowed_focus<T: PartialEq + 'static>(node: &NodeRef, what: T, into:
     use_effect_with((), move |()| {
         move || {
             let opener = opener.take().flatten();
-            let now = opener.as_ref().and_then(|opener| focused(opener));
-            let is_inside = |now: &Element| inside.get().is_some_and(|node| node.contains(Some(now)));
-            if now.as_ref().is_none_or(is_inside) {
+            let active = opener.as_ref().and_then(|opener| active_element(opener));
+            let is_inside = |active: &Element| popup.get().is_some_and(|node| node.contains(Some(active)));
+            if active.as_ref().is_none_or(is_inside) {
                 focus(opener);
             }
         }

@@ -3,13 +3,13 @@
 mod buttons;
 mod focus;
 mod loaded;
+mod modal;
 mod popup;
 mod text;
-mod window;
 
-pub use buttons::{choice, icon_button, link, page_link, select, tip, with_key};
-pub use focus::{along, focus, keep_focus, on_tab_key, siblings, use_borrowed_focus};
+pub use buttons::{icon_button, link, page_link, select, toggle_group, tooltip_text, with_shortcut};
+pub use focus::{arrow_key_target, focus, keep_focus, on_tab_key, siblings, use_popup_focus};
 pub use loaded::use_loaded;
-pub use popup::{MenuButton, Tip, menu_item, on_leave, place, put_beside};
+pub use modal::Modal;
+pub use popup::{MenuButton, Tooltip, close_on_blur, menu_item, position_beside, position_popup};
 pub use text::{blocks, code_spans, with_code};
-pub use window::Window;

@@ -4,12 +4,12 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
-use super::focus::{along, focus, keep_focus, use_borrowed_focus};
-use crate::page::browser::{Icon, put_at, use_element};
+use super::focus::{arrow_key_target, focus, keep_focus, use_popup_focus};
+use crate::page::browser::{Icon, set_position, use_element};
 use crate::page::state::{Change, Menu, PageHandle, use_page};
 
 #[derive(PartialEq, Properties)]
-struct ListProps {
+struct MenuListProps {
     pub name: &'static str,
     pub onclick: Callback<MouseEvent>,
     pub children: Html,
@@ -17,13 +17,13 @@ struct ListProps {
 
 /// An open menu, which takes the focus and closes when it loses it.
 #[component]
-fn List(props: &ListProps) -> Html {
+fn MenuList(props: &MenuListProps) -> Html {
     let page = &use_page();
     let node = use_node_ref();
-    use_borrowed_focus(&node, (), "button");
+    use_popup_focus(&node, (), "button");
     html! {
-        <div class="menu" role="menu" aria-label={props.name} ref={node} onkeydown={page.on(on_key)}
-            onfocusout={on_leave(page, "[role=menu]")} onmousedown={Callback::from(keep_focus)}
+        <div class="menu" role="menu" aria-label={props.name} ref={node} onkeydown={page.callback(on_key)}
+            onfocusout={close_on_blur(page, "[role=menu]")} onmousedown={Callback::from(keep_focus)}
             onclick={props.onclick.clone()}>
             { props.children.clone() }
         </div>
@@ -45,8 +45,8 @@ pub struct MenuButtonProps {
 #[component]
 pub fn MenuButton(props: &MenuButtonProps) -> Html {
     let page = &use_page();
-    let (name, open) = (props.name, page.menu == Some(props.menu));
-    let toggle = if open { Change::CloseMenu } else { Change::Open(props.menu) };
+    let (name, is_open) = (props.name, page.menu == Some(props.menu));
+    let toggle = if is_open { Change::CloseMenu } else { Change::OpenMenu(props.menu) };
     let button = use_node_ref();
     // A dialog that an item opens returns the focus to the button, because the item is gone by then.
     let onclick = {
@@ -55,12 +55,12 @@ pub fn MenuButton(props: &MenuButtonProps) -> Html {
     };
     html! {
         <div class={classes!("dropdown", props.class.clone())}>
-            <button type="button" ref={button} aria-haspopup="menu" aria-expanded={open.to_string()} aria-label={name}
-                onclick={page.press(toggle)} onmousedown={open.then(|| Callback::from(keep_focus))}>
-                { props.icon.node() }<span>{ name }</span>
+            <button type="button" ref={button} aria-haspopup="menu" aria-expanded={is_open.to_string()} aria-label={name}
+                onclick={page.on_click(toggle)} onmousedown={is_open.then(|| Callback::from(keep_focus))}>
+                { props.icon.view() }<span>{ name }</span>
             </button>
-            if open {
-                <List {name} {onclick}>{ props.children.clone() }</List>
+            if is_open {
+                <MenuList {name} {onclick}>{ props.children.clone() }</MenuList>
             }
         </div>
     }
@@ -76,56 +76,60 @@ fn on_key(page: &PageHandle, event: KeyboardEvent) {
     if matches!(event.key().as_str(), "Escape" | "Tab") {
         page.dispatch(Change::CloseMenu);
     } else {
-        focus(along(&event));
+        focus(arrow_key_target(&event));
     }
 }
 
 /// Returns a handler that closes the menu matching `selector` when the focus leaves it, unless the window lost the
 /// focus.
-pub fn on_leave(page: &PageHandle, what: &'static str) -> Callback<FocusEvent> {
-    page.on(move |page, event: FocusEvent| {
+pub fn close_on_blur(page: &PageHandle, selector: &'static str) -> Callback<FocusEvent> {
+    page.callback(move |page, event: FocusEvent| {
         let to = event.related_target();
         let to = to.and_then(|to| to.dyn_into::<Node>().ok());
         let item = event.target_dyn_into::<Element>();
-        let Some(open) = item.and_then(|item| item.closest(what).ok()?) else {
+        let Some(menu) = item.and_then(|item| item.closest(selector).ok()?) else {
             return;
         };
-        let document = open.owner_document();
-        let in_window = document.is_some_and(|document| document.has_focus() == Ok(true));
-        if !open.contains(to.as_ref()) && (to.is_some() || in_window) {
+        let document = menu.owner_document();
+        let window_has_focus = document.is_some_and(|document| document.has_focus() == Ok(true));
+        if !menu.contains(to.as_ref()) && (to.is_some() || window_has_focus) {
             page.dispatch(Change::CloseMenu);
         }
     })
 }
 
 #[derive(PartialEq, Properties)]
-pub struct TipProps {
+pub struct TooltipProps {
     /// The point that the tooltip belongs to and its distance from it, as `(x, y, gap)`.
-    pub at: (f32, f32, f32),
+    pub anchor: (f32, f32, f32),
     pub children: Html,
 }
 
 #[component]
-pub fn Tip(props: &TipProps) -> Html {
+pub fn Tooltip(props: &TooltipProps) -> Html {
     let node = use_node_ref();
-    let at = props.at;
-    use_element(&node, at, move |tip: HtmlElement| place(&tip, at));
+    let anchor = props.anchor;
+    use_element(&node, anchor, move |tip: HtmlElement| position_popup(&tip, anchor));
     html! { <div class="tip" ref={node}>{ props.children.clone() }</div> }
 }
 
 /// Positions `popup` beside `anchor`, within its offset parent.
-pub fn place(popup: &HtmlElement, at: (f32, f32, f32)) {
+pub fn position_popup(popup: &HtmlElement, anchor: (f32, f32, f32)) {
     if let Some(stage) = popup.offset_parent() {
-        put_beside(popup, &stage, at, 0.0);
+        position_beside(popup, &stage, anchor, 0.0);
     }
 }
 
 /// Positions `popup` to the right of a point, or to the left if it does not fit, inside `container` and below `top`.
-pub fn put_beside(popup: &HtmlElement, room: &Element, (x, y, gap): (f32, f32, f32), top: f32) {
-    let (w, h) = (popup.offset_width() as f32, popup.offset_height() as f32);
-    let (width, height) = (room.client_width() as f32, room.client_height() as f32);
+pub fn position_beside(popup: &HtmlElement, container: &Element, (x, y, gap): (f32, f32, f32), top: f32) {
+    let (popup_width, popup_height) = (popup.offset_width() as f32, popup.offset_height() as f32);
+    let (width, height) = (container.client_width() as f32, container.client_height() as f32);
     let right = x + gap;
-    let left = if right + w + 4.0 <= width { right } else { x - gap - w };
-    let highest = (y - h / 2.0).max(top + 4.0);
-    put_at(popup, left.min(width - w - 4.0).max(4.0), highest.min(height - h - 4.0).max(4.0));
+    let left = if right + popup_width + 4.0 <= width { right } else { x - gap - popup_width };
+    let popup_top = (y - popup_height / 2.0).max(top + 4.0);
+    set_position(
+        popup,
+        left.min(width - popup_width - 4.0).max(4.0),
+        popup_top.min(height - popup_height - 4.0).max(4.0),
+    );
 }

@@ -31,7 +31,7 @@ fn a_run_ends_30_seconds_after_the_last_scripted_time() {
 }
 
 #[test]
-fn nothing_is_judged_after_a_limit() {
+fn expectations_are_not_checked_after_a_limit() {
     let output = run("run too-many-messages.txt --until 1000s").stdout;
     assert_eq!(json_from_end(&output, 0)["at_ms"], 70_000.0);
     assert_eq!(json_from_end(&output, 1).get("met"), Some(&Value::Null));
@@ -47,7 +47,7 @@ fn the_examples_match_their_commands() {
 }
 
 #[test]
-fn without_the_page_its_commands_name_the_fix() {
+fn missing_page_error_suggests_a_fix() {
     for args in ["--no-browser", "--no-browser leader-dies", "embed out", "embed --figures out", "embed --sphinx out"] {
         let output = capture(monscope(args).env("MONSCOPE_FIXTURE", "no-page"));
         assert_eq!((output.status, output.stderr.as_str()), (2, "error: built without the page\nhelp: rebuild it\n"));
@@ -68,7 +68,7 @@ fn why_reads_several_files_as_one_input() {
     assert_eq!(run(&format!("why {STATUS} missing.json")).status, 2);
 }
 
-const FAULTS: &str = "../../../../tests/diagnosis/faults";
+const FAULTS_DIR: &str = "../../../../tests/diagnosis/faults";
 
 #[test]
 fn why_warns_about_an_unrecognized_file_beside_usable_input() {
@@ -83,13 +83,13 @@ fn why_warns_about_an_unrecognized_file_beside_usable_input() {
 #[test]
 fn why_prints_json_and_anonymizes_every_format() {
     let report: Value =
-        serde_json::from_str(&stdout(&format!("why --format json {FAULTS}/changed-address"))).expect("JSON");
+        serde_json::from_str(&stdout(&format!("why --format json {FAULTS_DIR}/changed-address"))).expect("JSON");
     assert_eq!(
         (&report["quorum"]["leader"], &report["findings"][0]["cause"]),
         (&"a".into(), &"address_missing".into())
     );
     for format in ["text", "json", "markdown"] {
-        let args = format!("why --format {format} {FAULTS}/changed-address");
+        let args = format!("why --format {format} {FAULTS_DIR}/changed-address");
         let (plain, anonymous) = (stdout(&args), stdout(&format!("{args} --anonymize --install cephadm")));
         assert!(plain.contains("10.0.0.13") && anonymous.contains("192.0.2."), "{anonymous}");
         assert!(["10.0.0.", "408c2882", "ceph-mon.c.log"].iter().all(|it| !anonymous.contains(it)), "{anonymous}");
@@ -98,7 +98,7 @@ fn why_prints_json_and_anonymizes_every_format() {
 
 #[test]
 fn why_limits_the_logs_to_a_period() {
-    let log = format!("why {FAULTS}/changed-address/ceph-mon.c.log.gz");
+    let log = format!("why {FAULTS_DIR}/changed-address/ceph-mon.c.log.gz");
     assert!(run(&format!("{log} --until 2026-12-25")).stdout.contains("cannot bind"));
     assert!(run(&format!("{log} --since 2026-12-25T02:28 --zone +02:00")).stdout.contains("02:28:49 +02:00"));
     for args in
@@ -147,10 +147,10 @@ fn lang_selects_chinese() {
 }
 
 #[test]
-fn no_color_turns_colour_off() {
+fn no_color_disables_color() {
     for args in ["list", "--help", "wy", "--unknown"] {
-        let coloured = capture(monscope(args).env("CLICOLOR_FORCE", "1"));
-        assert!((coloured.stdout + &coloured.stderr).contains('\x1b'), "{args}");
+        let colored = capture(monscope(args).env("CLICOLOR_FORCE", "1"));
+        assert!((colored.stdout + &colored.stderr).contains('\x1b'), "{args}");
         assert_eq!(capture(monscope(args).env("CLICOLOR_FORCE", "1").env("NO_COLOR", "1")), run(args));
     }
 }

@@ -8,7 +8,7 @@ use monscope_core::view::manual::Topic;
 
 use crate::figures::{DOCS, LANGUAGES, check_image, read, run_in};
 
-const SIZE: &str = "600x400";
+const IMAGE_SIZE: &str = "600x400";
 
 /// The text of each section of a page, and the path of its figure's scenario without the extension.
 fn sections(suffix: &str) -> Vec<(String, String)> {
@@ -76,7 +76,8 @@ fn the_figures_are_up_to_date() -> io::Result<()> {
         for (_, name) in sections(suffix) {
             let scenario = read(&format!("{name}.txt"));
             let (time, _) = note(&scenario);
-            let svg = run_in(DOCS, &format!("picture {name}.txt --at {time} --size {SIZE} --notes --lang {lang}"));
+            let svg =
+                run_in(DOCS, &format!("picture {name}.txt --at {time} --size {IMAGE_SIZE} --notes --lang {lang}"));
             let image = format!("{name}{suffix}.svg");
             check_image(&image, &svg)?;
         }

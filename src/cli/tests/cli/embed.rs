@@ -5,7 +5,7 @@ use std::fs;
 use crate::{capture, monscope};
 
 #[test]
-fn the_sphinx_extension_is_written_with_the_site_and_the_lines_for_conf_py() {
+fn sphinx_writes_the_extension_and_prints_conf_py_setup() {
     let project = tempfile::tempdir().expect("a temporary folder");
     fs::create_dir(project.path().join("docs")).expect("it is writable");
     fs::write(project.path().join("docs/conf.py"), "").expect("it is writable");

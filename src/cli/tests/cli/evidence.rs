@@ -11,7 +11,7 @@ use tempfile::tempdir;
 
 use crate::{Output, capture, monscope};
 
-const HEALTHY: &str = "mon: 3 daemons, quorum a,b,c (age 5m)\n";
+const HEALTHY_STATUS: &str = "mon: 3 daemons, quorum a,b,c (age 5m)\n";
 
 fn why(args: &str, folder: &Path) -> Output {
     capture(monscope(&format!("why {args}")).current_dir(folder))
@@ -36,7 +36,7 @@ fn without_input_the_collection_script_goes_to_standard_error() {
 #[test]
 fn a_conflict_exits_with_1() {
     let folder = tempdir().expect("a folder");
-    write(folder.path(), "monday/ceph-s.txt", HEALTHY);
+    write(folder.path(), "monday/ceph-s.txt", HEALTHY_STATUS);
     write(folder.path(), "tuesday/mon_status.c.txt", "");
     let Output { status, stdout, .. } = why(".", folder.path());
     // The quorum is unknown, so the finding comes first.
@@ -45,10 +45,10 @@ fn a_conflict_exits_with_1() {
 }
 
 #[test]
-fn the_folders_of_two_clusters_are_named() {
+fn multiple_cluster_folders_are_listed_in_the_error() {
     let folder = tempdir().expect("a folder");
     for digit in ["7", "8"] {
-        write(folder.path(), &"11111111-2222-3333-4444-555555555555/ceph-s.txt".replace('1', digit), HEALTHY);
+        write(folder.path(), &"11111111-2222-3333-4444-555555555555/ceph-s.txt".replace('1', digit), HEALTHY_STATUS);
     }
     let Output { status, stderr, .. } = why(".", folder.path());
     assert!(status == 2 && stderr.contains("77777777") && stderr.contains("88888888"), "{stderr}");
@@ -60,10 +60,10 @@ fn the_folders_of_two_clusters_are_named() {
 fn an_unreadable_subfolder_does_not_discard_the_others() -> io::Result<()> {
     use std::os::unix::{fs::PermissionsExt, process::CommandExt};
     use std::process::Command;
-    const NOBODY: u32 = 65_534;
+    const NOBODY_ID: u32 = 65_534;
 
     let folder = tempdir()?;
-    write(folder.path(), "logs/ceph-s.txt", HEALTHY);
+    write(folder.path(), "logs/ceph-s.txt", HEALTHY_STATUS);
     let locked = folder.path().join("logs/lost+found");
     fs::create_dir(&locked)?;
     // Copy the binary, because another user may lack access to the build folder. `cp` leaves no open handle for a
@@ -75,7 +75,7 @@ fn an_unreadable_subfolder_does_not_discard_the_others() -> io::Result<()> {
     let mut command = Command::new(program);
     // Permissions do not stop root.
     if fs::read_dir(&locked).is_ok() {
-        command.uid(NOBODY).gid(NOBODY);
+        command.uid(NOBODY_ID).gid(NOBODY_ID);
     }
     let Output { status, stdout, stderr } = capture(command.args(["why", "logs"]).current_dir(folder.path()));
     fs::remove_dir(locked)?;
@@ -84,7 +84,7 @@ fn an_unreadable_subfolder_does_not_discard_the_others() -> io::Result<()> {
 }
 
 #[test]
-fn zero_bytes_are_refused_before_their_end() {
+fn binary_input_is_rejected_without_reading_it_all() {
     let mut command = monscope("why -");
     let mut child = command.stdin(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the CLI starts");
     let written = io::copy(&mut io::repeat(0).take(1 << 30), &mut child.stdin.take().expect("a pipe"));
@@ -95,7 +95,7 @@ fn zero_bytes_are_refused_before_their_end() {
 #[test]
 fn a_period_without_log_lines_is_noted() {
     let folder = tempdir().expect("a folder");
-    write(folder.path(), "ceph-s.txt", HEALTHY);
+    write(folder.path(), "ceph-s.txt", HEALTHY_STATUS);
     write(folder.path(), "ceph-mon.a.log", "2026-03-01T10:00:00.000+0000 7f1c2a7fc640  1 mon.a@0(leader) e3 tick\n");
     let is_noted = |since| why(&format!(". --since {since}"), folder.path()).stdout.contains("the logs were not used");
     assert_eq!([is_noted("2026-03-01"), is_noted("2026-03-02")], [false, true]);

@@ -79,7 +79,7 @@ fn a_comparison_that_ends_before_the_run_is_still_reported() {
 }
 
 #[test]
-fn a_title_stays_text() -> io::Result<()> {
+fn plot_title_is_escaped() -> io::Result<()> {
     let folder = tempfile::tempdir()?;
     let (input, plot) = (folder.path().join("input.json"), folder.path().join("plot.svg"));
     fs::write(&input, r#"{"monscope": 1, "monitors": 1, "title": "<script>&\uffff"}"#)?;
@@ -145,8 +145,8 @@ fn run_confirms_a_found_scenario_and_every_fault_is_needed() {
         let faults: Vec<_> = (0..lines.len()).filter(is_fault).collect();
         assert!((1..=3).contains(&faults.len()), "{}", found.stdout);
         for index in faults {
-            let fewer = [&lines[..index], &lines[index + 1..]].concat().join("\n");
-            assert_eq!(run_on_stdin("run - --format text", &fewer).status, 1, "{fewer}");
+            let without_fault = [&lines[..index], &lines[index + 1..]].concat().join("\n");
+            assert_eq!(run_on_stdin("run - --format text", &without_fault).status, 1, "{without_fault}");
         }
     }
 }
@@ -217,7 +217,7 @@ mod interruption {
     }
 
     #[test]
-    fn a_search_says_how_far_it_got() {
+    fn a_search_reports_its_progress() {
         let output = interrupt(&mut monscope("find leader-dies --goal two_leaders --faults kill --runs 5000000"));
         assert_eq!((output.status, output.stdout.as_str()), (130, ""));
         assert!(output.stderr.contains("of 5000000 runs") && output.stderr.contains("Runs searched"), "{output:?}");

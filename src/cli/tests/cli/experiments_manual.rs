@@ -30,26 +30,26 @@ fn the_linked_runs_meet_their_expectations() {
 fn the_figures_and_the_output_are_up_to_date() -> io::Result<()> {
     let examples = examples();
     assert!(!examples.is_empty());
-    for (line, shown) in examples {
+    for (line, expected) in examples {
         let (args, plot) = line.split_once(" --plot ").map_or((line, None), |(args, plot)| (args, Some(plot)));
-        let drawn = Path::new(env!("CARGO_TARGET_TMPDIR")).join("experiments-manual.svg");
+        let plot_path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("experiments-manual.svg");
         let mut command = monscope(args);
         if plot.is_some() {
-            command.arg("--plot").arg(&drawn);
+            command.arg("--plot").arg(&plot_path);
         }
         let output = capture(command.current_dir(FOLDER));
         assert_eq!(output.status, 0, "{line}: {}", output.stderr);
         if let Some(plot) = plot {
             let published = Path::new(FOLDER).join(plot);
             if env::var_os("UPDATE").is_some() {
-                fs::copy(&drawn, &published)?;
+                fs::copy(&plot_path, &published)?;
             }
-            let is_current = fs::read(&published)? == fs::read(&drawn)?;
+            let is_current = fs::read(&published)? == fs::read(&plot_path)?;
             assert!(is_current, "docs/experiments/{plot} is out of date: run `make figures`");
         }
-        let printed: Vec<&str> = output.stdout.lines().map(str::trim_end).collect();
-        let is_printed = !shown.is_empty() && printed.windows(shown.len()).any(|lines| lines == shown);
-        assert!(is_printed, "docs/experiments.md: `monscope {line}` now prints:\n{}", output.stdout);
+        let actual: Vec<&str> = output.stdout.lines().map(str::trim_end).collect();
+        let is_match = !expected.is_empty() && actual.windows(expected.len()).any(|lines| lines == expected);
+        assert!(is_match, "docs/experiments.md: `monscope {line}` now prints:\n{}", output.stdout);
     }
     Ok(())
 }

@@ -29,8 +29,11 @@ impl Lab {
     /// The states of the processes in the lab's folder, as `ps` abbreviates them.
     fn process_states(&self) -> Vec<char> {
         let processes = fs::read_dir("/proc").expect("Linux").flatten().map(|entry| entry.path());
-        let own = processes.filter(|it| fs::read_link(it.join("cwd")).is_ok_and(|cwd| cwd.starts_with(self.0.path())));
-        own.filter_map(|it| fs::read_to_string(it.join("stat")).ok()?.rsplit_once(") ")?.1.chars().next()).collect()
+        let lab_processes =
+            processes.filter(|it| fs::read_link(it.join("cwd")).is_ok_and(|cwd| cwd.starts_with(self.0.path())));
+        lab_processes
+            .filter_map(|it| fs::read_to_string(it.join("stat")).ok()?.rsplit_once(") ")?.1.chars().next())
+            .collect()
     }
 
     fn wait_until_clean(&self) {
@@ -69,8 +72,8 @@ fn a_run_ignores_the_environment_and_never_overwrites_logs() {
     let replay = capture(monscope("run --format text").arg(out.0.path().join("replay.txt")));
     assert!(replay.stdout.contains("Real Ceph 1.2.3: active leader: mon.a"), "{replay:?}");
 
-    let again = capture(&mut command);
-    assert!(again.status == 2 && again.stderr.contains("ceph-mon.a.log`: the file already exists"), "{again:?}");
+    let rerun = capture(&mut command);
+    assert!(rerun.status == 2 && rerun.stderr.contains("ceph-mon.a.log`: the file already exists"), "{rerun:?}");
 }
 
 #[test]

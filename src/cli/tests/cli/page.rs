@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use super::{capture, monscope};
 
 #[test]
-fn run_prints_the_report_of_why_for_logs() {
+fn run_log_report_matches_why() {
     let fixtures = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/diagnosis");
     let recordings = ["faults", "faults-20.2.4"].map(|folder| fs::read_dir(fixtures.join(folder)).expect("a folder"));
     for folder in recordings.into_iter().flatten().flatten().map(|it| it.path()).filter(|it| it.is_dir()) {
@@ -21,7 +21,7 @@ fn run_prints_the_report_of_why_for_logs() {
 }
 
 #[test]
-fn the_case_has_the_report_of_why() {
+fn page_report_matches_why() {
     let faults = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/diagnosis/faults");
     for fault in ["healthy", "majority-killed", "wrong-key", "link-cut"] {
         let folder = faults.join(fault);
@@ -42,18 +42,18 @@ fn the_case_has_the_report_of_why() {
             let markdown = why("markdown");
             assert!(markdown.starts_with("**") && report.markdown == markdown, "{fault} {options}");
 
-            let printed: Value = serde_json::from_str(&why("json")).expect("JSON");
-            assert!(printed["quorum"]["text"].as_str().is_some_and(|text| text.starts_with(&report.verdict)));
-            let shown = json!(report);
+            let cli_json: Value = serde_json::from_str(&why("json")).expect("JSON");
+            assert!(cli_json["quorum"]["text"].as_str().is_some_and(|text| text.starts_with(&report.verdict)));
+            let page_json = json!(report);
             for field in ["next", "monitors", "restart_plan", "notes"] {
-                assert_eq!(shown[field], printed[field], "{fault} {options}: {field}");
+                assert_eq!(page_json[field], cli_json[field], "{fault} {options}: {field}");
             }
             let findings = |report: &Value| -> Vec<Value> {
                 let fields =
                     |it: &Value| json!(["severity", "confidence", "likely", "evidence", "next"].map(|k| &it[k]));
                 report["findings"].as_array().into_iter().flatten().map(fields).collect()
             };
-            assert_eq!(findings(&shown), findings(&printed), "{fault} {options}");
+            assert_eq!(findings(&page_json), findings(&cli_json), "{fault} {options}");
         }
     }
 }

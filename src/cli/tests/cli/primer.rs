@@ -105,9 +105,9 @@ fn the_links_and_buttons_fit_the_figure_of_their_section() {
         for action in attributes(text, "actions").iter().flat_map(|actions| actions.split(';')) {
             load(&section.continue_with(&format!("at 60s {action}")));
         }
-        let phases = Phases::of(&load(&section.continue_with(claims)));
-        let shown = phases.all().iter().filter(|phase| phase.start >= to_time(section.start_s()));
-        let names: Vec<_> = shown.map(|phase| format!("{:?}", phase.kind).to_lowercase()).collect();
+        let phases = Phases::new(&load(&section.continue_with(claims)));
+        let visible_phases = phases.all().iter().filter(|phase| phase.start >= to_time(section.start_s()));
+        let names: Vec<_> = visible_phases.map(|phase| format!("{:?}", phase.kind).to_lowercase()).collect();
         for target in attributes(text, "data-play") {
             let is_checked_time = section.scenario.contains(&format!("expect at {target} "));
             assert!(is_checked_time || names.iter().any(|name| name == target), "{id}: no phase or claim at {target}");

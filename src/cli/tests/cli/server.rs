@@ -97,7 +97,7 @@ fn a_large_log_arrives_complete() -> io::Result<()> {
 }
 
 #[test]
-fn a_busy_port_is_named() {
+fn busy_port_error_names_the_port() {
     let server = Server::start(&[]);
     assert_eq!(server.location, "");
     let output = run(&format!("--no-browser --port {}", server.port));

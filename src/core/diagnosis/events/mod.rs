@@ -56,8 +56,8 @@ impl Event {
 
     pub fn steps(&self, run: &Run, options: &Options) -> Vec<NextStep> {
         let address = |name: &str| run.monitors.iter().find(|monitor| monitor.name == name)?.address.as_deref();
-        let write = |step| next_step(&step, &self.monitors(run), &[], None, &address, options);
-        for_incident(self.episode.kind).map(write).into_iter().collect()
+        let render = |step| next_step(&step, &self.monitors(run), &[], None, &address, options);
+        for_incident(self.episode.kind).map(render).into_iter().collect()
     }
 }
 
@@ -84,7 +84,7 @@ impl Report {
                 last: span.to.to_string(),
                 count: 1,
                 period_ms: None,
-                text: sentences::when(span, run.zone).text(lang),
+                text: sentences::time_range(span, run.zone).text(lang),
                 span,
             });
         }
@@ -118,9 +118,14 @@ fn count_elections(run: &Run) -> Said {
 
 /// Returns the untranslated next step for an incident on `monitor`. `first_monitor` is the first that the incident
 /// names.
-pub(crate) fn first_step(kind: Kind, method: Method, monitor: &str, first: &str) -> Option<(Said, &'static [Command])> {
+pub(crate) fn first_step(
+    kind: Kind,
+    method: Method,
+    monitor: &str,
+    first_monitor: &str,
+) -> Option<(Said, &'static [Command])> {
     let host = Phrase::ReportHost.with("mon", name(monitor));
-    for_incident(kind).map(|step| (step.describe(method, host, name(monitor), name(first)), step.commands))
+    for_incident(kind).map(|step| (step.describe(method, host, name(monitor), name(first_monitor)), step.commands))
 }
 
 /// A finding's monitors as the timeline names them: an unnamed monitor by its bare rank.
@@ -136,8 +141,9 @@ fn explanations(episode: &Episode, findings: &[Finding], run: &Run) -> Vec<usize
         let is_over = || DEPARTURES.contains(&episode.kind) && has_rejoined(run, *monitor, episode.when.to);
         timeline_names(finding).any(|name| name == run.name(*monitor)) && !(finding.is_explanation && is_over())
     };
-    let related = findings.iter().enumerate().filter(|(_, it)| {
-        it.explains.contains(&episode.kind) && (covers_all(it) || episode.monitors.iter().any(|mon| covers(it, mon)))
+    let related = findings.iter().enumerate().filter(|(_, finding)| {
+        finding.explains.contains(&episode.kind)
+            && (covers_all(finding) || episode.monitors.iter().any(|mon| covers(finding, mon)))
     });
     let is_covered = |monitor| related.clone().any(|(_, it)| covers_all(it) || covers(it, monitor));
     if episode.monitors.iter().all(is_covered) { related.map(|(index, _)| index).collect() } else { Vec::new() }

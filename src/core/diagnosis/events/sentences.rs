@@ -3,10 +3,10 @@
 use crate::input::logs::{Assessment, Election, Episode, EpisodeDetail, Instant, Kind, Reason, Run, State, Sure, When};
 use crate::text::{Phrase, Said, Strings};
 
-const SECOND: i64 = 1_000_000;
+const SECOND_US: i64 = 1_000_000;
 
 pub(crate) fn describe(run: &Run, episode: &Episode) -> Said {
-    let time = when(episode.latest, run.zone);
+    let time = time_range(episode.latest, run.zone);
     let bind = |phrase: Phrase| {
         let text = phrase.with("mons", run.names(&episode.monitors)).with("when", time.clone());
         text.with("count", u64::from(episode.count))
@@ -26,13 +26,13 @@ pub(crate) fn describe(run: &Run, episode: &Episode) -> Said {
                 _ => Phrase::LogsClockBehind,
             };
             let other = reference.map_or(Phrase::LogsOtherMonitors.into(), |monitor| run.names(&[monitor]));
-            let skew = bind(phrase).with("span", span(ahead_us.abs())).with("other", other);
+            let skew = bind(phrase).with("span", format_span(ahead_us.abs())).with("other", other);
             if is_measured { bind(Phrase::LogsMeasured).with("skew", skew) } else { skew }
         }
     };
     let repeated = match episode.interval_us {
         _ if episode.occurrences == 1 => return latest,
-        Some(interval) => Phrase::LogsRepeatedEvery.with("period", span(interval)),
+        Some(interval) => Phrase::LogsRepeatedEvery.with("period", format_span(interval)),
         None => Phrase::LogsRepeated.into(),
     };
     let first = episode.when.from.in_zone(run.zone);
@@ -90,12 +90,12 @@ pub(super) fn elections(run: &Run) -> Said {
         0 if run.elections.iter().any(|election| election.won_at.is_none()) => Phrase::LogsOutageUnknown.into(),
         0 if !run.outages.is_empty() => Phrase::LogsOutage.with("span", Strings::LogsUnderOneSecond),
         0 => Phrase::LogsNoOutage.into(),
-        ms if may_omit_outage(run) => Strings::LogsOutageAtLeast.with("span", span(ms as i64 * 1_000)),
+        ms if may_omit_outage(run) => Strings::LogsOutageAtLeast.with("span", format_span(ms as i64 * 1_000)),
         ms => outage_sentence(run, ms as i64 * 1_000),
     });
     let text = election_interval(run).map_or(Phrase::LogsElections.into(), |it| Phrase::LogsRhythm.with("pause", it));
     let When { from, to } = run.period();
-    text.with("count", count).with("span", span(to.since(from))).with("outage", outage)
+    text.with("count", count).with("span", format_span(to.since(from))).with("outage", outage)
 }
 
 /// Whether the outage total may be too low. The cluster log has no timeouts, so it does not show how long before an
@@ -124,34 +124,34 @@ fn assessment(run: &Run) -> Said {
 fn outage_sentence(run: &Run, total_us: i64) -> Said {
     let before_us = run.from.zip(run.outages.first()).map_or(0, |(from, outage)| from.since(outage.from));
     if before_us <= 0 || before_us >= total_us {
-        return Phrase::LogsOutage.with("span", span(total_us));
+        return Phrase::LogsOutage.with("span", format_span(total_us));
     }
-    Phrase::LogsOutageAndBefore.with("span", span(total_us - before_us)).with("before", span(before_us))
+    Phrase::LogsOutageAndBefore.with("span", format_span(total_us - before_us)).with("before", format_span(before_us))
 }
 
 /// The time between elections, if it is regular.
 fn election_interval(run: &Run) -> Option<Said> {
     let starts: Vec<Instant> = run.elections.iter().map(|election| election.at).collect();
     let intervals: Vec<i64> = starts.windows(2).map(|pair| pair[1].since(pair[0])).collect();
-    let (least, most) = (*intervals.iter().min()?, *intervals.iter().max()?);
-    if intervals.len() < 3 || least < SECOND || most > least * 3 / 2 {
+    let (shortest, longest) = (*intervals.iter().min()?, *intervals.iter().max()?);
+    if intervals.len() < 3 || shortest < SECOND_US || longest > shortest * 3 / 2 {
         return None;
     }
-    let (least, most) = (span(least), span(most));
+    let (shortest, longest) = (format_span(shortest), format_span(longest));
     Some(
-        if least == most { Phrase::verbatim("{to}").into() } else { Phrase::LogsTo.with("from", least) }
-            .with("to", most),
+        if shortest == longest { Phrase::verbatim("{to}").into() } else { Phrase::LogsTo.with("from", shortest) }
+            .with("to", longest),
     )
 }
 
 /// Formats a duration: `20 ms`, `1.6 s`, `42 s`, `6 min`, `3 h` or `2 days`.
-fn span(micros: i64) -> Said {
+fn format_span(micros: i64) -> Said {
     // Rounded, so that a skew of 7.999 s is not printed as 7.9 s.
-    let micros = if (100_000..10 * SECOND).contains(&micros) { micros + 50_000 } else { micros };
-    let seconds = if micros < 10 * SECOND { micros / SECOND } else { (micros + SECOND / 2) / SECOND };
+    let micros = if (100_000..10 * SECOND_US).contains(&micros) { micros + 50_000 } else { micros };
+    let seconds = if micros < 10 * SECOND_US { micros / SECOND_US } else { (micros + SECOND_US / 2) / SECOND_US };
     let (unit, amount) = match seconds {
         0 if micros < 100_000 => (Phrase::Millis, (micros / 1_000).to_string()),
-        0..=9 => (Phrase::Seconds, format!("{}.{}", seconds, micros % SECOND / 100_000)),
+        0..=9 => (Phrase::Seconds, format!("{}.{}", seconds, micros % SECOND_US / 100_000)),
         10..=119 => (Phrase::Seconds, seconds.to_string()),
         120..=7_199 => (Phrase::ReportMinutes, (seconds / 60).to_string()),
         7_200..=172_799 => (Phrase::ReportHours, (seconds / 3_600).to_string()),
@@ -161,8 +161,8 @@ fn span(micros: i64) -> Said {
 }
 
 /// Formats a time or an interval: `between 2026-11-23 03:24:42 and 03:24:47 UTC`.
-pub(super) fn when(when: When, zone: i64) -> Said {
-    let (from, to) = (when.from.in_zone(zone), when.to.in_zone(zone));
+pub(super) fn time_range(time_range: When, zone: i64) -> Said {
+    let (from, to) = (time_range.from.in_zone(zone), time_range.to.in_zone(zone));
     if from == to {
         return Phrase::LogsAt.with("at", from);
     }

@@ -8,7 +8,7 @@ use crate::input::logs::{Election, Instant, Kind, Outage, Run};
 use crate::text::Phrase;
 
 /// The causes that are never merged into an event's line, because existing scripts select them by their own `kind`.
-const KEEPS_OWN_LINE: [Cause; 6] =
+const UNMERGED_CAUSES: [Cause; 6] =
     [Cause::Partition, Cause::Unreachable, Cause::Mtu, Cause::WrongKey, Cause::Hung, Cause::Netsplit];
 
 /// A `finding` line of `run --log`.
@@ -69,18 +69,19 @@ pub(crate) fn log_findings(report: &Report, run: &Run, options: &Options) -> Vec
     let mut lines: Vec<LogFinding> = events.iter().map(|event| event_line(event, run, options)).collect();
     let mut causes = Vec::new();
     for (index, finding) in report.findings.iter().enumerate() {
-        let same = lines.iter_mut().zip(&events).filter(|(line, event)| {
+        let matching = lines.iter_mut().zip(&events).filter(|(line, event)| {
             event.explained_by.contains(&index)
-                && stands_for(event.episode.kind, finding)
+                && can_represent(event.episode.kind, finding)
                 && line.cause.is_none_or(|cause| cause == finding.cause)
         });
-        let mut same: Vec<&mut LogFinding> = same.map(|(line, _)| line).collect();
-        let names_all =
+        let mut matching: Vec<&mut LogFinding> = matching.map(|(line, _)| line).collect();
+        let names_all_monitors =
             |line: &LogFinding| timeline_names(finding).all(|name| line.monitors.iter().any(|it| it == name));
-        let is_covered = !KEEPS_OWN_LINE.contains(&finding.kind) && same.iter().any(|line| names_all(line));
-        let is_shared = same.last().is_some_and(|line| line.cause.is_some());
-        same.iter_mut().for_each(|line| line.cause = Some(finding.cause));
-        match same.last_mut().filter(|_| is_covered) {
+        let is_covered =
+            !UNMERGED_CAUSES.contains(&finding.kind) && matching.iter().any(|line| names_all_monitors(line));
+        let is_shared = matching.last().is_some_and(|line| line.cause.is_some());
+        matching.iter_mut().for_each(|line| line.cause = Some(finding.cause));
+        match matching.last_mut().filter(|_| is_covered) {
             Some(line) => {
                 line.text = join(&line.text, &finding.sentences(options.lang));
                 if !is_shared {
@@ -97,7 +98,7 @@ pub(crate) fn log_findings(report: &Report, run: &Run, options: &Options) -> Vec
 }
 
 /// Whether an event of `kind` can represent the finding. An event that is only the effect of a fault cannot.
-fn stands_for(kind: Kind, finding: &Finding) -> bool {
+fn can_represent(kind: Kind, finding: &Finding) -> bool {
     match kind {
         Kind::NoMajority | Kind::Outside | Kind::LeftOut | Kind::Restart | Kind::Back => false,
         Kind::Lost => !finding.is_explanation || finding.kind == Cause::Absent,
@@ -148,16 +149,16 @@ fn timestamp(run: &Run, at: Instant) -> Option<String> {
 
 /// Elections and outages, then the lines that [`finding`] made, then the summary.
 pub fn with_findings(run: &Run, findings: impl Iterator<Item = String>) -> impl Iterator<Item = String> {
-    let elections = run.elections.iter().map(|election| print(&election_line(run, election)));
-    let outages = run.outages.iter().map(|outage| print(&outage_line(outage)));
-    elections.chain(outages).chain(findings).chain(std::iter::once_with(|| print(&summary(run))))
+    let elections = run.elections.iter().map(|election| to_json_line(&election_line(run, election)));
+    let outages = run.outages.iter().map(|outage| to_json_line(&outage_line(outage)));
+    elections.chain(outages).chain(findings).chain(std::iter::once_with(|| to_json_line(&summary(run))))
 }
 
 pub fn finding(finding: &impl Serialize) -> String {
-    print(&std::collections::BTreeMap::from([("finding", finding)]))
+    to_json_line(&std::collections::BTreeMap::from([("finding", finding)]))
 }
 
-fn print(line: &impl Serialize) -> String {
+fn to_json_line(line: &impl Serialize) -> String {
     serde_json::to_string(line).unwrap_or_default() + "\n"
 }
 

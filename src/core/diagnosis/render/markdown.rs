@@ -11,15 +11,15 @@ impl Report {
 }
 
 fn render(report: &Report, lang: Lang) -> String {
-    let heading = |text: &str| format!("### {}", prose(text));
+    let heading = |text: &str| format!("### {}", escape_prose(text));
     let title = |finding: &Finding| format!("{}: {}", finding.severity.label(lang), finding.title);
-    let mut blocks = vec![format!("**{}**", prose(&report.quorum.text))];
-    blocks.extend(report.checks.as_deref().map(prose));
+    let mut blocks = vec![format!("**{}**", escape_prose(&report.quorum.text))];
+    blocks.extend(report.checks.as_deref().map(escape_prose));
     let position = if report.findings_come_first() { 0 } else { blocks.len() };
     match &report.findings[..] {
         [] => {}
-        [only] => blocks.insert(position, heading(&title(only))),
-        several => blocks.insert(position, list(several.iter().map(title))),
+        [finding] => blocks.insert(position, heading(&title(finding))),
+        findings => blocks.insert(position, list(findings.iter().map(title))),
     }
     for finding in &report.findings {
         blocks.extend((report.findings.len() > 1).then(|| heading(&title(finding))));
@@ -32,41 +32,41 @@ fn render(report: &Report, lang: Lang) -> String {
         let items = monitors.iter().map(|monitor| format!("{}: {}", monitor.label, monitor.text));
         blocks.extend([heading(lang.say(Phrase::ReportMonitors)), list(items)]);
     }
-    if let Some(shown) = report.shown_events(lang) {
-        let events = shown.events.iter().map(|event| event.text.clone());
-        let items = [shown.elections.to_owned()].into_iter().chain(events).chain(shown.omitted);
+    if let Some(event_list) = report.shown_events(lang) {
+        let events = event_list.events.iter().map(|event| event.text.clone());
+        let items = [event_list.elections.to_owned()].into_iter().chain(events).chain(event_list.omitted);
         blocks.extend([heading(lang.say(Phrase::CaseEvents)), list(items)]);
     }
     if let Some(plan) = report.shown_restart_plan() {
-        blocks.extend([heading(lang.say(Phrase::ReportRestartPlan)), prose(&plan.text)]);
+        blocks.extend([heading(lang.say(Phrase::ReportRestartPlan)), escape_prose(&plan.text)]);
         blocks.extend(step_blocks(&plan.steps));
-        blocks.extend(report.predictions.iter().map(|prediction| prose(&prediction.text)));
+        blocks.extend(report.predictions.iter().map(|prediction| escape_prose(&prediction.text)));
     }
-    blocks.extend(report.shown_notes().map(|note| format!("> {}", prose(note))));
+    blocks.extend(report.shown_notes().map(|note| format!("> {}", escape_prose(note))));
     blocks.join("\n\n") + "\n"
 }
 
 fn step_blocks(steps: &[NextStep]) -> impl Iterator<Item = String> {
     steps.iter().flat_map(|step| {
         let commands = (!step.commands.is_empty()).then(|| fence("sh", step.commands.iter().cloned()));
-        [prose(&step.text)].into_iter().chain(commands)
+        [escape_prose(&step.text)].into_iter().chain(commands)
     })
 }
 
 fn list(items: impl Iterator<Item = String>) -> String {
-    items.map(|item| format!("- {}", prose(&item))).collect::<Vec<_>>().join("\n")
+    items.map(|item| format!("- {}", escape_prose(&item))).collect::<Vec<_>>().join("\n")
 }
 
 fn fence(language: &str, lines: impl Iterator<Item = String>) -> String {
-    let text = lines.map(|line| escape(&line)).collect::<Vec<_>>().join("\n");
+    let text = lines.map(|line| escape_controls(&line)).collect::<Vec<_>>().join("\n");
     let longest_run = text.split(|c| c != '`').map(str::len).max().unwrap_or_default();
     let fence = "`".repeat(longest_run.max(2) + 1);
     format!("{fence}{language}\n{text}\n{fence}")
 }
 
 /// Keeps code spans, which only monscope's own sentences have, and escapes all other markup.
-fn prose(text: &str) -> String {
-    let text = escape(text);
+fn escape_prose(text: &str) -> String {
+    let text = escape_controls(text);
     let is_balanced = text.matches('`').count().is_multiple_of(2);
     let mut is_code = false;
     let mut out = String::with_capacity(text.len());
@@ -81,6 +81,6 @@ fn prose(text: &str) -> String {
     out
 }
 
-fn escape(text: &str) -> String {
+fn escape_controls(text: &str) -> String {
     text.chars().map(|c| if c.is_control() { format!("\\u{:04x}", u32::from(c)) } else { c.into() }).collect()
 }

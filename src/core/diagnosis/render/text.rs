@@ -35,17 +35,17 @@ pub fn report_lines(report: &Report, lang: Lang) -> Vec<ReportLine> {
     let titles: Vec<_> = report.findings.iter().map(|finding| title(finding, lang)).collect();
     let section = |finding| [vec![title(finding, lang)], details(finding, lang)].concat();
     let mut sections = match (&report.findings[..], report.findings_come_first()) {
-        ([only], false) => vec![verdict, section(only)],
-        ([only], true) => vec![[titles, verdict].concat(), details(only, lang)],
-        (all, false) => [verdict, titles].into_iter().chain(all.iter().map(section)).collect(),
-        (all, true) => [[titles, verdict].concat()].into_iter().chain(all.iter().map(section)).collect(),
+        ([finding], false) => vec![verdict, section(finding)],
+        ([finding], true) => vec![[titles, verdict].concat(), details(finding, lang)],
+        (findings, false) => [verdict, titles].into_iter().chain(findings.iter().map(section)).collect(),
+        (findings, true) => [[titles, verdict].concat()].into_iter().chain(findings.iter().map(section)).collect(),
     };
     let note = |text| ReportLine { label: severity_label(Severity::Note, lang), ..line(0, LineRole::Note, text) };
     sections.extend([
-        labeled(lang.say(Phrase::ReportNext), steps(DETAIL_MARGIN, &report.next)),
-        headed(lang.say(Phrase::ReportMonitors), monitors(report)),
-        headed(lang.say(Phrase::CaseEvents), events(report, lang)),
-        headed(lang.say(Phrase::ReportRestartPlan), restart_plan(report)),
+        with_label(lang.say(Phrase::ReportNext), steps(DETAIL_MARGIN, &report.next)),
+        with_heading(lang.say(Phrase::ReportMonitors), monitors(report)),
+        with_heading(lang.say(Phrase::CaseEvents), events(report, lang)),
+        with_heading(lang.say(Phrase::ReportRestartPlan), restart_plan(report)),
         report.shown_notes().map(note).collect(),
     ]);
     sections.retain(|section| !section.is_empty());
@@ -62,12 +62,14 @@ fn severity_label(severity: Severity, lang: Lang) -> String {
 }
 
 fn details(finding: &Finding, lang: Lang) -> Vec<ReportLine> {
-    let row = |label, text: &str| labeled(label, [line(DETAIL_MARGIN, LineRole::Prose, text)]);
+    let row = |label, text: &str| with_label(label, [line(DETAIL_MARGIN, LineRole::Prose, text)]);
     let quotes = finding.evidence.iter().map(|quote| line(DETAIL_MARGIN, LineRole::Quote, quote_line(quote, lang)));
-    let mut lines = labeled(lang.say(Phrase::ReportEvidence), quotes);
+    let mut lines = with_label(lang.say(Phrase::ReportEvidence), quotes);
     lines.extend(facts(finding, lang).flat_map(|(label, text)| row(label, text)));
-    lines.extend(labeled(lang.say(Phrase::ReportNext), steps(DETAIL_MARGIN, &finding.next)));
-    lines.extend(finding.learn_more.iter().flat_map(|more| row(lang.say(Phrase::ReportSeeAlso), &more.text(lang))));
+    lines.extend(with_label(lang.say(Phrase::ReportNext), steps(DETAIL_MARGIN, &finding.next)));
+    lines.extend(
+        finding.learn_more.iter().flat_map(|learn_more| row(lang.say(Phrase::ReportSeeAlso), &learn_more.text(lang))),
+    );
     lines
 }
 
@@ -77,7 +79,7 @@ fn monitors(report: &Report) -> Vec<ReportLine> {
     let rows = monitors.iter().flat_map(|monitor| {
         let source = monitor.source.as_ref().map(Quote::location).filter(|source| !source.is_empty());
         let source = source.map(|source| format!("  ({source})")).unwrap_or_default();
-        labeled(&monitor.label, [line(margin, LineRole::Prose, format!("{}{source}", monitor.text))])
+        with_label(&monitor.label, [line(margin, LineRole::Prose, format!("{}{source}", monitor.text))])
     });
     rows.collect()
 }
@@ -85,7 +87,7 @@ fn monitors(report: &Report) -> Vec<ReportLine> {
 fn events(report: &Report, lang: Lang) -> Vec<ReportLine> {
     let Some(list) = report.shown_events(lang) else { return Vec::new() };
     let mut lines = vec![line(INDENT, LineRole::Prose, list.elections)];
-    lines.extend(list.events.iter().flat_map(|event| labeled("-", [line(INDENT, LineRole::Prose, &event.text)])));
+    lines.extend(list.events.iter().flat_map(|event| with_label("-", [line(INDENT, LineRole::Prose, &event.text)])));
     lines.extend(list.omitted.map(|omitted| line(INDENT, LineRole::Prose, omitted)));
     lines
 }
@@ -110,7 +112,7 @@ fn line(margin: usize, role: LineRole, text: impl Into<String>) -> ReportLine {
 }
 
 /// Puts the label in the margin of the first line.
-fn labeled(label: &str, lines: impl IntoIterator<Item = ReportLine>) -> Vec<ReportLine> {
+fn with_label(label: &str, lines: impl IntoIterator<Item = ReportLine>) -> Vec<ReportLine> {
     let mut lines = Vec::from_iter(lines);
     if let Some(first) = lines.first_mut() {
         first.label = format!("{:INDENT$}{label} ", "");
@@ -118,7 +120,7 @@ fn labeled(label: &str, lines: impl IntoIterator<Item = ReportLine>) -> Vec<Repo
     lines
 }
 
-fn headed(heading: &str, mut lines: Vec<ReportLine>) -> Vec<ReportLine> {
+fn with_heading(heading: &str, mut lines: Vec<ReportLine>) -> Vec<ReportLine> {
     if !lines.is_empty() {
         lines.insert(0, line(0, LineRole::Heading, heading));
     }

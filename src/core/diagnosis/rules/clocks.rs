@@ -4,8 +4,8 @@ use super::Confidence::{Inferred, Observed, Possible};
 use super::Role::HealthCheck;
 use super::Severity::Warning;
 use super::health::is_failing;
-use super::steps::{CLOCK, LOAD};
-use super::{Context, Detect, Detection, Rule};
+use super::steps::{CHECK_CLOCK, CHECK_LOAD};
+use super::{Context, Detection, Detector, Rule};
 use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::wording::{duration, name};
@@ -14,7 +14,7 @@ use crate::input::observation::{Message, Observation, unnamed_rank};
 use crate::text::Phrase;
 
 /// Skews that differ by at most this fraction have the same cause.
-const SIMILAR_FRACTION: f64 = 0.25;
+const SKEW_TOLERANCE_RATIO: f64 = 0.25;
 /// Warnings about single messages repeat within minutes while the skew lasts.
 const MAX_WARNING_AGE_US: i64 = 10 * 60 * 1_000_000;
 
@@ -24,28 +24,33 @@ const LESSON: &str = "14-clock-skew";
 pub(super) const CAUSES: &[Cause] = &[Cause::LeaderClockSkew, Cause::ClockSkew, Cause::ExpiredLeases];
 
 pub(super) const RULES: &[Rule] = &[
-    Rule::new(Cause::LeaderClockSkew, Phrase::LeaderSkew, Detect::Cluster(leader), &[CLOCK])
+    Rule::new(Cause::LeaderClockSkew, Phrase::LeaderSkew, Detector::Cluster(detect_leader_skew), &[CHECK_CLOCK])
         .explains(&[Kind::ClockSkew, Kind::LateLease])
         .likely(Phrase::LeaderSkewLikely)
         .learn_more(STORY, LESSON)
         .severity(Warning)
         .role(HealthCheck),
-    Rule::new(Cause::ClockSkew, Phrase::Skew, Detect::Cluster(peons), &[CLOCK])
+    Rule::new(Cause::ClockSkew, Phrase::Skew, Detector::Cluster(detect_peon_skew), &[CHECK_CLOCK])
         .explains(&[Kind::ClockSkew, Kind::LateLease])
         .likely(Phrase::SkewLikely)
         .learn_more(STORY, LESSON)
         .severity(Warning)
         .role(HealthCheck),
-    Rule::new(Cause::ExpiredLeases, Phrase::ExpiredLeases, Detect::Cluster(expired_leases), &[CLOCK, LOAD])
-        .explains(&[Kind::LateLease])
-        .likely(Phrase::ExpiredLeasesLikely)
-        .learn_more(STORY, LESSON)
-        .severity(Warning)
-        .role(super::Role::Remark),
+    Rule::new(
+        Cause::ExpiredLeases,
+        Phrase::ExpiredLeases,
+        Detector::Cluster(detect_expired_leases),
+        &[CHECK_CLOCK, CHECK_LOAD],
+    )
+    .explains(&[Kind::LateLease])
+    .likely(Phrase::ExpiredLeasesLikely)
+    .learn_more(STORY, LESSON)
+    .severity(Warning)
+    .role(super::Role::Remark),
 ];
 
 /// A monitor whose clock differs from the leader's.
-struct Skewed<'a> {
+struct SkewedMonitor<'a> {
     name: &'a str,
     seconds: Option<f64>,
     evidence: Vec<&'a Observation>,
@@ -55,20 +60,20 @@ fn seconds(observation: &Observation) -> Option<f64> {
     observation.value()?.parse().ok().map(f64::abs)
 }
 
-fn skewed<'a>(cluster: &Cluster<'a>) -> Vec<Skewed<'a>> {
-    let mut skewed: Vec<Skewed<'a>> = Vec::new();
+fn skewed_monitors<'a>(cluster: &Cluster<'a>) -> Vec<SkewedMonitor<'a>> {
+    let mut skewed: Vec<SkewedMonitor<'a>> = Vec::new();
     for monitor in &cluster.monitors {
         let mut evidence = monitor.messages(&[Message::ClockSkew]);
         evidence.retain(|check| is_failing(cluster, check, "MON_CLOCK_SKEW"));
         if !evidence.is_empty() {
-            skewed.push(Skewed { name: monitor.name, seconds: None, evidence });
+            skewed.push(SkewedMonitor { name: monitor.name, seconds: None, evidence });
         }
     }
     // Measurements give ranks and summaries give names. Without a monmap, only a single pair can be matched.
     let (ranked, mut named): (Vec<_>, Vec<_>) = skewed.into_iter().partition(|it| unnamed_rank(it.name).is_some());
     match (&mut named[..], &ranked[..]) {
         ([], _) => named = ranked,
-        ([only], [rank]) => only.evidence.extend(&rank.evidence),
+        ([by_name], [by_rank]) => by_name.evidence.extend(&by_rank.evidence),
         _ => {}
     }
     for monitor in &mut named {
@@ -81,17 +86,23 @@ fn skewed<'a>(cluster: &Cluster<'a>) -> Vec<Skewed<'a>> {
 fn warnings<'a>(cluster: &Cluster<'a>, kind: Message) -> impl Iterator<Item = &'a Observation> {
     let is_cleared = |warning: &Observation| {
         cluster
-            .all
+            .observations
             .iter()
             .any(|it| it.is(Message::Cleared) && it.value() == Some("MON_CLOCK_SKEW") && it.is_after(warning))
     };
-    cluster.all.iter().filter(move |it| it.is(kind) && cluster.is_recent(it, MAX_WARNING_AGE_US) && !is_cleared(it))
+    cluster
+        .observations
+        .iter()
+        .filter(move |it| it.is(kind) && cluster.is_recent(it, MAX_WARNING_AGE_US) && !is_cleared(it))
 }
 
 /// Whether the monitor's clock is ahead of a peer's or behind it, if the logs show only one of the two.
 fn is_ahead(cluster: &Cluster<'_>, monitor: &str) -> Option<bool> {
-    let stamps = || warnings(cluster, Message::FutureStamp);
-    let (ahead, behind) = (stamps().any(|it| it.monitors[1] == monitor), stamps().any(|it| it.monitors[0] == monitor));
+    let future_timestamps = || warnings(cluster, Message::FutureStamp);
+    let (ahead, behind) = (
+        future_timestamps().any(|it| it.monitors[1] == monitor),
+        future_timestamps().any(|it| it.monitors[0] == monitor),
+    );
     (ahead != behind).then_some(ahead)
 }
 
@@ -107,13 +118,13 @@ fn offset(seconds: Option<f64>, is_ahead: Option<bool>) -> crate::text::Said {
 
 /// Detects a skewed clock on the leader. Ceph measures against the leader and never reports it, so a similar skew on
 /// every peon points to the leader.
-fn leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+fn detect_leader_skew<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
-    let skewed = skewed(cluster);
+    let skewed = skewed_monitors(cluster);
     let amounts: Vec<f64> = skewed.iter().filter_map(|it| it.seconds).collect();
     let largest = amounts.iter().copied().reduce(f64::max);
-    let are_alike = amounts.iter().all(|amount| largest.is_some_and(|it| it - amount <= it * SIMILAR_FRACTION));
-    if skewed.len() < 2 || !are_alike {
+    let are_similar = amounts.iter().all(|amount| largest.is_some_and(|it| it - amount <= it * SKEW_TOLERANCE_RATIO));
+    if skewed.len() < 2 || !are_similar {
         return Vec::new();
     }
     let is_measured = amounts.len() == skewed.len();
@@ -128,39 +139,39 @@ fn leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         None if is_measured => (evidence[0].reporter.as_deref(), Possible),
         None => return Vec::new(),
     };
-    let detection = Detection::about(leader.into_iter().collect(), confidence, evidence)
+    let detection = Detection::new(leader.into_iter().collect(), confidence, evidence)
         .with("offset", offset(largest, leader.and_then(|leader| is_ahead(cluster, leader))));
-    vec![if leader.is_some() { detection } else { detection.titled(Phrase::LeaderSkewUnnamed) }]
+    vec![if leader.is_some() { detection } else { detection.with_title(Phrase::LeaderSkewUnnamed) }]
 }
 
-fn peons<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+fn detect_peon_skew<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
     if context.has_found(CAUSES) {
         return Vec::new();
     }
-    let detect = |it: Skewed<'a>| {
-        Detection::about(vec![it.name], Observed, it.evidence)
-            .with("offset", offset(it.seconds, is_ahead(cluster, it.name)))
+    let detect = |monitor: SkewedMonitor<'a>| {
+        Detection::new(vec![monitor.name], Observed, monitor.evidence)
+            .with("offset", offset(monitor.seconds, is_ahead(cluster, monitor.name)))
     };
-    let measured: Vec<_> = skewed(cluster).into_iter().map(detect).collect();
+    let measured: Vec<_> = skewed_monitors(cluster).into_iter().map(detect).collect();
     if !measured.is_empty() {
         return measured;
     }
     // The health check can take five minutes to appear.
-    let stamped = warnings(cluster, Message::FutureStamp).map(|warning| {
-        Detection::about(vec![&warning.monitors[1]], Observed, vec![warning])
-            .titled(Phrase::SkewBetween)
-            .because(Phrase::SkewBetweenLikely)
+    let from_timestamps = warnings(cluster, Message::FutureStamp).map(|warning| {
+        Detection::new(vec![&warning.monitors[1]], Observed, vec![warning])
+            .with_title(Phrase::SkewBetween)
+            .with_likely(Phrase::SkewBetweenLikely)
             .with("peer", name(&warning.monitors[0]))
             .with("span", duration(seconds(warning).unwrap_or_default()))
     });
-    stamped.collect()
+    from_timestamps.collect()
 }
 
-fn expired_leases<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+fn detect_expired_leases<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let warnings = warnings(context.cluster, Message::LeaseExpired).filter(|_| !context.has_found(CAUSES));
     let detect = |warning: &'a Observation| {
-        Detection::about(vec![&warning.monitors[0]], Possible, vec![warning]).with("peer", name(&warning.monitors[1]))
+        Detection::new(vec![&warning.monitors[0]], Possible, vec![warning]).with("peer", name(&warning.monitors[1]))
     };
     warnings.map(detect).collect()
 }

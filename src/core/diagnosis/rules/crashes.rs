@@ -2,10 +2,10 @@
 
 use super::Confidence::{Inferred, Observed};
 use super::steps::{
-    DISK_ERRORS, DISK_SPACE, JOURNAL, MEMORY, MON_HOST, PORTS, READ_LOG, SEARCH_TRACKER, START, STORE, Step, VERSIONS,
-    step,
+    CHECK_DISK_ERRORS, CHECK_DISK_SPACE, CHECK_MEMORY, CHECK_MON_HOST, CHECK_STORE, CHECK_VERSIONS, READ_JOURNAL,
+    READ_LOG, SEARCH_TRACKER, START, Step, TEST_PORTS, step,
 };
-use super::{Context, Detect, Detection, Rule};
+use super::{Context, Detection, Detector, Rule};
 use crate::diagnosis::Cause;
 use crate::diagnosis::monitor::{Monitor, latest};
 use crate::input::detail::{Crash, Detail, ErrorClass, SystemError};
@@ -22,51 +22,75 @@ const MAX_REPORT_LINES: u64 = 150;
 
 /// Text from the assertion in `MonMap::add` that fails on a duplicate address.
 pub(super) const DUPLICATE_ADDRESS: &str = "addr_mons.count";
-pub(super) const LIMITS: Step = step(Strings::StepLimits, &[]);
+pub(super) const CHECK_LIMITS: Step = step(Strings::StepLimits, &[]);
 
-pub(super) const CURRENT: &[Rule] = &[
-    Rule::new(Cause::OutOfMemory, Phrase::OutOfMemory, Detect::Messages(&[Message::OutOfMemory]), &[MEMORY, START])
-        .explains(&[Kind::OutOfMemory])
-        .independent(),
-    Rule::new(Cause::CrashLoop, Phrase::CrashLoop, Detect::Monitor(crash_loop), &[JOURNAL, READ_LOG, START])
-        .explains(&[Kind::CrashLoop, Kind::Crash])
-        .plural(Phrase::CrashLoopPlural),
-    Rule::new(Cause::Crashed, Phrase::Crashed, Detect::Monitor(crashed), &[JOURNAL, READ_LOG, START])
+pub(super) const CURRENT_RULES: &[Rule] = &[
+    Rule::new(
+        Cause::OutOfMemory,
+        Phrase::OutOfMemory,
+        Detector::Messages(&[Message::OutOfMemory]),
+        &[CHECK_MEMORY, START],
+    )
+    .explains(&[Kind::OutOfMemory])
+    .independent(),
+    Rule::new(
+        Cause::CrashLoop,
+        Phrase::CrashLoop,
+        Detector::Monitor(detect_crash_loop),
+        &[READ_JOURNAL, READ_LOG, START],
+    )
+    .explains(&[Kind::CrashLoop, Kind::Crash])
+    .plural(Phrase::CrashLoopPlural),
+    Rule::new(Cause::Crashed, Phrase::Crashed, Detector::Monitor(detect_crash), &[READ_JOURNAL, READ_LOG, START])
         .explains(&[Kind::Crash])
         .plural(Phrase::Crashed),
 ];
 
-pub(super) const EARLIER: &[Rule] = &[
-    Rule::warning(Cause::EarlierOutOfMemory, Phrase::OutOfMemory, Detect::Monitor(earlier_out_of_memory), &[MEMORY])
-        .explains(&[Kind::OutOfMemory]),
-    Rule::warning(Cause::EarlierCrash, Phrase::Crashed, Detect::Monitor(earlier_crash), &[READ_LOG, SEARCH_TRACKER])
-        .explains(&[Kind::Crash, Kind::CrashLoop]),
-    Rule::warning(Cause::SystemError, Strings::SystemError, Detect::Cluster(system_errors), &[SEARCH_TRACKER])
+pub(super) const EARLIER_RULES: &[Rule] = &[
+    Rule::warning(
+        Cause::EarlierOutOfMemory,
+        Phrase::OutOfMemory,
+        Detector::Monitor(detect_earlier_oom),
+        &[CHECK_MEMORY],
+    )
+    .explains(&[Kind::OutOfMemory]),
+    Rule::warning(
+        Cause::EarlierCrash,
+        Phrase::Crashed,
+        Detector::Monitor(detect_earlier_crash),
+        &[READ_LOG, SEARCH_TRACKER],
+    )
+    .explains(&[Kind::Crash, Kind::CrashLoop]),
+    Rule::warning(Cause::SystemError, Strings::SystemError, Detector::Cluster(detect_system_errors), &[SEARCH_TRACKER])
         .plural(Strings::SystemError),
 ];
 
 /// Keywords, likely cause and next steps. The first row with a keyword in the crash report applies.
-const AREAS: &[(&[&str], Phrase, &[Step])] = &[
+const CRASH_PATTERNS: &[(&[&str], Phrase, &[Step])] = &[
     (&["SIGILL"], Strings::CrashCpu, &[step(Strings::StepCpu, &[Cpu])]),
-    (&["bad_alloc"], Strings::CrashMemory, &[MEMORY]),
-    (&["Thread::create", "Too many open files"], Strings::CrashLimits, &[LIMITS]),
+    (&["bad_alloc"], Strings::CrashMemory, &[CHECK_MEMORY]),
+    (&["Thread::create", "Too many open files"], Strings::CrashLimits, &[CHECK_LIMITS]),
     (&["_command"], Strings::CrashCommand, &[step(Strings::StepLastCommand, &[]), SEARCH_TRACKER]),
-    (&[DUPLICATE_ADDRESS], Strings::CrashDuplicateAddress, &[MON_HOST]),
-    (&["MonMap::build_initial", "MonMap::init_with", "MonMap::add"], Strings::CrashMonmap, &[MON_HOST]),
-    (&["rocksdb::", "leveldb::", "DBStore::", "write to db", "SIGBUS"], Strings::CrashDatabase, &[STORE, DISK_SPACE]),
+    (&[DUPLICATE_ADDRESS], Strings::CrashDuplicateAddress, &[CHECK_MON_HOST]),
+    (&["MonMap::build_initial", "MonMap::init_with", "MonMap::add"], Strings::CrashMonmap, &[CHECK_MON_HOST]),
+    (
+        &["rocksdb::", "leveldb::", "DBStore::", "write to db", "SIGBUS"],
+        Strings::CrashDatabase,
+        &[CHECK_STORE, CHECK_DISK_SPACE],
+    ),
     (
         &["_from_paxos", "Monitor::preinit"],
         Strings::CrashStoreContents,
-        &[SEARCH_TRACKER, STORE, step(Strings::StepRebuildIfAlone, &[])],
+        &[SEARCH_TRACKER, CHECK_STORE, step(Strings::StepRebuildIfAlone, &[])],
     ),
-    (&["malformed_input", "end_of_buffer", "::decode"], Strings::CrashDecoding, &[VERSIONS, SEARCH_TRACKER]),
+    (&["malformed_input", "end_of_buffer", "::decode"], Strings::CrashDecoding, &[CHECK_VERSIONS, SEARCH_TRACKER]),
 ];
 
 /// The lines that describe a monitor's last crash, the most specific first.
 struct CrashReport<'a>(Vec<(&'a Observation, &'a Crash)>);
 
 impl<'a> CrashReport<'a> {
-    fn of(monitor: &Monitor<'a>) -> Self {
+    fn from_monitor(monitor: &Monitor<'a>) -> Self {
         let lines = monitor.messages(&[Message::Crashed, Message::CrashDetail]).into_iter();
         let mut lines: Vec<_> = lines
             .filter_map(
@@ -83,7 +107,9 @@ impl<'a> CrashReport<'a> {
         let signals = || lines.iter().filter(|(_, crash)| matches!(crash, Crash::Signal(_)));
         let fatal = signals().find(|(line, crash)| {
             crash.text() != "SIGABRT"
-                && !lines.iter().any(|(other, its)| other.is(Message::Crashed) && its != crash && other.is_after(line))
+                && !lines.iter().any(|(other, other_crash)| {
+                    other.is(Message::Crashed) && other_crash != crash && other.is_after(line)
+                })
         });
         if let Some((signal, _)) = fatal.copied() {
             lines.retain(|(line, _)| !signal.is_after(line));
@@ -124,27 +150,27 @@ impl<'a> CrashReport<'a> {
         let reason =
             frame.map_or(reason.clone(), |(_, it)| Strings::CrashIn.with("reason", reason).with("function", it));
         let lines = frame.into_iter().chain(message).map(|(line, _)| line);
-        detection.titled(title).with("reason", reason).citing([*line]).citing(lines)
+        detection.with_title(title).with("reason", reason).with_evidence([*line]).with_evidence(lines)
     }
 
     /// Like `describe`, but also sets the likely cause and the next steps.
     fn explain(&self, detection: Detection<'a>, title: Phrase) -> Detection<'a> {
         let mentions = |word: &&str| self.0.iter().any(|(_, crash)| crash.text().contains(word));
         let detection = self.describe(detection, title);
-        match AREAS.iter().find(|(words, ..)| words.iter().any(mentions)) {
-            Some((_, likely, steps)) => detection.because(*likely).advising(steps),
+        match CRASH_PATTERNS.iter().find(|(keywords, ..)| keywords.iter().any(mentions)) {
+            Some((_, likely, steps)) => detection.with_likely(*likely).with_steps(steps),
             // systemd reports only the signal, so keep the default steps.
             None if self.0.iter().all(|(_, crash)| matches!(crash, Crash::Signal(_))) => detection,
             // A monitor that crashed while starting would only crash again.
-            None if mentions(&"Monitor::init") => detection.advising(&[SEARCH_TRACKER]),
-            None => detection.advising(&[SEARCH_TRACKER, START]),
+            None if mentions(&"Monitor::init") => detection.with_steps(&[SEARCH_TRACKER]),
+            None => detection.with_steps(&[SEARCH_TRACKER, START]),
         }
     }
 }
 
-fn crashed<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let detection = Detection::of(monitor, Observed, monitor.current(&[Message::Crashed]))?;
-    Some(CrashReport::of(monitor).explain(detection, Strings::CrashedBecause))
+fn detect_crash<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let detection = Detection::for_monitor(monitor, Observed, monitor.current_messages(&[Message::Crashed]))?;
+    Some(CrashReport::from_monitor(monitor).explain(detection, Strings::CrashedBecause))
 }
 
 fn is_loop(observation: &Observation, count: u32) -> bool {
@@ -163,35 +189,41 @@ fn loop_evidence<'a>(monitor: &Monitor<'a>) -> Vec<&'a Observation> {
     evidence
 }
 
-fn crash_loop<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+fn detect_crash_loop<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let mut evidence = loop_evidence(monitor);
     evidence.retain(|it| monitor.in_quorum != Some(true) && context.cluster.is_recent(it, MAX_LOOP_PERIOD_US));
-    evidence.extend(monitor.current(&[Message::RestartLoop]));
-    let detection = Detection::of(monitor, Observed, evidence)?.citing(monitor.last_errors());
+    evidence.extend(monitor.current_messages(&[Message::RestartLoop]));
+    let detection = Detection::for_monitor(monitor, Observed, evidence)?.with_evidence(monitor.last_errors());
     let is_crashing =
         monitor.messages(&[Message::Crashed]).iter().any(|it| context.cluster.is_recent(it, MAX_LOOP_PERIOD_US));
-    Some(if is_crashing { CrashReport::of(monitor).explain(detection, Strings::CrashLoopBecause) } else { detection })
+    Some(if is_crashing {
+        CrashReport::from_monitor(monitor).explain(detection, Strings::CrashLoopBecause)
+    } else {
+        detection
+    })
 }
 
-fn earlier_out_of_memory<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+fn detect_earlier_oom<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let is_reported = context.has_found_for(monitor.name, &[Cause::OutOfMemory]);
-    Detection::of(monitor, Observed, monitor.messages(&[Message::OutOfMemory])).filter(|_| !is_reported)
+    Detection::for_monitor(monitor, Observed, monitor.messages(&[Message::OutOfMemory])).filter(|_| !is_reported)
 }
 
-fn earlier_crash<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+fn detect_earlier_crash<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     // A full disk or a corrupt store ends in a crash too.
     if context.is_explained(monitor.name) && monitor.is_stopped()
         || context.has_found_for(monitor.name, &[Cause::CrashLoop])
     {
         return None;
     }
-    let report = CrashReport::of(monitor);
+    let report = CrashReport::from_monitor(monitor);
     let mut evidence = monitor.messages(&[Message::Crashed, Message::RecentCrash]);
     // Pasted input often contains only the backtrace.
     evidence.extend(report.0.first().map(|(line, _)| *line).filter(|_| !context.is_cited(Message::Crashed)));
-    match Detection::of(monitor, Observed, evidence) {
+    match Detection::for_monitor(monitor, Observed, evidence) {
         Some(detection) => Some(report.describe(detection, Strings::CrashedBecause)),
-        None => Some(Detection::of(monitor, Inferred, loop_evidence(monitor))?.titled(Phrase::RestartedRepeatedly)),
+        None => Some(
+            Detection::for_monitor(monitor, Inferred, loop_evidence(monitor))?.with_title(Phrase::RestartedRepeatedly),
+        ),
     }
 }
 
@@ -203,31 +235,35 @@ pub(super) fn describe_error(error: &SystemError) -> Said {
 }
 
 /// One finding for each errno that a monitor has logged.
-fn system_errors<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    const PERMISSION: &[Step] = &[step(Strings::StepPathOwner, &[])];
-    const MISSING: &[Step] = &[step(Strings::StepPathExists, &[])];
+fn detect_system_errors<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    const PERMISSION_STEPS: &[Step] = &[step(Strings::StepPathOwner, &[])];
+    const MISSING_PATH_STEPS: &[Step] = &[step(Strings::StepPathExists, &[])];
     let detect = |monitor: &Monitor<'a>, line: &'a Observation| {
         let Detail::System(error) = line.detail.as_deref()? else { return None };
         let has_path = error.path.is_some();
         let steps: &[Step] = match error.class {
-            ErrorClass::Permission if has_path => PERMISSION,
-            ErrorClass::Missing if has_path => MISSING,
-            ErrorClass::Space => &[DISK_SPACE],
-            ErrorClass::Device => &[DISK_ERRORS],
-            ErrorClass::Memory => &[MEMORY],
-            ErrorClass::Limit => &[LIMITS],
-            ErrorClass::Network => &[PORTS],
+            ErrorClass::Permission if has_path => PERMISSION_STEPS,
+            ErrorClass::Missing if has_path => MISSING_PATH_STEPS,
+            ErrorClass::Space => &[CHECK_DISK_SPACE],
+            ErrorClass::Device => &[CHECK_DISK_ERRORS],
+            ErrorClass::Memory => &[CHECK_MEMORY],
+            ErrorClass::Limit => &[CHECK_LIMITS],
+            ErrorClass::Network => &[TEST_PORTS],
             _ => &[SEARCH_TRACKER],
         };
-        Some(Detection::of(monitor, Observed, vec![line])?.with("error", describe_error(error)).advising(steps))
+        Some(
+            Detection::for_monitor(monitor, Observed, vec![line])?
+                .with("error", describe_error(error))
+                .with_steps(steps),
+        )
     };
-    let mut found = Vec::new();
+    let mut detections = Vec::new();
     for monitor in &context.cluster.monitors {
         let mut lines = monitor.messages(&[Message::SystemError]);
         lines.retain(|line| !context.cites(line));
         lines.sort_by_key(|line| (line.detail.as_ref().map(|it| it.key()), std::cmp::Reverse(line.at())));
         lines.dedup_by_key(|line| line.detail.as_ref().map(|it| it.key()));
-        found.extend(lines.into_iter().filter_map(|line| detect(monitor, line)));
+        detections.extend(lines.into_iter().filter_map(|line| detect(monitor, line)));
     }
-    found
+    detections
 }

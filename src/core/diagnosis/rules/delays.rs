@@ -3,8 +3,8 @@
 use super::Confidence::{Inferred, Observed};
 use super::health::is_failing;
 use super::history::incidents;
-use super::steps::{LOAD, OK_TO_STOP, Step, step};
-use super::{Context, Detect, Detection, Rule, clocks};
+use super::steps::{CHECK_LOAD, OK_TO_STOP, Step, step};
+use super::{Context, Detection, Detector, Rule, clocks};
 use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::monitor::{Monitor, is_cleared};
@@ -25,28 +25,28 @@ const MIN_STUCK_SECS: u64 = 3_600;
 /// More slow operations than this indicate a backlog instead of stuck operations.
 const MAX_STUCK_OPERATIONS: u64 = 100;
 
-const OPERATIONS: Step = step(Strings::StepOperations, &[Operations]);
+const LIST_OPERATIONS: Step = step(Strings::StepOperations, &[Operations]);
 const RESTART: Step = step(Strings::StepRestartStuck, &[Restart]);
 const RESTART_LATER: Step = step(Strings::StepRestartLater, &[]);
 
 pub(super) const RULES: &[Rule] =
-    &[Rule::warning(Cause::Slow, Phrase::Slow, Detect::Monitor(slow), &[OPERATIONS, LOAD])
+    &[Rule::warning(Cause::Slow, Phrase::Slow, Detector::Monitor(detect_slowness), &[LIST_OPERATIONS, CHECK_LOAD])
         .explains(&[Kind::SlowStore])
         .plural(Phrase::SlowPlural)
         .likely(Phrase::SlowLikely)];
 
-fn slow<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+fn detect_slowness<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
     // Operations also wait while there is no quorum, or while leases arrive expired.
     let is_waiting = matches!(cluster.verdict.state, QuorumState::Lost)
         || context.has_found(clocks::CAUSES)
         || context.has_found(&[Cause::BrokenLink])
         || context.is_explained(monitor.name)
-        || monitor.outside_state().is_some();
+        || monitor.out_of_quorum_state().is_some();
     if is_waiting {
         return None;
     }
-    let seconds = |it: &Observation| it.value()?.parse::<f64>().ok().filter(|seconds| *seconds >= MIN_STALL_SECS);
+    let seconds = |obs: &Observation| obs.value()?.parse::<f64>().ok().filter(|seconds| *seconds >= MIN_STALL_SECS);
     let stall = monitor.messages(&[Message::Stalled]).into_iter().find_map(|it| Some((it, seconds(it)?)));
     let mut slow_ops = monitor.messages(&[Message::SlowOps]);
     slow_ops.retain(|line| is_ongoing(cluster, monitor, line) && is_failing(cluster, line, "SLOW_OPS"));
@@ -55,20 +55,22 @@ fn slow<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detectio
         Some((stall, seconds)) => {
             let title = if slow_ops.is_empty() { Phrase::Stalled } else { Phrase::StalledAndSlow };
             Some(
-                Detection::of(monitor, Observed, vec![stall])?
-                    .citing(slow_ops)
-                    .titled(title)
+                Detection::for_monitor(monitor, Observed, vec![stall])?
+                    .with_evidence(slow_ops)
+                    .with_title(title)
                     .with("span", duration(seconds)),
             )
         }
-        None if slow_ops.is_empty() => Some(Detection::of(monitor, Inferred, commits)?.titled(Phrase::SlowCommit)),
-        None => Some(describe(cluster, monitor, Detection::of(monitor, Observed, slow_ops)?)),
+        None if slow_ops.is_empty() => {
+            Some(Detection::for_monitor(monitor, Inferred, commits)?.with_title(Phrase::SlowCommit))
+        }
+        None => Some(describe(cluster, monitor, Detection::for_monitor(monitor, Observed, slow_ops)?)),
     }
 }
 
 pub(super) fn is_ongoing(cluster: &Cluster<'_>, monitor: &Monitor<'_>, slow_ops: &Observation) -> bool {
     cluster.is_recent(slow_ops, MAX_ONGOING_AGE_US)
-        && !is_cleared(cluster.all, slow_ops, "SLOW_OPS")
+        && !is_cleared(cluster.observations, slow_ops, "SLOW_OPS")
         && monitor.last_joined.is_none_or(|joined| !joined.is_after(slow_ops))
 }
 
@@ -106,14 +108,14 @@ fn describe<'a>(cluster: &Cluster<'a>, monitor: &Monitor<'a>, mut detection: Det
         Some(_) if ops.count == 1 => Strings::SlowOpsOneAge,
         Some(_) => Strings::SlowOpsAge,
     };
-    let detection = detection.titled(title).with("operations", count).with("span", span);
+    let detection = detection.with_title(title).with("operations", count).with("span", span);
     let is_complete = cluster.quorum().is_some_and(|it| it.members.len() > 2 && it.size == Some(it.members.len()));
     match operation {
         _ if is_stuck && is_complete => {
-            detection.because(Strings::StuckLikely).advising(&[OPERATIONS, OK_TO_STOP, RESTART])
+            detection.with_likely(Strings::StuckLikely).with_steps(&[LIST_OPERATIONS, OK_TO_STOP, RESTART])
         }
-        _ if is_stuck => detection.because(Strings::StuckLikely).advising(&[OPERATIONS, RESTART_LATER]),
-        Some("osd_failure") => detection.because(Strings::SlowFailureReports).advising(&[OPERATIONS]),
+        _ if is_stuck => detection.with_likely(Strings::StuckLikely).with_steps(&[LIST_OPERATIONS, RESTART_LATER]),
+        Some("osd_failure") => detection.with_likely(Strings::SlowFailureReports).with_steps(&[LIST_OPERATIONS]),
         _ => detection,
     }
 }

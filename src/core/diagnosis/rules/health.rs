@@ -3,8 +3,8 @@
 use super::Confidence::Observed;
 use super::Role::HealthCheck;
 use super::Severity::Warning;
-use super::steps::{DISK_SPACE, HEALTH_DETAIL, LINK, Step, step};
-use super::{Context, Detect, Detection, Rule};
+use super::steps::{CHECK_DISK_SPACE, HEALTH_DETAIL, Step, TEST_LINK, step};
+use super::{Context, Detection, Detector, Rule};
 use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::monitor::{Monitor, is_cleared};
@@ -20,11 +20,11 @@ const MAX_CHECK_AGE_US: i64 = 70 * 60 * 1_000_000;
 const DEFAULT_WARNING_PERCENT: u32 = 30;
 
 pub(super) const RULES: &[Rule] = &[
-    Rule::new(Cause::DiskCritical, Phrase::DiskCritical, Detect::Monitor(disk_critical), &[DISK_SPACE])
+    Rule::new(Cause::DiskCritical, Phrase::DiskCritical, Detector::Monitor(detect_disk_critical), &[CHECK_DISK_SPACE])
         .plural(Phrase::DiskCriticalPlural)
         .likely(Phrase::DiskCriticalLikely)
         .role(HealthCheck),
-    Rule::new(Cause::DiskLow, Phrase::DiskLow, Detect::Monitor(disk_low), &[DISK_SPACE])
+    Rule::new(Cause::DiskLow, Phrase::DiskLow, Detector::Monitor(detect_disk_low), &[CHECK_DISK_SPACE])
         .plural(Phrase::DiskLowPlural)
         .likely(Phrase::DiskLowLikely)
         .severity(Warning)
@@ -32,20 +32,20 @@ pub(super) const RULES: &[Rule] = &[
     Rule::new(
         Cause::StoreLarge,
         Phrase::StoreLarge,
-        Detect::Monitor(store_large),
+        Detector::Monitor(detect_store_large),
         &[step(Strings::StepPlacementGroups, &[PlacementGroups]).unless_known(), step(Phrase::StepCompact, &[Compact])],
     )
     .plural(Phrase::StoreLargePlural)
     .likely(Phrase::StoreLargeLikely)
     .severity(Warning)
     .role(HealthCheck),
-    Rule::new(Cause::Netsplit, Phrase::Netsplit, Detect::Cluster(netsplit), &[LINK])
+    Rule::new(Cause::Netsplit, Phrase::Netsplit, Detector::Cluster(detect_netsplit), &[TEST_LINK])
         .explains(&[Kind::BrokenLink, Kind::LeftOut])
         .role(HealthCheck),
     Rule::new(
         Cause::HealthCheck,
         Phrase::OtherCheck,
-        Detect::Cluster(other),
+        Detector::Cluster(detect_other),
         &[HEALTH_DETAIL, step(Strings::StepHealthManual, &[])],
     )
     .severity(Warning)
@@ -60,70 +60,83 @@ pub(super) fn is_failing(cluster: &Cluster<'_>, check: &Observation, code: &str)
         return !cluster.health_lines().any(|line| is_healthy(line) && line.is_after(check));
     }
     // Health output lists every failing check, so it overrules the logs.
-    let mut outputs = cluster.all.iter().filter(|it| it.period.is_none());
+    let mut outputs = cluster.observations.iter().filter(|it| it.period.is_none());
     let has_health_output = cluster.health_lines().next().is_some();
     let is_confirmed =
         outputs.any(|it| matches!((&it.fact, &check.fact), (Fact::Message(a, _), Fact::Message(b, _)) if a == b));
     (is_confirmed || !has_health_output)
         && cluster.is_recent(check, MAX_CHECK_AGE_US)
-        && !is_cleared(cluster.all, check, code)
+        && !is_cleared(cluster.observations, check, code)
 }
 
-fn checked<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>, kind: Message, code: &str) -> Option<Detection<'a>> {
+fn detect_check<'a>(
+    context: &Context<'a, '_>,
+    monitor: &Monitor<'a>,
+    kind: Message,
+    code: &str,
+) -> Option<Detection<'a>> {
     let mut evidence = monitor.messages(&[kind]);
     evidence.retain(|check| is_failing(context.cluster, check, code));
     // Prefer lines that give the amount, and status output to logs.
     evidence.sort_by_key(|check| (check.value().is_none(), check.period.is_some()));
-    Detection::of(monitor, Observed, evidence)
+    Detection::for_monitor(monitor, Observed, evidence)
 }
 
-fn store_large<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let detection = checked(context, monitor, Message::StoreLarge, "MON_DISK_BIG")?;
-    let is_clean = context.cluster.all.iter().any(|it| it.fact == Fact::StepResult(StepResult::CleanPlacementGroups));
-    Some(if is_clean { detection.because(Strings::StoreLargeClean) } else { detection })
+fn detect_store_large<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let detection = detect_check(context, monitor, Message::StoreLarge, "MON_DISK_BIG")?;
+    let is_clean =
+        context.cluster.observations.iter().any(|it| it.fact == Fact::StepResult(StepResult::CleanPlacementGroups));
+    Some(if is_clean { detection.with_likely(Strings::StoreLargeClean) } else { detection })
 }
 
-fn disk_critical<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    checked(context, monitor, Message::DiskCritical, "MON_DISK_CRIT")
+fn detect_disk_critical<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    detect_check(context, monitor, Message::DiskCritical, "MON_DISK_CRIT")
 }
 
-fn disk_low<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+fn detect_disk_low<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let is_worse = context.has_found_for(monitor.name, &[Cause::DiskCritical])
-        || !monitor.current(&[Message::DiskFull]).is_empty();
-    let detection = checked(context, monitor, Message::DiskLow, "MON_DISK_LOW").filter(|_| !is_worse)?;
+        || !monitor.current_messages(&[Message::DiskFull]).is_empty();
+    let detection = detect_check(context, monitor, Message::DiskLow, "MON_DISK_LOW").filter(|_| !is_worse)?;
     let percent = detection.evidence[0].value().and_then(|percent| percent.parse::<u32>().ok());
-    Some(if percent > Some(DEFAULT_WARNING_PERCENT) { detection.because(Phrase::DiskLowThreshold) } else { detection })
+    Some(if percent > Some(DEFAULT_WARNING_PERCENT) {
+        detection.with_likely(Phrase::DiskLowThreshold)
+    } else {
+        detection
+    })
 }
 
-fn failing<'a>(cluster: &Cluster<'a>, kind: Message, code: fn(&Observation) -> &str) -> Vec<&'a Observation> {
-    let mut checks: Vec<_> = cluster.all.iter().filter(|it| it.is(kind) && is_failing(cluster, it, code(it))).collect();
+fn failing_checks<'a>(cluster: &Cluster<'a>, kind: Message, code: fn(&Observation) -> &str) -> Vec<&'a Observation> {
+    let mut checks: Vec<_> =
+        cluster.observations.iter().filter(|it| it.is(kind) && is_failing(cluster, it, code(it))).collect();
     checks.sort_by_key(|it| (&it.monitors, it.value(), it.detail.as_ref().map(|it| it.key())));
     checks.dedup_by_key(|it| (&it.monitors, it.value(), it.detail.as_ref().map(|it| it.key())));
     checks
 }
 
-fn netsplit<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+fn detect_netsplit<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let detect = |check: &'a Observation| {
         // A line that is cut off names only one end.
         let ends = check.monitors.iter().map(String::as_str).filter(|_| check.monitors.len() == 2);
-        let detection = Detection::about(ends.collect(), Observed, vec![check]);
+        let detection = Detection::new(ends.collect(), Observed, vec![check]);
         const TEST_SITES: &[Step] = &[step(Strings::StepSiteLink, &[])];
         // Ceph names the locations instead if whole sites are split.
         match check.detail.as_deref() {
             _ if !detection.monitors.is_empty() => detection,
-            Some(Detail::Sites([first, second])) => {
-                detection.titled(Strings::SiteSplit).with("first", first).with("second", second).advising(TEST_SITES)
-            }
-            _ => detection.titled(Phrase::OtherCheck).with("code", "MON_NETSPLIT").advising(&[HEALTH_DETAIL]),
+            Some(Detail::Sites([first, second])) => detection
+                .with_title(Strings::SiteSplit)
+                .with("first", first)
+                .with("second", second)
+                .with_steps(TEST_SITES),
+            _ => detection.with_title(Phrase::OtherCheck).with("code", "MON_NETSPLIT").with_steps(&[HEALTH_DETAIL]),
         }
     };
-    failing(context.cluster, Message::Netsplit, |_| "MON_NETSPLIT").into_iter().map(detect).collect()
+    failing_checks(context.cluster, Message::Netsplit, |_| "MON_NETSPLIT").into_iter().map(detect).collect()
 }
 
-fn other<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let checks = failing(context.cluster, Message::OtherCheck, |check| check.value().unwrap_or_default());
+fn detect_other<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let checks = failing_checks(context.cluster, Message::OtherCheck, |check| check.value().unwrap_or_default());
     let is_new = |check: &&Observation| check.value() != Some("MON_NETSPLIT") || !context.has_found(&[Cause::Netsplit]);
     let detect =
-        |check| Detection::about(Vec::new(), Observed, vec![check]).with("code", check.value().unwrap_or_default());
+        |check| Detection::new(Vec::new(), Observed, vec![check]).with("code", check.value().unwrap_or_default());
     checks.into_iter().filter(is_new).map(detect).collect()
 }

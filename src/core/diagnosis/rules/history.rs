@@ -1,8 +1,8 @@
 //! Past outages and departures from the quorum that the logs show.
 
 use super::Confidence::Inferred;
-use super::steps::{HOST_LOGS, LINK, LOAD, READ_LOG};
-use super::{Context, Detect, Detection, Rule};
+use super::steps::{CHECK_LOAD, READ_HOST_LOGS, READ_LOG, TEST_LINK};
+use super::{Context, Detection, Detector, Rule};
 use crate::diagnosis::Cause;
 use crate::diagnosis::monitor::Monitor;
 use crate::diagnosis::wording::duration;
@@ -18,25 +18,35 @@ pub(super) const RULES: &[Rule] = &[
     Rule::warning(
         Cause::EarlierOutage,
         Strings::EarlierOutage,
-        Detect::Cluster(earlier_outages),
-        &[READ_LOG, HOST_LOGS],
+        Detector::Cluster(detect_earlier_outages),
+        &[READ_LOG, READ_HOST_LOGS],
     )
     .explains(&[Kind::Stop, Kind::Lost]),
-    Rule::warning(Cause::Flapping, Phrase::Flapping, Detect::Monitor(flapping), &[READ_LOG, LOAD])
+    Rule::warning(Cause::Flapping, Phrase::Flapping, Detector::Monitor(detect_flapping), &[READ_LOG, CHECK_LOAD])
         .explains(&[Kind::ComesAndGoes, Kind::Stop, Kind::Lost])
         .likely(Phrase::FlappingLikely),
-    Rule::warning(Cause::Interruption, Phrase::Interruption, Detect::Monitor(interruption), &[READ_LOG, HOST_LOGS])
-        .explains(&[Kind::Stop, Kind::Lost, Kind::Freeze, Kind::CutOff]),
-    Rule::warning(Cause::EarlierBrokenLink, Phrase::EarlierBrokenLink, Detect::Cluster(earlier_broken_link), &[LINK])
-        .explains(&[Kind::BrokenLink]),
+    Rule::warning(
+        Cause::Interruption,
+        Phrase::Interruption,
+        Detector::Monitor(detect_interruption),
+        &[READ_LOG, READ_HOST_LOGS],
+    )
+    .explains(&[Kind::Stop, Kind::Lost, Kind::Freeze, Kind::CutOff]),
+    Rule::warning(
+        Cause::EarlierBrokenLink,
+        Phrase::EarlierBrokenLink,
+        Detector::Cluster(detect_earlier_broken_link),
+        &[TEST_LINK],
+    )
+    .explains(&[Kind::BrokenLink]),
 ];
 
 pub(super) fn incidents<'a>(monitor: &Monitor<'a>, kinds: &[Kind]) -> Vec<&'a Observation> {
-    let is_wanted = |it: &&Observation| matches!(it.fact, Fact::Incident(kind) if kinds.contains(&kind));
+    let is_wanted = |obs: &&Observation| matches!(obs.fact, Fact::Incident(kind) if kinds.contains(&kind));
     monitor.observations.iter().copied().filter(is_wanted).collect()
 }
 
-fn earlier_outages<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+fn detect_earlier_outages<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let detect = |outage: &'a Observation| {
         let (title, likely) = match outage.fact {
             Fact::Change(Change::PastOutage) if outage.monitors.is_empty() => {
@@ -49,17 +59,19 @@ fn earlier_outages<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         let length = if outage.count > 1 { Strings::OutageLengthRepeated } else { Strings::OutageLength };
         let span = duration(outage.period?.micros() as f64 / 1e6);
         let length = length.with("span", span).with("count", u64::from(outage.count));
-        let detection = Detection::about(outage.monitors.iter().map(String::as_str).collect(), Inferred, vec![outage]);
-        Some(detection.titled(title).because(likely).with("length", length))
+        let detection = Detection::new(outage.monitors.iter().map(String::as_str).collect(), Inferred, vec![outage]);
+        Some(detection.with_title(title).with_likely(likely).with("length", length))
     };
-    context.cluster.all.iter().filter_map(detect).collect()
+    context.cluster.observations.iter().filter_map(detect).collect()
 }
 
 /// How often the monitor left the quorum unintentionally, and the evidence.
 fn departures<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> (u32, Vec<&'a Observation>) {
-    let explained = [Cause::CrashLoop, Cause::EarlierCrash, Cause::EarlierOutOfMemory, Cause::BrokenLink];
+    let explaining_causes = [Cause::CrashLoop, Cause::EarlierCrash, Cause::EarlierOutOfMemory, Cause::BrokenLink];
     // The timeline mistakes the elections of two rival quorums for departures.
-    if context.has_found_for(monitor.name, &explained) || context.has_found(&[Cause::BrokenLink, Cause::OwnCluster]) {
+    if context.has_found_for(monitor.name, &explaining_causes)
+        || context.has_found(&[Cause::BrokenLink, Cause::OwnCluster])
+    {
         return (0, Vec::new());
     }
     let mut evidence = incidents(monitor, &[Kind::Lost, Kind::Stop, Kind::CutOff, Kind::Freeze]);
@@ -73,26 +85,33 @@ fn departures<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> (u32, Vec
 /// Whether a monitor is back in quorum. A killed monitor's log also ends in a quorum, so its own state counts only if
 /// it is newer than the departures.
 fn has_rejoined(context: &Context<'_, '_>, monitor: &Monitor<'_>, departures: &[&Observation]) -> bool {
-    let is_stale = monitor.state().is_some_and(|(seen, _)| {
-        seen.period.is_some() && departures.iter().any(|it| matches!(it.fact, Fact::Incident(_)) && !seen.is_after(it))
+    let is_stale = monitor.state().is_some_and(|(state_obs, _)| {
+        state_obs.period.is_some()
+            && departures.iter().any(|it| matches!(it.fact, Fact::Incident(_)) && !state_obs.is_after(it))
     });
     monitor.in_quorum == Some(true) && (context.cluster.quorum().is_some() || !is_stale)
 }
 
-fn flapping<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+fn detect_flapping<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let (count, evidence) = departures(context, monitor);
     let title = if has_rejoined(context, monitor, &evidence) { Phrase::FlappingRejoined } else { Phrase::Flapping };
     Some(
-        Detection::of(monitor, Inferred, evidence).filter(|_| count > 1)?.titled(title).with("count", u64::from(count)),
+        Detection::for_monitor(monitor, Inferred, evidence)
+            .filter(|_| count > 1)?
+            .with_title(title)
+            .with("count", u64::from(count)),
     )
 }
 
-fn interruption<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+fn detect_interruption<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let (count, evidence) = departures(context, monitor);
     let departure = evidence.first()?;
-    let is_same_event = |it: &&Observation| {
-        let period = it.period.filter(|_| matches!(it.fact, Fact::Change(Change::PastOutage | Change::PastIsolation)));
-        period.zip(departure.at()).is_some_and(|(it, at)| it.first.since(at) <= MAX_DETECTION_US && at <= it.last)
+    let is_same_event = |obs: &&Observation| {
+        let period =
+            obs.period.filter(|_| matches!(obs.fact, Fact::Change(Change::PastOutage | Change::PastIsolation)));
+        period
+            .zip(departure.at())
+            .is_some_and(|(outage, at)| outage.first.since(at) <= MAX_DETECTION_US && at <= outage.last)
     };
     if count != 1 || !has_rejoined(context, monitor, &evidence) || monitor.observations.iter().any(is_same_event) {
         return None;
@@ -103,15 +122,16 @@ fn interruption<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<
         Fact::Incident(Kind::CutOff) => Phrase::InterruptionCutOff,
         _ => Phrase::FlappingLikely,
     };
-    Some(Detection::of(monitor, Inferred, evidence)?.because(likely))
+    Some(Detection::for_monitor(monitor, Inferred, evidence)?.with_likely(likely))
 }
 
-fn earlier_broken_link<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let incidents = context.cluster.all.iter().filter(|it| it.fact == Fact::Incident(Kind::BrokenLink));
-    let is_over = |it: &&Observation| {
-        !it.monitors.iter().any(|name| context.has_found_for(name, &[Cause::BrokenLink, Cause::Netsplit]))
+fn detect_earlier_broken_link<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let incidents = context.cluster.observations.iter().filter(|it| it.fact == Fact::Incident(Kind::BrokenLink));
+    let is_over = |incident: &&Observation| {
+        !incident.monitors.iter().any(|name| context.has_found_for(name, &[Cause::BrokenLink, Cause::Netsplit]))
     };
-    let detect =
-        |it: &'a Observation| Detection::about(it.monitors.iter().map(String::as_str).collect(), Inferred, vec![it]);
+    let detect = |incident: &'a Observation| {
+        Detection::new(incident.monitors.iter().map(String::as_str).collect(), Inferred, vec![incident])
+    };
     incidents.filter(is_over).map(detect).collect()
 }

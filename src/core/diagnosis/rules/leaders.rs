@@ -2,7 +2,7 @@
 
 use super::Confidence::Observed;
 use super::steps::step;
-use super::{Context, Detect, Detection, Role, Rule, Severity};
+use super::{Context, Detection, Detector, Role, Rule, Severity};
 use crate::diagnosis::Cause;
 use crate::shell::Command::MonDump;
 use crate::text::Strings;
@@ -10,23 +10,23 @@ use crate::text::Strings;
 pub(super) const RULES: &[Rule] = &[Rule::new(
     Cause::OneEligibleLeader,
     Strings::OneLeader,
-    Detect::Cluster(one_eligible_leader),
+    Detector::Cluster(detect_one_eligible_leader),
     &[step(Strings::StepOneLeader, &[MonDump])],
 )
 .likely(Strings::OneLeaderLikely)
 .severity(Severity::Warning)
 .role(Role::Remark)];
 
-fn one_eligible_leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+fn detect_one_eligible_leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
     let quorum = cluster.quorum().filter(|quorum| cluster.has_quorum() && quorum.members.len() > 1);
     let detect = |quorum| {
         let eligible = cluster.eligible_leaders(quorum);
         let has_spare = 2 * (quorum.members.len() - 1) > quorum.size?;
-        let (shown_by, barred) = cluster.barred_leaders()?;
-        let allowed = cluster.monmap?.members.iter().filter(|it| !barred.contains(&it.name)).count();
-        let title = if allowed > 1 { Strings::OneLeaderInQuorum } else { Strings::OneLeader };
-        (eligible.len() == 1 && has_spare).then(|| Detection::about(eligible, Observed, vec![shown_by]).titled(title))
+        let (source, barred) = cluster.barred_leaders()?;
+        let allowed_count = cluster.monmap?.members.iter().filter(|it| !barred.contains(&it.name)).count();
+        let title = if allowed_count > 1 { Strings::OneLeaderInQuorum } else { Strings::OneLeader };
+        (eligible.len() == 1 && has_spare).then(|| Detection::new(eligible, Observed, vec![source]).with_title(title))
     };
     quorum.and_then(detect).into_iter().collect()
 }

@@ -3,7 +3,7 @@
 use super::Confidence::Observed;
 use super::Severity::Note;
 use super::steps::{Step, step};
-use super::{Context, Detect, Detection, Rule};
+use super::{Context, Detection, Detector, Rule};
 use crate::diagnosis::Cause;
 use crate::diagnosis::monitor::Monitor;
 use crate::input::logs::Kind;
@@ -15,39 +15,40 @@ use crate::text::{Phrase, Strings};
 const SHOW_MONMAP: Step = step(Strings::StepShowMonmap, &[MonDump]);
 
 pub(super) const RULES: &[Rule] = &[
-    Rule::warning(Cause::Maintenance, Phrase::Maintenance, Detect::Monitor(maintenance), &[])
+    Rule::warning(Cause::Maintenance, Phrase::Maintenance, Detector::Monitor(detect_maintenance), &[])
         .explains(&[Kind::Shutdown])
         .plural(Phrase::MaintenancePlural)
         .severity(Note),
-    monmap_note(Cause::MonitorAdded, Strings::MonitorAdded, Detect::Monitor(added)),
-    monmap_note(Cause::MonitorRemoved, Strings::MonitorRemoved, Detect::Monitor(removed)),
-    monmap_note(Cause::ElectionSettings, Strings::SettingStrategy, Detect::Cluster(election_settings)),
+    monmap_note(Cause::MonitorAdded, Strings::MonitorAdded, Detector::Monitor(detect_addition)),
+    monmap_note(Cause::MonitorRemoved, Strings::MonitorRemoved, Detector::Monitor(detect_removal)),
+    monmap_note(Cause::ElectionSettings, Strings::SettingStrategy, Detector::Cluster(detect_setting_changes)),
 ];
 
-const fn monmap_note(cause: Cause, title: Phrase, detect: Detect) -> Rule {
+const fn monmap_note(cause: Cause, title: Phrase, detect: Detector) -> Rule {
     Rule::warning(cause, title, detect, &[SHOW_MONMAP])
         .explains(&[Kind::Monmap])
         .likely(Strings::MonmapChangeLikely)
         .severity(Note)
 }
 
-fn maintenance<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    Detection::of(monitor, Observed, monitor.messages(&[Message::Terminated]))
+fn detect_maintenance<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    Detection::for_monitor(monitor, Observed, monitor.messages(&[Message::Terminated]))
         .filter(|_| monitor.in_quorum == Some(true))
 }
 
-fn added<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+fn detect_addition<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let addition = monitor.find(|fact| *fact == Fact::Change(Change::Added))?;
     let title = if monitor.in_quorum == Some(true) { Strings::MonitorAddedJoined } else { Strings::MonitorAdded };
-    Some(Detection::of(monitor, Observed, vec![addition])?.titled(title))
+    Some(Detection::for_monitor(monitor, Observed, vec![addition])?.with_title(title))
 }
 
-fn removed<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+fn detect_removal<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let removal = monitor.find(|fact| *fact == Fact::Change(Change::Removed))?;
-    Detection::of(monitor, Observed, vec![removal]).filter(|_| !context.has_found_for(monitor.name, &[Cause::Removed]))
+    Detection::for_monitor(monitor, Observed, vec![removal])
+        .filter(|_| !context.has_found_for(monitor.name, &[Cause::Removed]))
 }
 
-fn election_settings<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+fn detect_setting_changes<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let detect = |change: &'a Observation| {
         let Fact::Change(Change::Setting(setting)) = change.fact else { return None };
         let title = match setting {
@@ -60,12 +61,12 @@ fn election_settings<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
             Setting::Location => Strings::SettingLocation,
         };
         Some(
-            Detection::about(change.monitors.iter().map(String::as_str).collect(), Observed, vec![change])
-                .titled(title),
+            Detection::new(change.monitors.iter().map(String::as_str).collect(), Observed, vec![change])
+                .with_title(title),
         )
     };
-    let mut found: Vec<Detection<'a>> = context.cluster.all.iter().filter_map(detect).collect();
+    let mut detections: Vec<Detection<'a>> = context.cluster.observations.iter().filter_map(detect).collect();
     // A later change may undo an earlier one.
-    found.sort_by_key(|detection| detection.evidence[0].at());
-    found
+    detections.sort_by_key(|detection| detection.evidence[0].at());
+    detections
 }

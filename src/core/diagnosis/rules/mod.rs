@@ -26,27 +26,27 @@ use crate::diagnosis::Cause;
 use crate::input::logs::{Instant, Kind};
 use crate::input::observation::{Message, Observation};
 use crate::text::{Arg, Lang, Phrase, Said};
-pub(super) use steps::{Applies, COLLECT, RESTART_PLAN, Scope, Step, for_incident};
+pub(super) use steps::{COLLECTION_STEPS, Condition, RESTART_PLAN, Scope, Step, for_incident};
 
 /// Rules run in this order, and a monitor that is out of quorum gets only the first explanation that fits.
 const TABLES: &[&[Rule]] = &[
     health::RULES,
     clocks::RULES,
     startup::RULES,
-    crashes::CURRENT,
-    process::DOWN,
+    crashes::CURRENT_RULES,
+    process::DOWN_RULES,
     identity::RULES,
     network::RULES,
-    other_checks::FAILED_HOSTS,
-    process::UNEXPLAINED,
+    other_checks::FAILED_HOST_RULES,
+    process::FALLBACK_RULES,
     clients::RULES,
     leaders::RULES,
     delays::RULES,
-    crashes::EARLIER,
+    crashes::EARLIER_RULES,
     history::RULES,
     membership::RULES,
     remaining::RULES,
-    other_checks::ELSEWHERE,
+    other_checks::NON_MONITOR_RULES,
 ];
 
 /// How strongly the evidence supports a finding.
@@ -99,7 +99,7 @@ pub(super) struct Rule {
     pub role: Role,
     /// Whether the rule also applies to a monitor that already has an explanation, because both faults must be fixed.
     is_independent: bool,
-    detect: Detect,
+    detect: Detector,
     pub title: Phrase,
     /// The title for several monitors. If it is set, identical detections are merged into one finding.
     pub plural: Option<Phrase>,
@@ -121,7 +121,7 @@ pub(super) enum Role {
     Remark,
 }
 
-enum Detect {
+enum Detector {
     /// The monitor has logged one of these messages, and has not recovered since.
     Messages(&'static [Message]),
     Monitor(for<'a> fn(&Context<'a, '_>, &Monitor<'a>) -> Option<Detection<'a>>),
@@ -129,7 +129,7 @@ enum Detect {
 }
 
 impl Rule {
-    const fn new(cause: Cause, title: Phrase, detect: Detect, steps: &'static [Step]) -> Self {
+    const fn new(cause: Cause, title: Phrase, detect: Detector, steps: &'static [Step]) -> Self {
         Self {
             cause,
             severity: Severity::Error,
@@ -146,7 +146,7 @@ impl Rule {
     }
 
     /// Creates a rule for a warning that is reported in addition to any explanation.
-    const fn warning(cause: Cause, title: Phrase, detect: Detect, steps: &'static [Step]) -> Self {
+    const fn warning(cause: Cause, title: Phrase, detect: Detector, steps: &'static [Step]) -> Self {
         Self::new(cause, title, detect, steps).severity(Severity::Warning).role(Role::Remark)
     }
 
@@ -200,7 +200,7 @@ pub(super) struct Detection<'a> {
 }
 
 impl<'a> Detection<'a> {
-    fn about(monitors: Vec<&'a str>, confidence: Confidence, evidence: Vec<&'a Observation>) -> Self {
+    fn new(monitors: Vec<&'a str>, confidence: Confidence, evidence: Vec<&'a Observation>) -> Self {
         Self {
             monitors,
             peers: Vec::new(),
@@ -217,8 +217,8 @@ impl<'a> Detection<'a> {
     }
 
     /// Creates a detection for one monitor, or returns `None` if there is no evidence.
-    fn of(monitor: &Monitor<'a>, confidence: Confidence, evidence: Vec<&'a Observation>) -> Option<Self> {
-        (!evidence.is_empty()).then(|| Self::about(vec![monitor.name], confidence, evidence))
+    fn for_monitor(monitor: &Monitor<'a>, confidence: Confidence, evidence: Vec<&'a Observation>) -> Option<Self> {
+        (!evidence.is_empty()).then(|| Self::new(vec![monitor.name], confidence, evidence))
     }
 
     fn with(mut self, name: &'static str, value: impl Into<Arg>) -> Self {
@@ -226,16 +226,16 @@ impl<'a> Detection<'a> {
         self
     }
 
-    fn citing(mut self, more: impl IntoIterator<Item = &'a Observation>) -> Self {
-        self.evidence.extend(more);
+    fn with_evidence(mut self, evidence: impl IntoIterator<Item = &'a Observation>) -> Self {
+        self.evidence.extend(evidence);
         self
     }
 
-    fn titled(self, title: Phrase) -> Self {
+    fn with_title(self, title: Phrase) -> Self {
         Self { title: Some(title), ..self }
     }
 
-    fn advising(self, steps: &'static [Step]) -> Self {
+    fn with_steps(self, steps: &'static [Step]) -> Self {
         Self { steps: Some(steps), ..self }
     }
 
@@ -243,7 +243,7 @@ impl<'a> Detection<'a> {
         self.severity.unwrap_or(rule.severity)
     }
 
-    fn because(self, likely: Phrase) -> Self {
+    fn with_likely(self, likely: Phrase) -> Self {
         Self { likely: Some(likely), ..self }
     }
 }
@@ -253,29 +253,29 @@ pub(super) type Match<'a> = (&'static Rule, Detection<'a>);
 /// The cluster, and what earlier rules have found in it.
 struct Context<'a, 'b> {
     cluster: &'b Cluster<'a>,
-    found: &'b [Match<'a>],
+    matches: &'b [Match<'a>],
 }
 
 impl Context<'_, '_> {
     fn is_explained(&self, name: &str) -> bool {
-        self.found.iter().any(|(rule, it)| rule.role == Role::Explanation && it.monitors.contains(&name))
+        self.matches.iter().any(|(rule, it)| rule.role == Role::Explanation && it.monitors.contains(&name))
     }
 
     /// Whether a finding already shows a message of this kind.
     fn is_cited(&self, kind: Message) -> bool {
-        self.found.iter().any(|(_, detection)| detection.evidence.iter().any(|it| it.is(kind)))
+        self.matches.iter().any(|(_, detection)| detection.evidence.iter().any(|it| it.is(kind)))
     }
 
     fn cites(&self, line: &Observation) -> bool {
-        self.found.iter().any(|(_, detection)| detection.evidence.iter().any(|it| it.source == line.source))
+        self.matches.iter().any(|(_, detection)| detection.evidence.iter().any(|it| it.source == line.source))
     }
 
     fn has_found(&self, causes: &[Cause]) -> bool {
-        self.found.iter().any(|(rule, _)| causes.contains(&rule.cause))
+        self.matches.iter().any(|(rule, _)| causes.contains(&rule.cause))
     }
 
     fn has_found_for(&self, name: &str, causes: &[Cause]) -> bool {
-        self.found.iter().any(|(rule, it)| causes.contains(&rule.cause) && it.monitors.contains(&name))
+        self.matches.iter().any(|(rule, it)| causes.contains(&rule.cause) && it.monitors.contains(&name))
     }
 }
 
@@ -285,18 +285,21 @@ pub(super) fn all() -> impl Iterator<Item = &'static Rule> {
 
 /// Applies every rule. The most severe findings come first.
 pub(super) fn apply<'a>(cluster: &Cluster<'a>) -> Vec<Match<'a>> {
-    let mut found: Vec<Match<'a>> = Vec::new();
+    let mut matches: Vec<Match<'a>> = Vec::new();
     for rule in all() {
-        let context = Context { cluster, found: &found };
-        let is_open =
-            |it: &&Monitor<'_>| rule.role != Role::Explanation || rule.is_independent || !context.is_explained(it.name);
-        let monitors = cluster.monitors.iter().filter(is_open);
+        let context = Context { cluster, matches: &matches };
+        let is_eligible = |monitor: &&Monitor<'_>| {
+            rule.role != Role::Explanation || rule.is_independent || !context.is_explained(monitor.name)
+        };
+        let monitors = cluster.monitors.iter().filter(is_eligible);
         let mut detections: Vec<Detection<'a>> = match rule.detect {
-            Detect::Messages(kinds) => {
-                monitors.filter_map(|it| Detection::of(it, Confidence::Observed, it.current(kinds))).collect()
-            }
-            Detect::Monitor(detect) => monitors.filter_map(|monitor| detect(&context, monitor)).collect(),
-            Detect::Cluster(detect) => detect(&context),
+            Detector::Messages(kinds) => monitors
+                .filter_map(|monitor| {
+                    Detection::for_monitor(monitor, Confidence::Observed, monitor.current_messages(kinds))
+                })
+                .collect(),
+            Detector::Monitor(detect) => monitors.filter_map(|monitor| detect(&context, monitor)).collect(),
+            Detector::Cluster(detect) => detect(&context),
         };
         // A monitor's standard error repeats its log without naming it.
         if detections.len() > 1 {
@@ -304,14 +307,14 @@ pub(super) fn apply<'a>(cluster: &Cluster<'a>) -> Vec<Match<'a>> {
         }
         let mut merged: Vec<Detection<'a>> = Vec::new();
         for detection in detections {
-            let is_alike = |other: &&mut Detection<'_>| {
+            let can_merge = |other: &&mut Detection<'_>| {
                 other.title.or(detection.title).is_none()
                     && other.remarks == detection.remarks
                     && (other.confidence, other.likely, other.last_seen)
                         == (detection.confidence, detection.likely, detection.last_seen)
                     && other.values == detection.values
             };
-            match merged.iter_mut().find(is_alike).filter(|_| rule.plural.is_some()) {
+            match merged.iter_mut().find(can_merge).filter(|_| rule.plural.is_some()) {
                 Some(other) => {
                     // Keep each monitor's strongest evidence at the front.
                     let mut evidence = detection.evidence.into_iter();
@@ -323,9 +326,9 @@ pub(super) fn apply<'a>(cluster: &Cluster<'a>) -> Vec<Match<'a>> {
                 None => merged.push(detection),
             }
         }
-        found.extend(merged.into_iter().map(|detection| (rule, detection)));
+        matches.extend(merged.into_iter().map(|detection| (rule, detection)));
     }
-    remaining::cite_symptoms(cluster, &mut found);
-    found.sort_by_key(|(rule, detection)| (detection.severity(rule), rule.role != Role::HealthCheck));
-    found
+    remaining::cite_symptoms(cluster, &mut matches);
+    matches.sort_by_key(|(rule, detection)| (detection.severity(rule), rule.role != Role::HealthCheck));
+    matches
 }

@@ -2,9 +2,9 @@
 
 use super::Confidence::{Inferred, Observed, Possible};
 use super::health::is_failing;
-use super::process::{absent, unnamed_absences};
+use super::process::{detect_absent, unnamed_absences};
 use super::steps::{HEALTH_DETAIL, Step, TRIAGE, step};
-use super::{Context, Detect, Detection, Rule, Severity};
+use super::{Context, Detection, Detector, Rule, Severity};
 use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
 use crate::input::detail::{Check, Detail, Topic};
@@ -15,32 +15,32 @@ use crate::text::{Phrase, Said, Strings};
 
 const FIND_HOST: &[Step] = &[step(Strings::StepFindHost, &[OsdsDown]), TRIAGE];
 
-pub(super) const FAILED_HOSTS: &[Rule] = &[
+pub(super) const FAILED_HOST_RULES: &[Rule] = &[
     Rule::new(
         Cause::SiteDown,
         Strings::SiteDown,
-        Detect::Cluster(site_down),
+        Detector::Cluster(detect_site_down),
         &[step(Strings::StepSite, &[]), step(Strings::StepWhichSite, &[OsdsDown])],
     )
     .likely(Strings::SiteDownLikely)
     .explains(&[Kind::Lost, Kind::Stop]),
-    Rule::new(Cause::HostDown, Strings::HostDown, Detect::Cluster(host_down), &[step(Strings::StepHost, &[])])
+    Rule::new(Cause::HostDown, Strings::HostDown, Detector::Cluster(detect_host_down), &[step(Strings::StepHost, &[])])
         .plural(Strings::HostDownPlural)
         .explains(&[Kind::Lost, Kind::Stop]),
 ];
 
-pub(super) const ELSEWHERE: &[Rule] =
-    &[Rule::warning(Cause::OutsideMonitors, Strings::OtherChecks, Detect::Cluster(elsewhere), &[])
+pub(super) const NON_MONITOR_RULES: &[Rule] =
+    &[Rule::warning(Cause::OutsideMonitors, Strings::OtherChecks, Detector::Cluster(detect_non_monitor_checks), &[])
         .severity(Severity::Note)];
 
-fn failing<'a>(cluster: &Cluster<'a>) -> Vec<(&'a Observation, &'a Check)> {
+fn failing_checks<'a>(cluster: &Cluster<'a>) -> Vec<(&'a Observation, &'a Check)> {
     let has_output = cluster.health_lines().next().is_some();
     let mut checks: Vec<(&Observation, &Check)> = Vec::new();
     // Status output lists every failing check, so the logs add nothing to it.
-    for line in cluster.all.iter().filter(|line| line.period.is_none() || !has_output) {
+    for line in cluster.observations.iter().filter(|line| line.period.is_none() || !has_output) {
         let Some(Detail::Check(check)) = line.detail.as_deref() else { continue };
-        let is_known = checks.iter().any(|(known, its)| {
-            known.source.text == line.source.text && (its.topic, &its.host) == (check.topic, &check.host)
+        let is_known = checks.iter().any(|(known_line, known)| {
+            known_line.source.text == line.source.text && (known.topic, &known.host) == (check.topic, &check.host)
         });
         if !is_known && is_failing(cluster, line, check.code.as_deref().unwrap_or_default()) {
             checks.push((line, check));
@@ -50,20 +50,20 @@ fn failing<'a>(cluster: &Cluster<'a>) -> Vec<(&'a Observation, &'a Check)> {
 }
 
 /// The monitors that are out of quorum, and for which the input has no output from their own host.
-fn missing<'a>(context: &Context<'a, '_>) -> Vec<&'a str> {
+fn missing_monitors<'a>(context: &Context<'a, '_>) -> Vec<&'a str> {
     let monitors = context.cluster.monitors.iter().filter(|it| !context.is_explained(it.name) && it.answer().is_none());
-    monitors.filter(|monitor| absent(context, monitor).is_some()).map(|monitor| monitor.name).collect()
+    monitors.filter(|monitor| detect_absent(context, monitor).is_some()).map(|monitor| monitor.name).collect()
 }
 
-fn site_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let mut checks = failing(context.cluster);
+fn detect_site_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let mut checks = failing_checks(context.cluster);
     checks.retain(|(_, check)| check.topic <= Topic::HostDown);
     let site = checks.iter().find_map(|(_, it)| if let Topic::SiteDown(site) = it.topic { Some(site) } else { None });
     let is_stretched = checks.iter().any(|(_, check)| check.topic == Topic::DegradedStretch);
     // A rack or zone with a single host is reported as down whenever that host is.
     let is_one_host =
         checks.iter().filter(|(_, it)| it.topic == Topic::HostDown).filter_map(|(_, it)| it.count).max() == Some(1);
-    let monitors = missing(context);
+    let monitors = missing_monitors(context);
     if !is_stretched && (site.is_none() || is_one_host) || monitors.is_empty() && unnamed_absences(context.cluster) == 0
     {
         return Vec::new();
@@ -76,44 +76,50 @@ fn site_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let (failure, confidence) =
         if is_stretched { (Strings::SiteFailureStretched, Inferred) } else { (Strings::SiteFailure, Possible) };
     let title = if monitors.is_empty() { Phrase::verbatim("{failure}") } else { Strings::SiteDown };
-    let detection = Detection::about(monitors, confidence, checks.into_iter().map(|(line, _)| line).collect());
+    let detection = Detection::new(monitors, confidence, checks.into_iter().map(|(line, _)| line).collect());
     let quorum = context.cluster.quorum().map(|quorum| quorum.observation);
-    vec![detection.titled(title).with("failure", failure.with("site", site)).citing(quorum)]
+    vec![detection.with_title(title).with("failure", failure.with("site", site)).with_evidence(quorum)]
 }
 
-fn host_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let mut checks = failing(context.cluster);
+fn detect_host_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let mut checks = failing_checks(context.cluster);
     checks.retain(|(_, check)| check.topic == Topic::HostDown);
     let quorum = context.cluster.quorum().map(|quorum| quorum.observation);
     let counts = checks.iter().filter(|(_, check)| check.host.is_none()).map(|(line, _)| *line);
-    let (mut found, mut unmatched) = (Vec::new(), Vec::new());
-    for name in missing(context) {
+    let (mut detections, mut unmatched) = (Vec::new(), Vec::new());
+    for name in missing_monitors(context) {
         // Most deployment tools name a monitor after its host.
         match checks.iter().find(|(_, check)| check.host.as_deref() == Some(name)) {
-            Some((line, _)) => {
-                found.push(Detection::about(vec![name], Inferred, vec![*line]).citing(counts.clone()).citing(quorum))
-            }
+            Some((line, _)) => detections.push(
+                Detection::new(vec![name], Inferred, vec![*line]).with_evidence(counts.clone()).with_evidence(quorum),
+            ),
             None => unmatched.push(name),
         }
     }
-    let named = checks.iter().filter(|(_, check)| check.host.is_some()).count();
-    let hosts = checks.iter().filter_map(|(_, check)| check.count).max().unwrap_or(named as u64);
-    let unnamed = if context.has_found(&[Cause::SiteDown]) { 0 } else { unnamed_absences(context.cluster) };
-    if found.is_empty() && (1..=hosts).contains(&((unmatched.len() + unnamed) as u64)) {
+    let named_hosts = checks.iter().filter(|(_, check)| check.host.is_some()).count();
+    let hosts = checks.iter().filter_map(|(_, check)| check.count).max().unwrap_or(named_hosts as u64);
+    let unnamed_count = if context.has_found(&[Cause::SiteDown]) { 0 } else { unnamed_absences(context.cluster) };
+    if detections.is_empty() && (1..=hosts).contains(&((unmatched.len() + unnamed_count) as u64)) {
         let title = match unmatched.len() {
             0 => Strings::HostDownUnnamed,
             1 => Strings::HostDownSuspected,
             _ => Strings::HostDownSuspectedPlural,
         };
-        let detection = Detection::about(unmatched, Possible, checks.into_iter().map(|(line, _)| line).collect());
-        found.push(detection.titled(title).because(Strings::HostDownLikely).citing(quorum).advising(FIND_HOST));
+        let detection = Detection::new(unmatched, Possible, checks.into_iter().map(|(line, _)| line).collect());
+        detections.push(
+            detection
+                .with_title(title)
+                .with_likely(Strings::HostDownLikely)
+                .with_evidence(quorum)
+                .with_steps(FIND_HOST),
+        );
     }
-    found
+    detections
 }
 
-fn elsewhere<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+fn detect_non_monitor_checks<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
-    let mut checks = failing(cluster);
+    let mut checks = failing_checks(cluster);
     let is_own_crash = |check: &Check| {
         check.code.as_deref() == Some("RECENT_CRASH")
             && check.count == Some(1)
@@ -123,10 +129,10 @@ fn elsewhere<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let mut topics: Vec<Topic> = checks.iter().map(|(_, check)| check.topic.max(Topic::HostDown)).collect();
     topics.sort();
     topics.dedup();
-    let Some(list) = list(&topics) else { return Vec::new() };
+    let Some(list) = format_topics(&topics) else { return Vec::new() };
     let is_unclear = topics.contains(&Topic::Unknown);
     let lacks_details = is_unclear && checks.iter().all(|(line, check)| check.code.is_none() || line.period.is_some());
-    let has_faults = context.found.iter().any(|(rule, it)| it.severity(rule) < Severity::Note);
+    let has_faults = context.matches.iter().any(|(rule, it)| it.severity(rule) < Severity::Note);
     let is_complete = cluster.has_quorum() && cluster.health_lines().next().is_some() && !has_faults && !is_unclear;
     let title = match cluster.quorum() {
         Some(quorum) if is_complete && quorum.size == Some(quorum.members.len()) => Strings::OtherChecksHealthy,
@@ -134,15 +140,19 @@ fn elsewhere<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         _ => Strings::OtherChecks,
     };
     let osds = checks.iter().map(|(_, check)| &check.slow_osds).rfind(|osds| !osds.is_empty());
-    let mut detection = Detection::about(Vec::new(), Observed, checks.iter().map(|(line, _)| *line).collect());
+    let mut detection = Detection::new(Vec::new(), Observed, checks.iter().map(|(line, _)| *line).collect());
     if let Some(osds) = osds {
         let osds: Vec<String> = osds.iter().map(|id| format!("osd.{id}")).collect();
-        detection = detection.because(Strings::SlowOsds).with("osds", osds.join(", "));
+        detection = detection.with_likely(Strings::SlowOsds).with("osds", osds.join(", "));
     }
-    vec![detection.titled(title).with("topics", list).advising(if lacks_details { &[HEALTH_DETAIL] } else { &[] })]
+    vec![detection.with_title(title).with("topics", list).with_steps(if lacks_details {
+        &[HEALTH_DETAIL]
+    } else {
+        &[]
+    })]
 }
 
-fn list(topics: &[Topic]) -> Option<Said> {
+fn format_topics(topics: &[Topic]) -> Option<Said> {
     let name = |topic: &Topic| match topic {
         Topic::SiteDown(_) | Topic::DegradedStretch | Topic::HostDown => Strings::TopicHosts,
         Topic::Osds => Strings::TopicOsds,
@@ -155,5 +165,5 @@ fn list(topics: &[Topic]) -> Option<Said> {
     let (first, rest) = topics.split_first()?;
     let separator = if rest.len() == 1 { Phrase::ListAnd } else { Phrase::ListComma };
     let join = |rest| Phrase::verbatim("{a}{by}{b}").with("a", name(first)).with("by", separator).with("b", rest);
-    Some(list(rest).map_or(name(first).into(), join))
+    Some(format_topics(rest).map_or(name(first).into(), join))
 }

@@ -3,11 +3,11 @@
 use super::Confidence::Observed;
 use super::Role::{Explanation, Remark};
 use super::delays::{MAX_ONGOING_AGE_US, age, describe_age, is_ongoing};
-use super::steps::{DISK_ERRORS, HOST_LOGS, READ_LOG, SEARCH_TRACKER, VERSIONS, step};
-use super::{Context, Detect, Detection, Match, Rule, Severity, clocks};
+use super::steps::{CHECK_DISK_ERRORS, CHECK_VERSIONS, READ_HOST_LOGS, READ_LOG, SEARCH_TRACKER, step};
+use super::{Context, Detection, Detector, Match, Rule, Severity, clocks};
 use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
-use crate::diagnosis::monitor::{FATAL, Monitor};
+use crate::diagnosis::monitor::{FATAL_MESSAGES, Monitor};
 use crate::diagnosis::wording::name;
 use crate::input::detail::Detail;
 use crate::input::observation::{Message, Observation};
@@ -43,28 +43,37 @@ pub(super) const RULES: &[Rule] = &[
     Rule::new(
         Cause::StoreMismatch,
         Strings::StoreMismatch,
-        Detect::Cluster(store_mismatch),
-        &[step(Strings::StepScrub, &[Scrub, ClusterErrors]), DISK_ERRORS, step(Strings::StepRebuildMinority, &[])],
+        Detector::Cluster(detect_store_mismatch),
+        &[
+            step(Strings::StepScrub, &[Scrub, ClusterErrors]),
+            CHECK_DISK_ERRORS,
+            step(Strings::StepRebuildMinority, &[]),
+        ],
     )
     .likely(Strings::StoreMismatchLikely)
     .role(Remark),
     Rule::warning(
         Cause::IgnoredPeer,
         Strings::PeerUnknown,
-        Detect::Monitor(ignored_peer),
+        Detector::Monitor(detect_ignored_peer),
         &[step(Phrase::StepMonmap, &[MonDump])],
     )
     .plural(Strings::PeerUnknown)
     .likely(Strings::PeerUnknownLikely),
-    Rule::warning(Cause::CatchingUp, Strings::CatchingUp, Detect::Monitor(catching_up), &[])
+    Rule::warning(Cause::CatchingUp, Strings::CatchingUp, Detector::Monitor(detect_catching_up), &[])
         .plural(Strings::CatchingUp)
         .severity(Severity::Note),
-    Rule::warning(Cause::OtherErrors, Phrase::OtherErrors, Detect::Monitor(other_errors), &[READ_LOG, HOST_LOGS])
-        .plural(Phrase::OtherErrors),
+    Rule::warning(
+        Cause::OtherErrors,
+        Phrase::OtherErrors,
+        Detector::Monitor(detect_other_errors),
+        &[READ_LOG, READ_HOST_LOGS],
+    )
+    .plural(Phrase::OtherErrors),
     Rule::warning(
         Cause::Unrecognized,
         Phrase::Unrecognized,
-        Detect::Monitor(unrecognized),
+        Detector::Monitor(detect_unrecognized),
         &[READ_LOG, SEARCH_TRACKER],
     )
     .plural(Phrase::Unrecognized),
@@ -72,11 +81,11 @@ pub(super) const RULES: &[Rule] = &[
 
 /// Detects a scrub mismatch. No later line can clear it: it is not a health check, and `scrub ok` covers only one batch
 /// of keys.
-fn store_mismatch<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+fn detect_store_mismatch<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
-    let is_named = |it: &&Monitor<'a>| !it.messages(&[Message::ScrubMismatch]).is_empty();
+    let is_named = |monitor: &&Monitor<'a>| !monitor.messages(&[Message::ScrubMismatch]).is_empty();
     let monitors: Vec<&str> = cluster.monitors.iter().filter(is_named).map(|it| it.name).collect();
-    let mut evidence: Vec<_> = cluster.all.iter().filter(|it| it.is(Message::ScrubMismatch)).collect();
+    let mut evidence: Vec<_> = cluster.observations.iter().filter(|it| it.is(Message::ScrubMismatch)).collect();
     evidence.sort_by_key(|it| (it.source.file, !it.monitors.is_empty(), it.source.line));
     let title = match monitors.len() {
         _ if evidence.is_empty() => return Vec::new(),
@@ -84,80 +93,84 @@ fn store_mismatch<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         1 => Strings::StoreMismatchOne,
         _ => Strings::StoreMismatch,
     };
-    vec![Detection::about(monitors, Observed, evidence).titled(title)]
+    vec![Detection::new(monitors, Observed, evidence).with_title(title)]
 }
 
-fn other_errors<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+fn detect_other_errors<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let is_reported =
         |kind: &Message| SYMPTOMS.contains(kind) || ALWAYS_REPORTED.contains(kind) || context.is_cited(*kind);
-    let kinds: Vec<Message> = FATAL.iter().chain(FAULTS).copied().filter(|kind| !is_reported(kind)).collect();
+    let kinds: Vec<Message> = FATAL_MESSAGES.iter().chain(FAULTS).copied().filter(|kind| !is_reported(kind)).collect();
     let mut evidence = monitor.messages(&kinds);
     evidence.retain(|it| !(it.is(Message::ForeignFsid) && context.has_found(&[Cause::WrongFsid])));
     let is_ongoing = |kind| evidence.iter().any(|it| it.is(kind) && context.cluster.is_recent(it, MAX_ONGOING_AGE_US));
     let title = [(Message::ForeignFsid, Phrase::OtherFsid), (Message::AuthFailed, Phrase::OtherKey)]
         .into_iter()
         .find_map(|(kind, title)| is_ongoing(kind).then_some(title));
-    let title =
-        title.or((!monitor.current(&kinds).is_empty() && monitor.is_stopped()).then_some(Strings::FurtherErrors));
-    Some(Detection { title, ..Detection::of(monitor, Observed, evidence)? })
+    let title = title
+        .or((!monitor.current_messages(&kinds).is_empty() && monitor.is_stopped()).then_some(Strings::FurtherErrors));
+    Some(Detection { title, ..Detection::for_monitor(monitor, Observed, evidence)? })
 }
 
-fn unrecognized<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+fn detect_unrecognized<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let mut evidence = monitor.messages(&[Message::Unrecognized]);
     evidence.retain(|line| !context.cites(line));
     evidence.sort_by_key(|line| std::cmp::Reverse(line.at()));
     let omitted = evidence.drain(evidence.len().min(MAX_UNRECOGNIZED)..).count() as u64;
     let remarks = (omitted > 0).then(|| Strings::OmittedErrors.with("count", omitted)).into_iter().collect();
-    Some(Detection { remarks, ..Detection::of(monitor, Observed, evidence)? })
+    Some(Detection { remarks, ..Detection::for_monitor(monitor, Observed, evidence)? })
 }
 
-fn recent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>, kinds: &[Message]) -> Option<Detection<'a>> {
+fn detect_recent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>, kinds: &[Message]) -> Option<Detection<'a>> {
     let mut evidence = monitor.messages(kinds);
     evidence.retain(|line| context.cluster.is_recent(line, MAX_ONGOING_AGE_US));
-    Detection::of(monitor, Observed, evidence)
+    Detection::for_monitor(monitor, Observed, evidence)
 }
 
-fn ignored_peer<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let too_old = recent(context, monitor, &[Message::PeerTooOld]);
-    let too_old = too_old.map(|it| it.titled(Strings::PeerTooOld).because(Phrase::TooOldLikely).advising(&[VERSIONS]));
-    let detection = too_old.or_else(|| recent(context, monitor, &[Message::PeerUnknown]))?;
+fn detect_ignored_peer<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let too_old = detect_recent(context, monitor, &[Message::PeerTooOld]);
+    let too_old = too_old
+        .map(|it| it.with_title(Strings::PeerTooOld).with_likely(Phrase::TooOldLikely).with_steps(&[CHECK_VERSIONS]));
+    let detection = too_old.or_else(|| detect_recent(context, monitor, &[Message::PeerUnknown]))?;
     let address = detection.evidence[0].value().unwrap_or("ADDRESS");
     Some(detection.with("address", address))
 }
 
 /// Detects a monitor that is catching up, unless it has since joined the quorum.
-fn catching_up<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+fn detect_catching_up<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let has_settled = monitor.in_quorum == Some(true) && context.cluster.has_quorum();
-    recent(context, monitor, &[Message::CatchingUp]).filter(|_| !has_settled)
+    detect_recent(context, monitor, &[Message::CatchingUp]).filter(|_| !has_settled)
 }
 
 /// Adds each symptom that no finding shows to the finding that explains it, and states its values.
-pub(super) fn cite_symptoms<'a>(cluster: &Cluster<'a>, found: &mut [Match<'a>]) {
+pub(super) fn cite_symptoms<'a>(cluster: &Cluster<'a>, matches: &mut [Match<'a>]) {
     for monitor in &cluster.monitors {
-        let mut symptoms = monitor.current(SYMPTOMS);
+        let mut symptoms = monitor.current_messages(SYMPTOMS);
         let remarks = describe_symptoms(monitor, &symptoms);
         // Members of the quorum also wait during a clock skew or repeated elections.
-        let waiting = monitor.messages(&[Message::SlowOps]).into_iter().filter(|_| monitor.in_quorum == Some(true));
-        symptoms.extend(waiting.filter(|line| is_ongoing(cluster, monitor, line)));
+        let slow_ops = monitor.messages(&[Message::SlowOps]).into_iter().filter(|_| monitor.in_quorum == Some(true));
+        symptoms.extend(slow_ops.filter(|line| is_ongoing(cluster, monitor, line)));
         let is_cited = |line: &Observation| {
-            found
+            matches
                 .iter()
                 .flat_map(|(_, it)| &it.evidence)
                 .any(|it| (&it.fact, &it.monitors) == (&line.fact, &line.monitors))
         };
         symptoms.retain(|line| !is_cited(line));
-        let own = found.iter().position(|(rule, it)| rule.role == Explanation && it.monitors.contains(&monitor.name));
+        let explanation =
+            matches.iter().position(|(rule, it)| rule.role == Explanation && it.monitors.contains(&monitor.name));
         let delays_all = |cause| clocks::CAUSES.contains(&cause) || cause == Cause::BrokenLink;
-        let Some(index) = own.or_else(|| found.iter().position(|(rule, _)| delays_all(rule.cause))) else { continue };
-        found[index].1.evidence.extend(symptoms);
-        found[index].1.remarks.extend(remarks);
+        let Some(index) = explanation.or_else(|| matches.iter().position(|(rule, _)| delays_all(rule.cause))) else {
+            continue;
+        };
+        matches[index].1.evidence.extend(symptoms);
+        matches[index].1.remarks.extend(remarks);
     }
 }
 
 fn describe_symptoms(monitor: &Monitor<'_>, symptoms: &[&Observation]) -> Vec<Said> {
     let own_ops =
         || symptoms.iter().filter(|line| line.slow_ops().is_some_and(|ops| !ops.is_shared) && !monitor.is_stopped());
-    let waited =
+    let wait_remark =
         own_ops().filter_map(|line| age(line)).max().map(|it| Strings::HasWaited.with("span", describe_age(it)));
     let is_new = own_ops().filter_map(|line| line.slow_ops()).any(|ops| ops.has_initial_monmap);
     let status = symptoms.iter().find_map(|line| match line.detail.as_deref()? {
@@ -165,7 +178,7 @@ fn describe_symptoms(monitor: &Monitor<'_>, symptoms: &[&Observation]) -> Vec<Sa
         _ => None,
     });
     let remarks = [
-        waited,
+        wait_remark,
         is_new.then(|| Strings::HasInitialMonmap.into()),
         status.map(|it| Strings::SystemdFailed.with("status", u64::from(it))),
     ];

@@ -1,9 +1,11 @@
 //! Rules for the fatal errors that make `ceph-mon` exit.
 
 use super::Confidence::Observed;
-use super::crashes::{LIMITS, describe_error};
-use super::steps::{CONFIRM_QUORUM, DISK_SPACE, KEEP_STORE, MEMORY, REBUILD, START, STORE, Step, VERSIONS, step};
-use super::{Context, Detect, Detection, Rule, Severity};
+use super::crashes::{CHECK_LIMITS, describe_error};
+use super::steps::{
+    CHECK_DISK_SPACE, CHECK_MEMORY, CHECK_STORE, CHECK_VERSIONS, CONFIRM_QUORUM, KEEP_STORE, REBUILD, START, Step, step,
+};
+use super::{Context, Detection, Detector, Rule, Severity};
 use crate::diagnosis::Cause;
 use crate::diagnosis::monitor::Monitor;
 use crate::input::detail::{Detail, ErrorClass};
@@ -15,20 +17,20 @@ use crate::shell::Command::{
 };
 use crate::text::{Phrase, Strings};
 
-const ADDRESSES: Step = step(Phrase::StepAddresses, &[Addresses]);
-const RECREATE: &[Step] = &[STORE, KEEP_STORE, CONFIRM_QUORUM, REBUILD];
-const UPGRADE: &[Step] = &[VERSIONS];
+const CHECK_ADDRESSES: Step = step(Phrase::StepAddresses, &[Addresses]);
+const RECREATE_STEPS: &[Step] = &[CHECK_STORE, KEEP_STORE, CONFIRM_QUORUM, REBUILD];
+const UPGRADE_STEPS: &[Step] = &[CHECK_VERSIONS];
 
 pub(super) const RULES: &[Rule] = &[
     Rule::new(
         Cause::Removed,
         Phrase::Removed,
-        Detect::Messages(&[Removed]),
+        Detector::Messages(&[Removed]),
         &[
             step(Phrase::StepMonmap, &[MonDump]),
             KEEP_STORE,
             CONFIRM_QUORUM,
-            step(Phrase::StepAddAgain, REBUILD.commands).only(REBUILD.applies),
+            step(Phrase::StepAddAgain, REBUILD.commands).only_if(REBUILD.condition),
         ],
     )
     .explains(&[Kind::Monmap])
@@ -37,114 +39,115 @@ pub(super) const RULES: &[Rule] = &[
     Rule::new(
         Cause::NotAMember,
         Phrase::NotAMember,
-        Detect::Monitor(not_a_member),
+        Detector::Monitor(detect_non_member),
         &[step(Phrase::StepMonmap, &[MonDump])],
     )
     .likely(Phrase::NotAMemberLikely)
     .severity(Severity::Warning),
-    Rule::new(Cause::DiskFull, Phrase::DiskFull, Detect::Messages(&[DiskFull]), &[DISK_SPACE, START])
+    Rule::new(Cause::DiskFull, Phrase::DiskFull, Detector::Messages(&[DiskFull]), &[CHECK_DISK_SPACE, START])
         .explains(&[Kind::DiskFull])
         .likely(Phrase::DiskFullLikely)
         .independent(),
     Rule::new(
         Cause::StoreLocked,
         Phrase::StoreLocked,
-        Detect::Messages(&[StoreLocked]),
+        Detector::Messages(&[StoreLocked]),
         &[step(Phrase::StepSecondProcess, &[ProcessState])],
     ),
     Rule::new(
         Cause::StorePermissions,
         Phrase::StoreForbidden,
-        Detect::Monitor(|_, it| store_error(it, StoreForbidden)),
+        Detector::Monitor(|_, it| detect_store_error(it, StoreForbidden)),
         &[step(Phrase::StepOwner, &[ListStore, DiskSpace]), step(Phrase::StepRestoreOwner, &[RestoreOwner, Start])],
     )
     .likely(Phrase::StoreForbiddenLikely)
     .independent(),
-    Rule::new(Cause::StoreCorrupt, Phrase::StoreCorrupt, Detect::Messages(&[StoreCorrupt]), RECREATE)
+    Rule::new(Cause::StoreCorrupt, Phrase::StoreCorrupt, Detector::Messages(&[StoreCorrupt]), RECREATE_STEPS)
         .likely(Phrase::StoreCorruptLikely)
         .independent(),
     Rule::new(
         Cause::StoreBackend,
         Strings::StoreBackend,
-        Detect::Messages(&[StoreBackend]),
-        &[VERSIONS, KEEP_STORE, CONFIRM_QUORUM, REBUILD],
+        Detector::Messages(&[StoreBackend]),
+        &[CHECK_VERSIONS, KEEP_STORE, CONFIRM_QUORUM, REBUILD],
     )
     .likely(Strings::StoreBackendLikely),
     Rule::new(
         Cause::StoreFsid,
         Strings::StoreFsid,
-        Detect::Messages(&[StoreFsid]),
+        Detector::Messages(&[StoreFsid]),
         &[step(Strings::StepStoreFsid, &[])],
     ),
     Rule::new(
         Cause::NoKeyring,
         Strings::NoKeyring,
-        Detect::Messages(&[NoKeyring]),
+        Detector::Messages(&[NoKeyring]),
         &[step(Strings::StepKeyringFile, &[ListStore]), START],
     ),
     Rule::new(
         Cause::BadOption,
         Strings::BadOption,
-        Detect::Messages(&[BadOption]),
+        Detector::Messages(&[BadOption]),
         &[step(Strings::StepBadOption, &[]), START],
     ),
-    Rule::new(Cause::StoreMissing, Phrase::StoreMissing, Detect::Messages(&[StoreMissing]), RECREATE)
+    Rule::new(Cause::StoreMissing, Phrase::StoreMissing, Detector::Messages(&[StoreMissing]), RECREATE_STEPS)
         .likely(Phrase::StoreMissingLikely),
     Rule::new(
         Cause::StoreUnreadable,
         Phrase::StoreUnreadable,
-        Detect::Monitor(|_, it| store_error(it, StoreUnreadable)),
-        RECREATE,
+        Detector::Monitor(|_, it| detect_store_error(it, StoreUnreadable)),
+        RECREATE_STEPS,
     )
     .likely(Phrase::StoreUnreadableLikely),
     Rule::new(
         Cause::AddressMissing,
         Phrase::AddressMissing,
-        Detect::Monitor(address_missing),
-        &[ADDRESSES, step(Phrase::StepRestoreAddress, &[Start])],
+        Detector::Monitor(detect_address_missing),
+        &[CHECK_ADDRESSES, step(Phrase::StepRestoreAddress, &[Start])],
     )
     .likely(Phrase::AddressMissingLikely)
     .independent(),
     Rule::new(
         Cause::AddressInUse,
         Phrase::AddressInUse,
-        Detect::Messages(&[AddressInUse]),
+        Detector::Messages(&[AddressInUse]),
         &[step(Phrase::StepListener, &[ListeningPorts]), START],
     ),
     Rule::new(
         Cause::BindFailed,
         Phrase::BindFailed,
-        Detect::Messages(&[BindFailed]),
-        &[ADDRESSES, step(Phrase::StepListener, &[ListeningPorts]), START],
+        Detector::Messages(&[BindFailed]),
+        &[CHECK_ADDRESSES, step(Phrase::StepListener, &[ListeningPorts]), START],
     )
     .likely(Phrase::BindFailedLikely),
     Rule::new(
         Cause::NoAddress,
         Phrase::NoAddress,
-        Detect::Messages(&[NoAddress]),
+        Detector::Messages(&[NoAddress]),
         &[step(Phrase::StepPublicAddress, &[Addresses]), START],
     ),
     Rule::new(
         Cause::BadMonHost,
         Phrase::BadMonHost,
-        Detect::Messages(&[BadMonHost]),
+        Detector::Messages(&[BadMonHost]),
         &[step(Phrase::StepMonHost, &[]), START],
     ),
-    Rule::new(Cause::UpgradeTooFar, Phrase::UpgradeTooFar, Detect::Messages(&[UpgradeTooFar]), UPGRADE)
+    Rule::new(Cause::UpgradeTooFar, Phrase::UpgradeTooFar, Detector::Messages(&[UpgradeTooFar]), UPGRADE_STEPS)
         .likely(Phrase::UpgradeTooFarLikely),
-    Rule::new(Cause::TooOld, Phrase::TooOld, Detect::Monitor(too_old), UPGRADE).likely(Phrase::TooOldLikely),
+    Rule::new(Cause::TooOld, Phrase::TooOld, Detector::Monitor(detect_too_old), UPGRADE_STEPS)
+        .likely(Phrase::TooOldLikely),
     Rule::new(
         Cause::ContainerFailed,
         Strings::ContainerFailed,
-        Detect::Messages(&[ContainerFailed]),
+        Detector::Messages(&[ContainerFailed]),
         &[step(Strings::StepContainer, &[DescribeContainer])],
     ),
 ];
 
 /// Detects a store error, and reports the failed operation, its path and the errno.
-fn store_error<'a>(monitor: &Monitor<'a>, kind: Message) -> Option<Detection<'a>> {
-    let detection = Detection::of(monitor, Observed, monitor.current(&[kind]))?;
-    let lines = monitor.current(&[kind, SystemError]).into_iter();
+fn detect_store_error<'a>(monitor: &Monitor<'a>, kind: Message) -> Option<Detection<'a>> {
+    let detection = Detection::for_monitor(monitor, Observed, monitor.current_messages(&[kind]))?;
+    let lines = monitor.current_messages(&[kind, SystemError]).into_iter();
     let errors = lines.filter_map(|line| match line.detail.as_deref()? {
         Detail::System(error) if line.is(kind) || error.path.as_ref()?.contains("store.db") => Some((line, error)),
         _ => None,
@@ -153,39 +156,41 @@ fn store_error<'a>(monitor: &Monitor<'a>, kind: Message) -> Option<Detection<'a>
     let Some((line, error)) = errors.min_by_key(|(_, error)| error.class == ErrorClass::Other) else {
         return Some(detection);
     };
-    let detection = detection.titled(Strings::StoreError).with("error", describe_error(error)).citing([line]);
+    let detection =
+        detection.with_title(Strings::StoreError).with("error", describe_error(error)).with_evidence([line]);
     Some(match error.class {
-        ErrorClass::Limit => detection.because(Strings::CrashLimits).advising(&[LIMITS, START]),
-        ErrorClass::Memory => detection.because(Strings::CrashMemory).advising(&[MEMORY, START]),
+        ErrorClass::Limit => detection.with_likely(Strings::CrashLimits).with_steps(&[CHECK_LIMITS, START]),
+        ErrorClass::Memory => detection.with_likely(Strings::CrashMemory).with_steps(&[CHECK_MEMORY, START]),
         // A new store on the same device would fail too.
-        ErrorClass::Device => detection.because(Strings::DeviceLikely).advising(&[STORE]),
+        ErrorClass::Device => detection.with_likely(Strings::DeviceLikely).with_steps(&[CHECK_STORE]),
         _ => detection,
     })
 }
 
 /// Detects a stopped monitor that is not in the monmap. Such a leftover or misnamed service needs no repair.
-fn not_a_member<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+fn detect_non_member<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
     let evidence = monitor.stop_evidence();
-    let is_plain = |it: &&Observation| {
-        matches!(it.fact, Fact::Process { .. } | Fact::Message(StoreMissing | Exited | RestartLoop | Terminated, _))
+    let is_ordinary_exit = |obs: &&Observation| {
+        matches!(obs.fact, Fact::Process { .. } | Fact::Message(StoreMissing | Exited | RestartLoop | Terminated, _))
     };
     let applies = cluster.has_quorum() && cluster.is_member(monitor.name) == Some(false);
-    let detection = Detection::of(monitor, Observed, evidence).filter(|it| applies && it.evidence.iter().all(is_plain));
-    Some(detection?.citing(cluster.quorum().map(|quorum| quorum.observation)))
+    let detection = Detection::for_monitor(monitor, Observed, evidence)
+        .filter(|it| applies && it.evidence.iter().all(is_ordinary_exit));
+    Some(detection?.with_evidence(cluster.quorum().map(|quorum| quorum.observation)))
 }
 
-fn address_missing<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let evidence = monitor.current(&[AddressMissing]);
+fn detect_address_missing<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let evidence = monitor.current_messages(&[AddressMissing]);
     let address = evidence.first()?.value().and_then(|address| address.parse::<std::net::SocketAddr>().ok());
     let host = address.map_or_else(|| "ADDRESS".to_owned(), |address| address.ip().to_string());
-    Some(Detection::of(monitor, Observed, evidence)?.with("address", host))
+    Some(Detection::for_monitor(monitor, Observed, evidence)?.with("address", host))
 }
 
-fn too_old<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+fn detect_too_old<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let required = context.cluster.monmap.and_then(|monmap| monmap.min_release);
     let release = monitor.find(|fact| matches!(fact, Fact::Release(release) if Some(*release) < required));
-    let mut evidence = monitor.current(&[TooOld]);
+    let mut evidence = monitor.current_messages(&[TooOld]);
     evidence.extend(release.filter(|_| monitor.in_quorum != Some(true)));
-    Detection::of(monitor, Observed, evidence)
+    Detection::for_monitor(monitor, Observed, evidence)
 }

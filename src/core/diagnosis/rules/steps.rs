@@ -10,7 +10,7 @@ pub(in crate::diagnosis) struct Step {
     pub text: Phrase,
     pub commands: &'static [Command],
     pub scope: Scope,
-    pub applies: Applies,
+    pub condition: Condition,
 }
 
 /// The monitors whose names and addresses are substituted into a step's commands.
@@ -23,7 +23,7 @@ pub(in crate::diagnosis) enum Scope {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(in crate::diagnosis) enum Applies {
+pub(in crate::diagnosis) enum Condition {
     Always,
     /// Only if status output shows a quorum without the monitor. Otherwise its store may be the last good one.
     WithQuorum,
@@ -35,20 +35,20 @@ pub(in crate::diagnosis) enum Applies {
 }
 
 pub(super) const fn step(text: Phrase, commands: &'static [Command]) -> Step {
-    Step { text, commands, scope: Scope::Monitors, applies: Applies::Always }
+    Step { text, commands, scope: Scope::Monitors, condition: Condition::Always }
 }
 
 impl Step {
-    pub(super) const fn on(self, scope: Scope) -> Self {
+    pub(super) const fn with_scope(self, scope: Scope) -> Self {
         Self { scope, ..self }
     }
 
-    pub(super) const fn only(self, applies: Applies) -> Self {
-        Self { applies, ..self }
+    pub(super) const fn only_if(self, condition: Condition) -> Self {
+        Self { condition, ..self }
     }
 
     pub(super) const fn unless_known(self) -> Self {
-        self.only(Applies::UnlessKnown)
+        self.only_if(Condition::UnlessKnown)
     }
 
     /// Returns the step's instruction, preceded by any prerequisites for this installation method. `host` is where the
@@ -72,12 +72,12 @@ impl Step {
     }
 
     fn remarks(&self, method: Method) -> Vec<Phrase> {
-        let has = |wanted: &[Command]| self.commands.iter().any(|command| wanted.contains(command));
+        let has_any = |wanted: &[Command]| self.commands.iter().any(|command| wanted.contains(command));
         let replaces_monitor = self.commands.iter().any(|command| command.replaces_monitor(method));
         let needs_key = self.commands.iter().any(|command| command.needs_admin_key(method));
         let remarks: &[(bool, Phrase)] = match method {
             Method::Packages => &[
-                (has(&[Rebuild, RestoreKey, QuorumKeyChecksum]), Strings::StepNeedsKeyring),
+                (has_any(&[Rebuild, RestoreKey, QuorumKeyChecksum]), Strings::StepNeedsKeyring),
                 (self.text == Phrase::StepAddAgain, Strings::StepStretchAdd),
             ],
             Method::Cephadm => &[
@@ -87,56 +87,58 @@ impl Step {
             ],
             Method::Rook => &[
                 (needs_key, Strings::StepNeedsToolbox),
-                (has(&[ListStore, DiskSpace]), Strings::StepRookPath),
-                (has(&[Stop]), Strings::StepRookStop),
-                (has(&[ResumeOperator]), Strings::StepRookResume),
+                (has_any(&[ListStore, DiskSpace]), Strings::StepRookPath),
+                (has_any(&[Stop]), Strings::StepRookStop),
+                (has_any(&[ResumeOperator]), Strings::StepRookResume),
                 (replaces_monitor, Phrase::StepThenRook),
             ],
             Method::Proxmox => {
                 &[(replaces_monitor, Strings::StepProxmoxMonHost), (replaces_monitor, Strings::StepStretchReplace)]
             }
-            Method::MicroCeph => &[(has(&[Rebuild, RestoreKey]), Phrase::StepNoCommand)],
+            Method::MicroCeph => &[(has_any(&[Rebuild, RestoreKey]), Phrase::StepNoCommand)],
         };
         remarks.iter().filter(|(applies, _)| *applies).map(|(_, remark)| *remark).collect()
     }
 }
 
-pub(super) const SERVICE: Step = step(Phrase::StepAskAgain, &[ServiceStatus]).unless_known();
-pub(super) const JOURNAL: Step = step(Strings::StepJournal, &[Journal]).unless_known();
-pub(super) const HOST_LOGS: Step = step(Strings::StepHostLogs, &[Journal, KernelLog]);
+pub(super) const CHECK_SERVICE: Step = step(Phrase::StepAskAgain, &[ServiceStatus]).unless_known();
+pub(super) const READ_JOURNAL: Step = step(Strings::StepJournal, &[Journal]).unless_known();
+pub(super) const READ_HOST_LOGS: Step = step(Strings::StepHostLogs, &[Journal, KernelLog]);
 pub(super) const TRIAGE: Step = step(Phrase::StepTriage, &[MonStatus]).unless_known();
 pub(super) const HEALTH_DETAIL: Step = step(Phrase::StepHealth, &[HealthDetail]).unless_known();
-pub(super) const MON_HOST: Step = step(Strings::StepCheckMonHost, &[MonHost]);
-pub(super) const VERSIONS: Step = step(Phrase::StepVersions, &[Version, Versions]);
-pub(super) const DISK_ERRORS: Step = step(Strings::StepDiskErrors, &[KernelLog]);
+pub(super) const CHECK_MON_HOST: Step = step(Strings::StepCheckMonHost, &[MonHost]);
+pub(super) const CHECK_VERSIONS: Step = step(Phrase::StepVersions, &[Version, Versions]);
+pub(super) const CHECK_DISK_ERRORS: Step = step(Strings::StepDiskErrors, &[KernelLog]);
 pub(super) const SEARCH_TRACKER: Step = step(Strings::StepSearchTracker, &[]);
 pub(super) const READ_LOG: Step = step(Phrase::StepReadLog, &[ReadLog]).unless_known();
-pub(super) const ASK: Step = step(Phrase::StepAsk, &[MonStatus]).unless_known();
-pub(super) const ASK_PEERS: Step = step(Phrase::StepAskPeers, &[MonStatus]).on(Scope::Peers).unless_known();
+pub(super) const QUERY_STATUS: Step = step(Phrase::StepAsk, &[MonStatus]).unless_known();
+pub(super) const QUERY_PEERS: Step = step(Phrase::StepAskPeers, &[MonStatus]).with_scope(Scope::Peers).unless_known();
 pub(super) const START: Step = step(Phrase::StepStart, &[Start]);
-pub(super) const DISK_SPACE: Step =
-    step(Phrase::StepDiskSpace, &[DiskSpace]).only(Applies::ShortenedIfKnown(Strings::StepFreeSpace));
-pub(super) const LOAD: Step = step(Phrase::StepLoad, &[DiskLatency, Memory]);
-pub(super) const MEMORY: Step = step(Phrase::StepMemory, &[Memory, KernelLog]);
-pub(super) const STORE: Step = step(Phrase::StepStore, &[ListStore, KernelLog]);
-pub(super) const CLOCK: Step = step(Phrase::StepClock, &[TimeSyncStatus, TimeSource]);
-pub(super) const PORTS: Step = step(Phrase::StepPorts, &[TestPorts]);
-pub(super) const MTU: Step = step(Phrase::StepMtu, &[TestMtu]);
-pub(super) const SCORES: Step = step(Phrase::StepScores, &[ConnectionScores]).on(Scope::Last).unless_known();
-pub(super) const LINK: Step = step(Phrase::StepLink, &[TestPorts]).on(Scope::Last);
-pub(super) const OK_TO_STOP: Step = step(Phrase::StepOkToStop, &[OkToStop]).on(Scope::Last);
-pub(super) const REBUILD: Step = step(Phrase::StepRebuild, &[Rebuild]).only(Applies::WithQuorum);
-pub(super) const CONFIRM_QUORUM: Step = step(Phrase::StepConfirmQuorum, &[ClusterStatus]).only(Applies::WithQuorum);
-pub(super) const KEEP_STORE: Step = step(Phrase::StepKeepStore, &[ClusterStatus]).only(Applies::WithoutQuorum);
+pub(super) const CHECK_DISK_SPACE: Step =
+    step(Phrase::StepDiskSpace, &[DiskSpace]).only_if(Condition::ShortenedIfKnown(Strings::StepFreeSpace));
+pub(super) const CHECK_LOAD: Step = step(Phrase::StepLoad, &[DiskLatency, Memory]);
+pub(super) const CHECK_MEMORY: Step = step(Phrase::StepMemory, &[Memory, KernelLog]);
+pub(super) const CHECK_STORE: Step = step(Phrase::StepStore, &[ListStore, KernelLog]);
+pub(super) const CHECK_CLOCK: Step = step(Phrase::StepClock, &[TimeSyncStatus, TimeSource]);
+pub(super) const TEST_PORTS: Step = step(Phrase::StepPorts, &[TestPorts]);
+pub(super) const TEST_MTU: Step = step(Phrase::StepMtu, &[TestMtu]);
+pub(super) const DUMP_SCORES: Step =
+    step(Phrase::StepScores, &[ConnectionScores]).with_scope(Scope::Last).unless_known();
+pub(super) const TEST_LINK: Step = step(Phrase::StepLink, &[TestPorts]).with_scope(Scope::Last);
+pub(super) const OK_TO_STOP: Step = step(Phrase::StepOkToStop, &[OkToStop]).with_scope(Scope::Last);
+pub(super) const REBUILD: Step = step(Phrase::StepRebuild, &[Rebuild]).only_if(Condition::WithQuorum);
+pub(super) const CONFIRM_QUORUM: Step =
+    step(Phrase::StepConfirmQuorum, &[ClusterStatus]).only_if(Condition::WithQuorum);
+pub(super) const KEEP_STORE: Step = step(Phrase::StepKeepStore, &[ClusterStatus]).only_if(Condition::WithoutQuorum);
 
 /// The steps of a rolling restart of a healthy cluster.
 pub(in crate::diagnosis) const RESTART_PLAN: &[Step] = &[
-    step(Phrase::StepPlanCheck, &[HealthDetail, MonDump, OkToStop]).on(Scope::Last),
-    step(Phrase::StepPlanRestart, &[Restart]).on(Scope::Last),
+    step(Phrase::StepPlanCheck, &[HealthDetail, MonDump, OkToStop]).with_scope(Scope::Last),
+    step(Phrase::StepPlanRestart, &[Restart]).with_scope(Scope::Last),
 ];
 
 /// The steps that collect the input for a diagnosis.
-pub(in crate::diagnosis) const COLLECT: &[Step] = &[
+pub(in crate::diagnosis) const COLLECTION_STEPS: &[Step] = &[
     step(Phrase::StepCollectStatus, &[MonStatus]),
     step(Phrase::StepCollectLog, &[ReadLog]),
     step(Phrase::StepCollectHealth, &[ClusterStatus, HealthDetail]),
@@ -149,12 +151,12 @@ pub(in crate::diagnosis) const fn for_incident(kind: Kind) -> Option<Step> {
         Kind::Stop | Kind::Lost | Kind::ComesAndGoes | Kind::Freeze => {
             step(Phrase::StepService, &[ServiceStatus, ReadLog])
         }
-        Kind::BrokenLink => LINK,
-        Kind::CutOff | Kind::LeftOut | Kind::NoMajority | Kind::Outside | Kind::OtherCluster => ASK,
-        Kind::SlowStore | Kind::LateLease => LOAD,
-        Kind::ClockSkew => CLOCK,
-        Kind::DiskFull => DISK_SPACE,
-        Kind::OutOfMemory => MEMORY,
+        Kind::BrokenLink => TEST_LINK,
+        Kind::CutOff | Kind::LeftOut | Kind::NoMajority | Kind::Outside | Kind::OtherCluster => QUERY_STATUS,
+        Kind::SlowStore | Kind::LateLease => CHECK_LOAD,
+        Kind::ClockSkew => CHECK_CLOCK,
+        Kind::DiskFull => CHECK_DISK_SPACE,
+        Kind::OutOfMemory => CHECK_MEMORY,
         _ => return None,
     })
 }

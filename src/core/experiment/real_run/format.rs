@@ -8,7 +8,7 @@ use super::{RealEvent, RealRun};
 use crate::mon::{MonId, State, Time};
 use crate::text::{Said, Strings};
 
-const FORMAT: &str = "v1";
+const FORMAT_VERSION: &str = "v1";
 const MAX_VERSION_BYTES: usize = 64;
 
 const SIMPLE_EVENTS: [(&str, RealEvent); 6] = [
@@ -22,17 +22,17 @@ const SIMPLE_EVENTS: [(&str, RealEvent); 6] = [
 
 impl fmt::Display for RealRun {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{FORMAT} {} {:08x} {}", self.version, self.scenario, self.end.0 / 1_000)?;
+        write!(f, "{FORMAT_VERSION} {} {:08x} {}", self.version, self.scenario_hash, self.end.0 / 1_000)?;
         for (at, mon, event) in &self.events {
-            let (word, epoch, monitors) = match event {
-                RealEvent::Role { state, epoch, supports } => (state.name(), Some(*epoch), supports.as_slice()),
+            let (keyword, epoch, monitors) = match event {
+                RealEvent::Role { state, epoch, leader } => (state.name(), Some(*epoch), leader.as_slice()),
                 RealEvent::Victory { epoch, quorum } => ("victory", Some(*epoch), quorum.as_slice()),
                 RealEvent::Cut(peer) => ("cut", None, std::slice::from_ref(peer)),
                 RealEvent::Heal(peer) => ("heal", None, std::slice::from_ref(peer)),
-                _ => (SIMPLE_EVENTS.iter().find(|(_, known)| known == event).ok_or(fmt::Error)?.0, None, &[][..]),
+                _ => (SIMPLE_EVENTS.iter().find(|(_, other)| other == event).ok_or(fmt::Error)?.0, None, &[][..]),
             };
-            write!(f, "; {} {} {word}", at.0 / 1_000, mon.0)?;
-            epoch.into_iter().chain(monitors.iter().map(|mon| mon.0.into())).try_for_each(|it| write!(f, " {it}"))?;
+            write!(f, "; {} {} {keyword}", at.0 / 1_000, mon.0)?;
+            epoch.into_iter().chain(monitors.iter().map(|mon| mon.0.into())).try_for_each(|n| write!(f, " {n}"))?;
         }
         Ok(())
     }
@@ -40,7 +40,7 @@ impl fmt::Display for RealRun {
 
 impl RealRun {
     /// Reads only the version, without the events.
-    pub(crate) fn version_in(text: &str) -> Option<String> {
+    pub(crate) fn parse_version(text: &str) -> Option<String> {
         parse_header(&entries(text).next()?).map(|run| run.version)
     }
 
@@ -66,30 +66,32 @@ fn parse_time(millis: &str) -> Option<Time> {
 }
 
 fn parse_header(words: &[&str]) -> Option<RealRun> {
-    let [FORMAT, version, scenario, end] = *words else { return None };
+    let [FORMAT_VERSION, version, scenario, end] = *words else { return None };
     Some(RealRun {
         version: (version.len() <= MAX_VERSION_BYTES).then(|| version.to_owned())?,
-        scenario: u32::from_str_radix(scenario, 16).ok()?,
+        scenario_hash: u32::from_str_radix(scenario, 16).ok()?,
         end: parse_time(end).filter(|end| *end > Time::ZERO)?,
         events: Vec::new(),
     })
 }
 
 fn parse_event(words: &[&str], monitors: usize) -> Option<(Time, MonId, RealEvent)> {
-    let [at, subject, word, values @ ..] = words else { return None };
-    let mon = |id: &&str| id.parse().ok().map(MonId).filter(|mon| mon.index() < monitors);
-    let list = |ids: &[&str]| ids.iter().map(mon).collect::<Option<Vec<MonId>>>();
-    let event = match (*word, values) {
-        (_, []) => SIMPLE_EVENTS.into_iter().find(|(name, _)| name == word)?.1,
-        ("cut", [peer]) => RealEvent::Cut(mon(peer)?),
-        ("heal", [peer]) => RealEvent::Heal(mon(peer)?),
-        ("victory", [epoch, quorum @ ..]) => RealEvent::Victory { epoch: epoch.parse().ok()?, quorum: list(quorum)? },
+    let [at, subject, keyword, values @ ..] = words else { return None };
+    let parse_mon = |id: &&str| id.parse().ok().map(MonId).filter(|parse_mon| parse_mon.index() < monitors);
+    let parse_mons = |ids: &[&str]| ids.iter().map(parse_mon).collect::<Option<Vec<MonId>>>();
+    let event = match (*keyword, values) {
+        (_, []) => SIMPLE_EVENTS.into_iter().find(|(name, _)| name == keyword)?.1,
+        ("cut", [peer]) => RealEvent::Cut(parse_mon(peer)?),
+        ("heal", [peer]) => RealEvent::Heal(parse_mon(peer)?),
+        ("victory", [epoch, quorum @ ..]) => {
+            RealEvent::Victory { epoch: epoch.parse().ok()?, quorum: parse_mons(quorum)? }
+        }
         (_, [epoch] | [epoch, _]) => RealEvent::Role {
-            state: State::ALL.into_iter().find(|state| state.name() == *word)?,
+            state: State::ALL.into_iter().find(|state| state.name() == *keyword)?,
             epoch: epoch.parse().ok()?,
-            supports: list(&values[1..])?.pop(),
+            leader: parse_mons(&values[1..])?.pop(),
         },
         _ => return None,
     };
-    Some((parse_time(at)?, mon(subject)?, event))
+    Some((parse_time(at)?, parse_mon(subject)?, event))
 }

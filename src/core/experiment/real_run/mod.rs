@@ -14,7 +14,7 @@ pub struct RealRun {
     /// Ceph's version, such as `20.2.4`.
     pub version: String,
     /// The [`fingerprint`](Self::fingerprint) of the scenario that was run.
-    pub scenario: u32,
+    pub scenario_hash: u32,
     pub end: Time,
     /// The events, in chronological order.
     pub events: Vec<(Time, MonId, RealEvent)>,
@@ -27,7 +27,7 @@ pub enum RealEvent {
     Role {
         state: State,
         epoch: u32,
-        supports: Option<MonId>,
+        leader: Option<MonId>,
     },
     /// An election victory, with the quorum in rank order.
     Victory {
@@ -84,18 +84,18 @@ impl RealRun {
         let (mut startup, mut is_final) = (None::<(Time, u32, Vec<MonId>)>, false);
         let state = self.replay(now, |at, event, state| {
             is_final |= startup.is_some() && !matches!(event, RealEvent::Role { .. } | RealEvent::Victory { .. });
-            let Some(quorum) = state.serving().map(|leader| state.quorum_of(leader)) else { return };
+            let Some(quorum) = state.serving_leader().map(|leader| state.quorum_of(leader)) else { return };
             is_final |= startup.iter().flat_map(|(.., first)| first).any(|mon| !quorum.contains(mon));
             if !is_final {
                 startup = Some((at, state.victories, quorum.to_vec()));
             }
         });
         let (start, victories) = startup.map_or((Time::ZERO, state.victories), |(at, count, _)| (at, count));
-        let outages = self.periods(|_, state| state.serving().is_none());
+        let outages = self.periods(|_, state| state.serving_leader().is_none());
         let outages = outages.iter().filter(|(from, _)| (start..=now).contains(from));
         let lengths = outages.map(|(from, to)| to.unwrap_or(now).min(now).since(*from));
         Outcome {
-            leader: state.serving(),
+            leader: state.serving_leader(),
             elections: state.victories - victories,
             blocked: lengths.clone().fold(Span::ZERO, |sum, length| sum + length),
             longest_blocked: lengths.max().unwrap_or_default(),

@@ -10,13 +10,13 @@ pub struct RealMonitor {
     /// A new process counts as down until it has logged a state.
     pub state: State,
     pub epoch: u32,
-    pub supports: Option<MonId>,
+    pub leader: Option<MonId>,
     pub is_paused: bool,
     pub has_exited_quorum: bool,
 }
 
 const DOWN: RealMonitor =
-    RealMonitor { state: State::Down, epoch: 0, supports: None, is_paused: false, has_exited_quorum: false };
+    RealMonitor { state: State::Down, epoch: 0, leader: None, is_paused: false, has_exited_quorum: false };
 
 #[derive(Clone, Debug, Default)]
 pub struct RealState {
@@ -34,13 +34,13 @@ pub struct RealState {
 
 impl RealState {
     pub(super) fn apply(&mut self, mon: MonId, event: &RealEvent) {
-        if let RealEvent::Role { state: State::Electing, epoch, supports: Some(candidate) } = *event {
+        if let RealEvent::Role { state: State::Electing, epoch, leader: Some(candidate) } = *event {
             let voters = self.votes.entry((candidate, epoch)).or_default();
             voters.extend((!voters.contains(&mon)).then_some(mon));
         }
         let monitor = self.monitors.entry(mon).or_insert(DOWN);
         match *event {
-            RealEvent::Role { state, epoch, supports } => *monitor = RealMonitor { state, epoch, supports, ..*monitor },
+            RealEvent::Role { state, epoch, leader } => *monitor = RealMonitor { state, epoch, leader, ..*monitor },
             RealEvent::Victory { ref quorum, .. } => {
                 self.quorums.insert(mon, quorum.clone());
                 self.joined.extend(quorum);
@@ -80,13 +80,15 @@ impl RealState {
     pub fn leader(&self) -> Option<MonId> {
         self.leaders().find(|leader| {
             let (epoch, quorum) = (self.monitor(*leader).epoch, self.quorum_of(*leader));
-            let follows = |it: RealMonitor| it.state.in_quorum() && it.supports == Some(*leader) && it.epoch == epoch;
-            !quorum.is_empty() && quorum.iter().all(|mon| follows(self.monitor(*mon)))
+            let is_following = |monitor: RealMonitor| {
+                monitor.state.in_quorum() && monitor.leader == Some(*leader) && monitor.epoch == epoch
+            };
+            !quorum.is_empty() && quorum.iter().all(|mon| is_following(self.monitor(*mon)))
         })
     }
 
     /// Returns the leader if its whole quorum is running and reachable, so that maps can be updated.
-    pub fn serving(&self) -> Option<MonId> {
+    pub fn serving_leader(&self) -> Option<MonId> {
         self.leader().filter(|leader| {
             self.quorum_of(*leader).iter().all(|mon| self.is_running(*mon) && !self.cuts.contains(&(*leader, *mon)))
         })

@@ -77,57 +77,57 @@ impl Generator {
     }
 
     /// Returns between one and the maximum number of faults, in order of time. Times are whole milliseconds.
-    pub fn generate(&self, chance: &mut Chance) -> Vec<Scripted> {
+    pub fn generate(&self, rng: &mut Chance) -> Vec<Scripted> {
         // Favor long sequences: shrinking removes the faults that are not needed.
-        let count = 1 + chance.below(self.max_faults.into()).max(chance.below(self.max_faults.into()));
+        let count = 1 + rng.below(self.max_faults.into()).max(rng.below(self.max_faults.into()));
         let mut at = Time::from_ms(self.start.0 / 1_000 + 1);
         let mut faults: Vec<Scripted> = Vec::new();
         for _ in 0..count {
-            let longest = pick(chance, &self.gaps).min(self.until.since(at));
-            at += Span::from_ms(chance.below(longest.0 / 1_000 + 1));
-            let action = self.action(chance, &faults);
+            let max_gap = pick(rng, &self.gaps).min(self.until.since(at));
+            at += Span::from_ms(rng.below(max_gap.0 / 1_000 + 1));
+            let action = self.random_action(rng, &faults);
             faults.push(Scripted { at, action, by: By::Author });
         }
         faults
     }
 
-    fn action(&self, chance: &mut Chance, earlier: &[Scripted]) -> Action {
-        let is_link_fault = |it: &Scripted| matches!(it.action, Action::Cut { .. } | Action::Partition { .. });
+    fn random_action(&self, rng: &mut Chance, earlier: &[Scripted]) -> Action {
+        let is_link_fault = |fault: &Scripted| matches!(fault.action, Action::Cut { .. } | Action::Partition { .. });
         let can_heal = self.has_cuts || earlier.iter().any(is_link_fault);
         let kinds: Vec<FaultKind> =
             self.kinds.iter().copied().filter(|kind| *kind != FaultKind::Heal || can_heal).collect();
         // Half of the faults return to a monitor that an earlier one has affected, for example to restart it.
-        let affected: Vec<MonId> = earlier.iter().filter_map(|it| it.action.about().0).collect();
-        let is_follow_up = !affected.is_empty() && chance.below(2) == 0;
-        let mon = pick(chance, if is_follow_up { &affected } else { &self.monitors });
+        let affected: Vec<MonId> = earlier.iter().filter_map(|fault| fault.action.about().0).collect();
+        let is_follow_up = !affected.is_empty() && rng.below(2) == 0;
+        let mon = pick(rng, if is_follow_up { &affected } else { &self.monitors });
         let toggle = |on: Action, off: Action| {
-            let last = earlier.iter().rfind(|it| it.action == on || it.action == off);
-            if last.is_some_and(|it| it.action == on) { off } else { on }
+            let last = earlier.iter().rfind(|fault| fault.action == on || fault.action == off);
+            if last.is_some_and(|fault| fault.action == on) { off } else { on }
         };
         let others: Vec<MonId> = self.monitors.iter().copied().filter(|other| *other != mon).collect();
-        match pick(chance, &kinds) {
+        match pick(rng, &kinds) {
             FaultKind::Kill => Action::Kill(vec![mon]),
             FaultKind::Restart => Action::Restart(vec![mon]),
             FaultKind::Pause => toggle(Action::Pause(vec![mon]), Action::Resume(vec![mon])),
             FaultKind::QuorumExit => toggle(Action::QuorumExit(mon), Action::QuorumEnter(mon)),
             FaultKind::Cut => {
-                Action::Cut { from: mon, to: pick(chance, &others), both: chance.below(2) == 0, how: How::Drop }
+                Action::Cut { from: mon, to: pick(rng, &others), both: rng.below(2) == 0, how: How::Drop }
             }
             FaultKind::Partition => {
-                let apart = pick(chance, &others);
-                let is_beside = |other: &MonId| *other == mon || *other != apart && chance.below(2) == 0;
-                let (near, far) = self.monitors.iter().copied().partition(is_beside);
-                Action::Partition { groups: vec![near, far], how: How::Drop }
+                let separated_mon = pick(rng, &others);
+                let is_on_same_side = |other: &MonId| *other == mon || *other != separated_mon && rng.below(2) == 0;
+                let (same_side, other_side) = self.monitors.iter().copied().partition(is_on_same_side);
+                Action::Partition { groups: vec![same_side, other_side], how: How::Drop }
             }
             FaultKind::Heal => Action::Heal(None),
             FaultKind::Clock => {
-                let offset = pick(chance, &CLOCK_OFFSETS_MS) * pick(chance, &[1, -1]);
+                let offset = pick(rng, &CLOCK_OFFSETS_MS) * pick(rng, &[1, -1]);
                 Action::Clock { mon, offset: ClockOffset::from_ms(offset) }
             }
         }
     }
 }
 
-fn pick<T: Copy>(chance: &mut Chance, items: &[T]) -> T {
-    items[chance.below(items.len() as u64) as usize]
+fn pick<T: Copy>(rng: &mut Chance, items: &[T]) -> T {
+    items[rng.below(items.len() as u64) as usize]
 }

@@ -4,7 +4,7 @@ use super::SearchSpec;
 use crate::experiment::simulation::Simulation;
 use crate::mon::Time;
 use crate::player::breakpoints::as_upper_bound;
-use crate::player::expectations::{holds, stretch, waits_for_the_end};
+use crate::player::expectations::{event_filter, holds, needs_full_period};
 use crate::scenario::{Condition, Expect, Scenario, When, read_conditions};
 use crate::sim::{Trace, World};
 use crate::text::{Phrase, Said, Strings};
@@ -25,22 +25,22 @@ impl Goal {
         let (never, conditions) =
             read_goal(&spec.goal, scenario).map_err(|reason| Phrase::FindBadGoal.with("reason", reason))?;
         let is_negated = never != spec.violate;
-        let periods = conditions.iter().filter_map(stretch);
+        let periods = conditions.iter().filter_map(event_filter);
         let period_end = periods.map(|period| period.to).max().unwrap_or_default();
         if period_end > spec.until {
             return Err(Phrase::FindPeriodTooLate.into());
         }
         // A bound such as `unwritable <= 60s` holds early in every run. It is reached only if it holds to the end.
-        let from = if !is_negated && waits_for_the_end(&conditions) { spec.until } else { period_end };
-        let depends_on_time = conditions
-            .iter()
-            .any(|it| matches!(it, Condition::Outage(_) | Condition::Unwritable(_) | Condition::Lease(..)));
+        let from = if !is_negated && needs_full_period(&conditions) { spec.until } else { period_end };
+        let depends_on_time = conditions.iter().any(|condition| {
+            matches!(condition, Condition::Outage(_) | Condition::Unwritable(_) | Condition::Lease(..))
+        });
         Ok(Self { conditions, is_negated, from, until: spec.until, depends_on_time })
     }
 
     /// Makes a new world track what the goal refers to.
     pub fn prepare(&self, world: &mut World) {
-        self.conditions.iter().filter_map(stretch).for_each(|period| world.count(period));
+        self.conditions.iter().filter_map(event_filter).for_each(|period| world.count(period));
         if self.conditions.iter().any(|condition| matches!(condition, Condition::Violation(_))) {
             world.set_checked(world.can_be_checked());
         }
@@ -55,7 +55,7 @@ impl Goal {
     pub fn first_hit(&self, run: &mut Simulation) -> Option<Time> {
         let trace = Trace::off();
         run.advance_to(self.from);
-        while !run.is_full() {
+        while !run.has_reached_limit() {
             let (now, next) = (run.now(), run.next_at().filter(|next| *next <= self.until));
             if self.holds(now, &run.world, &trace) {
                 return Some(now);
@@ -71,7 +71,7 @@ impl Goal {
 
     pub fn holds_at(&self, run: &mut Simulation, at: Time) -> bool {
         run.advance_to(at);
-        at <= self.until && !run.is_full() && self.holds(at, &run.world, &Trace::off())
+        at <= self.until && !run.has_reached_limit() && self.holds(at, &run.world, &Trace::off())
     }
 
     fn holds(&self, at: Time, world: &World, trace: &Trace) -> bool {
@@ -83,7 +83,7 @@ impl Goal {
 /// only for a single condition, because `never` applies to the whole line.
 fn read_goal(text: &str, scenario: &Scenario) -> Result<(bool, Vec<Condition>), Said> {
     let read = |text: &str| read_conditions(text, scenario).map_err(|error| error.said.clone());
-    let mut bounds = text.char_indices().filter_map(|(at, _)| Some((at, as_upper_bound(&text[at..])?)));
+    let mut bounds = text.char_indices().filter_map(|(offset, _)| Some((offset, as_upper_bound(&text[offset..])?)));
     let Some((start, bound)) = bounds.next() else { return read(text) };
     if bounds.next().is_some() {
         return Err(Strings::FindLowerBoundAlone.into());

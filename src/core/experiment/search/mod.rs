@@ -113,14 +113,14 @@ impl Search {
         let goal = Goal::parse(spec, scenario)?;
         let mut base = scenario.plain();
         let script = base.timeline();
-        let formed = first_full_quorum(&base, spec.until).ok_or(Phrase::FindNoQuorum)?;
-        let setup = script.partition_point(|scripted| scripted.at <= formed);
-        (base.script, base.every) = (script[..setup].to_vec(), Vec::new());
-        let mut start = Simulation::of(&base);
+        let formed_at = first_full_quorum(&base, spec.until).ok_or(Phrase::FindNoQuorum)?;
+        let setup_len = script.partition_point(|scripted| scripted.at <= formed_at);
+        (base.script, base.every) = (script[..setup_len].to_vec(), Vec::new());
+        let mut start = Simulation::from_scenario(&base);
         goal.prepare(&mut start.world);
-        start.advance_to(formed);
+        start.advance_to(formed_at);
         let generator = Generator::new(&start.world, &base, spec)?;
-        Ok(Self { spec: spec.clone(), goal, base, ignored_actions: script.len() - setup, start, generator })
+        Ok(Self { spec: spec.clone(), goal, base, ignored_actions: script.len() - setup_len, start, generator })
     }
 
     pub const fn spec(&self) -> &SearchSpec {
@@ -136,12 +136,12 @@ impl Search {
     pub fn scan(&self, runs: Range<u32>) -> Scan {
         let mut scan = Scan::default();
         for run in runs {
-            let mut simulation = self.start.clone().with_script(self.faults_of(run));
+            let mut simulation = self.start.clone().with_script(self.generate_faults(run));
             scan.runs += 1;
             if self.goal.first_hit(&mut simulation).is_some() {
                 return Scan { hit: Some(run), ..scan };
             }
-            scan.incomplete += u32::from(simulation.is_full());
+            scan.incomplete += u32::from(simulation.has_reached_limit());
         }
         scan
     }
@@ -150,14 +150,14 @@ impl Search {
     pub fn shrink(&self, run: u32, lang: Lang) -> Option<Found> {
         let play = |faults: &[Scripted]| self.start.clone().with_script(faults.to_vec());
         let reaches_goal = |faults: &[Scripted]| self.goal.first_hit(&mut play(faults)).is_some();
-        let faults = Some(self.faults_of(run)).filter(|faults| reaches_goal(faults))?;
+        let faults = Some(self.generate_faults(run)).filter(|faults| reaches_goal(faults))?;
         let faults = shrink::shrink(faults, self.start.now(), &reaches_goal);
         let hit = self.goal.first_hit(&mut play(&faults))?;
         let at = shrink::round_up(hit, &|at| self.goal.holds_at(&mut play(&faults), at));
         let mut scenario = self.base.clone();
         scenario.script.extend(faults.iter().cloned());
         scenario.expects.push(self.goal.expectation(at));
-        scenario.title = Phrase::FindTitle.with("goal", self.goal_words(shorten)).text(lang);
+        scenario.title = Phrase::FindTitle.with("goal", self.goal_text(shorten)).text(lang);
         scenario.lesson.title.clear();
         Some(Found { scenario, faults, at })
     }
@@ -165,42 +165,43 @@ impl Search {
     /// Describes a scan without a hit.
     pub fn not_found(&self, scan: Scan, lang: Lang) -> String {
         let kinds: Vec<&str> = self.generator.kinds().iter().map(|kind| kind.name()).collect();
-        let searched = Phrase::FindNotFound
-            .with("goal", self.goal_words(str::to_owned))
+        let summary = Phrase::FindNotFound
+            .with("goal", self.goal_text(str::to_owned))
             .with("runs", u64::from(scan.runs))
             .with("until", self.spec.until.to_string().trim_end_matches(".000"))
             .with("faults", u64::from(self.spec.max_faults))
             .with("kinds", kinds.join(", "))
             .with("seed", self.spec.seed);
         let incomplete = Phrase::FindIncomplete.with("runs", u64::from(scan.incomplete));
-        let text = if scan.incomplete > 0 { incomplete.with("searched", searched) } else { searched };
+        let text = if scan.incomplete > 0 { incomplete.with("searched", summary) } else { summary };
         text.text(lang)
     }
 
-    fn goal_words(&self, format: fn(&str) -> String) -> String {
+    fn goal_text(&self, format: fn(&str) -> String) -> String {
         let line = self.base.expect_line(&self.goal.expectation(Time::ZERO));
         format(line.splitn(4, ' ').last().unwrap_or_default())
     }
 
-    fn faults_of(&self, run: u32) -> Vec<Scripted> {
-        self.generator.generate(&mut Chance::of_run(self.spec.seed, run))
+    fn generate_faults(&self, run: u32) -> Vec<Scripted> {
+        self.generator.generate(&mut Chance::for_run(self.spec.seed, run))
     }
 }
 
 /// Returns the time of the first quorum of all running monitors, or else of the first quorum of any size.
 fn first_full_quorum(scenario: &Scenario, until: Time) -> Option<Time> {
     /// A late message from the initial election can undo a quorum within this time.
-    const RACE: Span = Span::from_secs(1);
-    let (script, mut run) = (scenario.timeline(), Simulation::of(scenario));
-    let (mut formed, mut deadline) = (None, until);
-    while run.step_by(deadline) {
+    const ELECTION_RACE_WINDOW: Span = Span::from_secs(1);
+    let (script, mut run) = (scenario.timeline(), Simulation::from_scenario(scenario));
+    let (mut formed_at, mut deadline) = (None, until);
+    while run.step_if_due(deadline) {
         let (now, world) = (run.now(), &run.world);
         if world.startup().and(world.serving()).is_none() {
-            (formed, deadline) = (None, until);
-        } else if formed.is_none() && !holds(&Condition::LeftOut, now, world, &Trace::off()) {
-            let next_action = script.iter().find(|scripted| scripted.at > now).map_or(until, |it| Time(it.at.0 - 1));
-            (formed, deadline) = (Some(now), (now + RACE).min(next_action).min(until));
+            (formed_at, deadline) = (None, until);
+        } else if formed_at.is_none() && !holds(&Condition::LeftOut, now, world, &Trace::off()) {
+            let next_action =
+                script.iter().find(|scripted| scripted.at > now).map_or(until, |entry| Time(entry.at.0 - 1));
+            (formed_at, deadline) = (Some(now), (now + ELECTION_RACE_WINDOW).min(next_action).min(until));
         }
     }
-    formed.or_else(|| run.world.startup().map(|startup| startup.end))
+    formed_at.or_else(|| run.world.startup().map(|startup| startup.end))
 }

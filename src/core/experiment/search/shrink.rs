@@ -4,7 +4,7 @@ use crate::mon::Time;
 use crate::scenario::Scripted;
 
 /// The units that times are rounded to, in microseconds, the coarsest first.
-const UNITS_US: [u64; 6] = [10_000_000, 5_000_000, 1_000_000, 100_000, 10_000, 1_000];
+const ROUNDING_UNITS_US: [u64; 6] = [10_000_000, 5_000_000, 1_000_000, 100_000, 10_000, 1_000];
 
 /// Removes faults until each is needed, and rounds their times. All faults remain later than `start`.
 pub(super) fn shrink(
@@ -26,8 +26,10 @@ pub(super) fn shrink(
 fn remove_faults(faults: &mut Vec<Scripted>, reaches_goal: &dyn Fn(&[Scripted]) -> bool) -> bool {
     let count = faults.len();
     let without = |faults: &[Scripted], index: usize| [&faults[..index], &faults[index + 1..]].concat();
-    while let Some(fewer) = (0..faults.len()).map(|index| without(faults, index)).find(|fewer| reaches_goal(fewer)) {
-        *faults = fewer;
+    while let Some(candidate) =
+        (0..faults.len()).map(|index| without(faults, index)).find(|candidate| reaches_goal(candidate))
+    {
+        *faults = candidate;
     }
     faults.len() < count
 }
@@ -37,7 +39,7 @@ fn round_fault(faults: &mut Vec<Scripted>, index: usize, start: Time, reaches_go
     let at = faults[index].at.0;
     let previous = index.checked_sub(1).map_or(start, |previous| faults[previous].at).0;
     // The earliest round time comes first, so that the result is quick to watch.
-    let times = UNITS_US
+    let times = ROUNDING_UNITS_US
         .iter()
         .flat_map(|unit| [(previous + 1).next_multiple_of(*unit), at - at % unit, at.next_multiple_of(*unit)]);
     let moved = |to: u64, end: usize| {
@@ -54,6 +56,6 @@ fn round_fault(faults: &mut Vec<Scripted>, index: usize, start: Time, reaches_go
 
 /// The roundest time from `hit` on, and at most a second later, at which the goal still holds.
 pub(super) fn round_up(hit: Time, holds_at: &dyn Fn(Time) -> bool) -> Time {
-    let units = UNITS_US.iter().filter(|unit| **unit <= 1_000_000);
+    let units = ROUNDING_UNITS_US.iter().filter(|unit| **unit <= 1_000_000);
     units.map(|unit| Time(hit.0.next_multiple_of(*unit))).find(|at| holds_at(*at)).unwrap_or(hit)
 }

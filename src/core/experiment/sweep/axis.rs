@@ -23,9 +23,9 @@ impl Axis {
     pub fn parse(text: &str, scenario: &Scenario) -> Result<Self, Said> {
         let (name, values) = text.split_once('=').ok_or_else(|| Phrase::SweepVaryForm.with("text", shorten(text)))?;
         let name = name.trim();
-        let known: Vec<&str> = SETTINGS.into_iter().chain(OPTIONS.iter().map(|option| option.name)).collect();
-        if !known.contains(&name) {
-            return Err(DocError::unknown(Place::NOWHERE, Phrase::SweepSetting, name, &known).said.clone());
+        let known_names: Vec<&str> = SETTINGS.into_iter().chain(OPTIONS.iter().map(|option| option.name)).collect();
+        if !known_names.contains(&name) {
+            return Err(DocError::unknown(Place::NOWHERE, Phrase::SweepSetting, name, &known_names).said.clone());
         }
         if values.trim().is_empty() {
             return Err(Phrase::SweepNoValues.with("name", name));
@@ -49,7 +49,7 @@ impl Axis {
     }
 
     /// Fails if the two settings cannot be varied together.
-    pub fn check_beside(&self, other: &Self) -> Result<(), Said> {
+    pub fn check_compatible(&self, other: &Self) -> Result<(), Said> {
         if self.name == other.name {
             return Err(Phrase::SweepSettingTwice.with("name", &self.name));
         }

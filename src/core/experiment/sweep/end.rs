@@ -32,10 +32,10 @@ fn failover_time(scenario: &Scenario) -> Span {
     // A monitor that has voted waits a second longer than the candidate.
     let election = options.mon_election_timeout + Span::from_secs(1);
     let latencies =
-        actions().filter_map(|it| if let Action::Latency { range, .. } = it { Some(range.1) } else { None });
+        actions().filter_map(|action| if let Action::Latency { range, .. } = action { Some(range.1) } else { None });
     let messages = Span(latencies.fold(scenario.network.latency.1, Span::max).0 * MESSAGE_DELAYS);
     let may_sync = scenario.monitors.iter().any(|mon| mon.last_committed.is_some())
-        || actions().any(|it| matches!(it, Action::Commit { .. } | Action::Wipe(_) | Action::Add(_)));
+        || actions().any(|action| matches!(action, Action::Commit { .. } | Action::Wipe(_) | Action::Add(_)));
     let sync = if may_sync { options.mon_sync_timeout } else { Span::ZERO };
     lease_renewal(scenario) + detection + options.mon_probe_timeout + sync + election + election + messages
 }

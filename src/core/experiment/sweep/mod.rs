@@ -57,7 +57,7 @@ impl Variant {
     /// time zero are not delayed.
     fn shift(&self, run: u32) -> impl Fn(&mut Time) + use<> {
         let renewal = end::lease_renewal(&self.scenario);
-        let millionths = Chance::of_run(self.scenario.seed, run).below(1_000_000);
+        let millionths = Chance::for_run(self.scenario.seed, run).below(1_000_000);
         let offset = Span::from_ms(renewal.0 / 1_000 * millionths / 1_000_000);
         move |at| {
             if *at > Time::ZERO {
@@ -104,14 +104,14 @@ impl Sweep {
         }
         let axes = spec.vary.iter().map(|text| Axis::parse(text, scenario)).collect::<Result<Vec<_>, _>>()?;
         if let [first, second] = &axes[..] {
-            first.check_beside(second)?;
+            first.check_compatible(second)?;
         }
         let count: usize = axes.iter().map(|axis| axis.values.len()).product();
         if count > MAX_VARIANTS {
             return Err(Phrase::SweepTooManyVariants.with("count", count as u64).with("most", MAX_VARIANTS as u64));
         }
 
-        let all_changes: Vec<Change> = axes.iter().flat_map(|axis| &axis.values).map(|it| it.1.clone()).collect();
+        let all_changes: Vec<Change> = axes.iter().flat_map(|axis| &axis.values).map(|entry| entry.1.clone()).collect();
         let mut base = scenario.plain().prepared_for(&all_changes)?;
         // Expand repeated actions, so that each occurrence is shifted separately.
         (base.script, base.every) = (base.timeline(), Vec::new());
@@ -124,7 +124,7 @@ impl Sweep {
         let until = spec.until.unwrap_or_else(|| end::default_end(scenario, scenarios.iter().copied()));
         limits::check(u64::from(spec.runs) * count as u64, until)?;
 
-        let warnings = warnings::about_changes(&base, &all_changes, &scenarios);
+        let warnings = warnings::check_changes(&base, &all_changes, &scenarios);
         let is_covered = |change: &Change| matches!(change, Change::Until(_)) || all_changes.contains(change);
         let omits_second_run = !scenario.compare.iter().all(is_covered);
         Ok(Self { variants, runs: spec.runs, until, warnings, omits_second_run })
@@ -160,15 +160,16 @@ impl Sweep {
             let (mut script, shift) = (variant.scenario.script.clone(), variant.shift(run));
             script.iter_mut().for_each(|scripted| shift(&mut scripted.at));
             cluster.seed = variant.seed(run);
-            let faults = script.iter().filter(|it| it.at > Time::ZERO && !matches!(it.action, Action::Boot(_)));
-            let first_fault = faults.map(|it| it.at).next().filter(|at| *at <= self.until);
+            let faults =
+                script.iter().filter(|entry| entry.at > Time::ZERO && !matches!(entry.action, Action::Boot(_)));
+            let first_fault = faults.map(|entry| entry.at).next().filter(|at| *at <= self.until);
             let mut simulation = Simulation::new(&cluster, script);
             if let Some(at) = first_fault {
                 simulation.advance_to(Time(at.0 - 1));
                 tally.early_faults += u32::from(simulation.world.is_starting());
             }
             simulation.advance_to(self.until);
-            if simulation.is_full() {
+            if simulation.has_reached_limit() {
                 return Err(Phrase::SweepRunTooLarge.into());
             }
             let outcome = Outcome::of(&simulation.world);

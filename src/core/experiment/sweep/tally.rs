@@ -100,11 +100,11 @@ impl Distribution {
     fn percentiles(&self) -> Option<[(u64, bool); 4]> {
         let runs: u64 = self.0.values().map(|entry| u64::from(entry.count)).sum();
         let percentile = |percent: u64| {
-            let (rank, mut seen, mut exact) = ((runs * percent).div_ceil(100).max(1), 0, 0);
+            let (rank, mut cumulative, mut exact_count) = ((runs * percent).div_ceil(100).max(1), 0, 0);
             self.0.iter().find_map(|(value, entry)| {
-                seen += u64::from(entry.count);
-                exact += u64::from(entry.count - entry.cut_off);
-                (seen >= rank).then_some((*value, exact < rank))
+                cumulative += u64::from(entry.count);
+                exact_count += u64::from(entry.count - entry.cut_off);
+                (cumulative >= rank).then_some((*value, exact_count < rank))
             })
         };
         Some([percentile(0)?, percentile(50)?, percentile(95)?, percentile(100)?])

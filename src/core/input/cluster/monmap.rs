@@ -3,16 +3,16 @@
 use crate::input::observation::{Fact, Member, Monmap, Observation};
 
 /// Whether this is the one-member monmap of a monitor that belongs to a larger cluster.
-pub(crate) fn is_own_cluster(monmap: &Monmap, all: &[Observation]) -> bool {
-    let [only] = &monmap.members[..] else { return false };
-    all.iter().any(|other| {
-        let Some(larger) = other.monmap().filter(|it| it.members.len() > 1 && it.member(&only.name).is_some()) else {
+pub(crate) fn is_own_cluster(monmap: &Monmap, observations: &[Observation]) -> bool {
+    let [member] = &monmap.members[..] else { return false };
+    observations.iter().any(|other| {
+        let Some(larger) = other.monmap().filter(|it| it.members.len() > 1 && it.member(&member.name).is_some()) else {
             return false;
         };
         // A monmap that was cut down to one survivor has a higher epoch than the one it replaces.
         let is_replaced = larger.epoch.is_some()
             && larger.epoch < monmap.epoch
-            && all.iter().any(|own| own.monmap() == Some(monmap) && !other.is_after(own));
+            && observations.iter().any(|own| own.monmap() == Some(monmap) && !other.is_after(own));
         let is_live = matches!(other.fact, Fact::Quorum(_)) && other.period.is_none();
         larger.epoch >= monmap.epoch || is_live && !is_replaced
     })
@@ -32,21 +32,23 @@ pub(crate) fn is_unrelated(observation: &Observation, ours: Option<&Monmap>) -> 
 }
 
 /// The monmap of the cluster that most outputs belong to: the newest, and of those the most detailed.
-pub(crate) fn choose_monmap(all: &[Observation]) -> Option<&Monmap> {
-    let monmaps = || all.iter().filter_map(|it| Some((it, it.monmap().filter(|monmap| !monmap.members.is_empty())?)));
-    let support = |monmap: &Monmap| {
-        let same =
+pub(crate) fn choose_monmap(observations: &[Observation]) -> Option<&Monmap> {
+    let monmaps =
+        || observations.iter().filter_map(|it| Some((it, it.monmap().filter(|monmap| !monmap.members.is_empty())?)));
+    let votes = |monmap: &Monmap| {
+        let same_cluster =
             monmaps().filter(|(_, other)| other.fsid.is_none() || monmap.fsid.is_none() || other.fsid == monmap.fsid);
         let weight = |(observation, other): (&Observation, &Monmap)| match observation.fact {
             Fact::Quorum(_) => 2 * observation.monitors.len(),
             _ => usize::from(other.epoch != Some(0)),
         };
-        same.map(weight).sum::<usize>()
+        same_cluster.map(weight).sum::<usize>()
     };
-    let with_fsid = monmaps().filter(|(_, monmap)| monmap.fsid.is_some() && !is_own_cluster(monmap, all));
-    let fsid = with_fsid.rev().max_by_key(|(_, monmap)| support(monmap)).and_then(|(_, monmap)| monmap.fsid.as_ref());
-    let candidates =
-        || monmaps().filter(|(_, it)| (it.fsid.is_none() || it.fsid.as_ref() == fsid) && !is_own_cluster(it, all));
+    let with_fsid = monmaps().filter(|(_, monmap)| monmap.fsid.is_some() && !is_own_cluster(monmap, observations));
+    let fsid = with_fsid.rev().max_by_key(|(_, monmap)| votes(monmap)).and_then(|(_, monmap)| monmap.fsid.as_ref());
+    let candidates = || {
+        monmaps().filter(|(_, it)| (it.fsid.is_none() || it.fsid.as_ref() == fsid) && !is_own_cluster(it, observations))
+    };
     let newest = candidates().max_by_key(|(observation, monmap)| {
         (monmap.epoch, observation.period.is_none(), matches!(observation.fact, Fact::Quorum(_)), monmap.is_ranked)
     })?;

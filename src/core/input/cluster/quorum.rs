@@ -16,7 +16,7 @@ pub(crate) struct Claim<'a> {
 }
 
 impl<'a> Claim<'a> {
-    pub fn of(observation: &'a Observation) -> Option<Self> {
+    pub fn from_observation(observation: &'a Observation) -> Option<Self> {
         let (leader, size, epoch, age_secs) = match &observation.fact {
             Fact::Quorum(quorum) => (&quorum.leader, quorum.size, quorum.epoch, quorum.age_secs),
             Fact::Election(Election { leader: leader @ Some(_), epoch, .. }) => (leader, None, *epoch, None),
@@ -52,7 +52,7 @@ impl<'a> Claim<'a> {
 /// The quorums in the status output of the cluster that has `monmap`.
 #[derive(Clone, Copy)]
 pub(crate) struct StatusClaims<'a> {
-    pub all: &'a [Observation],
+    pub observations: &'a [Observation],
     pub monmap: Option<&'a Monmap>,
 }
 
@@ -60,12 +60,13 @@ impl<'a> StatusClaims<'a> {
     pub fn iter(self) -> impl Iterator<Item = Claim<'a>> {
         let fsid = self.monmap.and_then(|monmap| monmap.fsid.as_ref());
         let is_foreign = move |monmap: &Monmap| {
-            monmap.fsid.as_ref().zip(fsid).is_some_and(|(own, ours)| own != ours) || is_own_cluster(monmap, self.all)
+            monmap.fsid.as_ref().zip(fsid).is_some_and(|(own, ours)| own != ours)
+                || is_own_cluster(monmap, self.observations)
         };
-        self.all
+        self.observations
             .iter()
             .filter(move |it| it.period.is_none() && !it.monmap().is_some_and(is_foreign))
-            .filter_map(Claim::of)
+            .filter_map(Claim::from_observation)
     }
 
     pub fn newest(self) -> Option<Claim<'a>> {

@@ -67,12 +67,12 @@ pub(in crate::input) fn to_utf8(bytes: &[u8]) -> String {
     if let Ok(text) = str::from_utf8(bytes) {
         return text.to_owned();
     }
-    let (mut letters, mut damaged) = (0, 0);
+    let (mut multibyte_chars, mut invalid_bytes) = (0, 0);
     for chunk in bytes.utf8_chunks() {
-        letters += chunk.valid().bytes().filter(|byte| *byte >= 0xc0).count();
-        damaged += chunk.invalid().len();
+        multibyte_chars += chunk.valid().bytes().filter(|byte| *byte >= 0xc0).count();
+        invalid_bytes += chunk.invalid().len();
     }
-    if letters > damaged {
+    if multibyte_chars > invalid_bytes {
         return String::from_utf8_lossy(bytes).into_owned();
     }
     // ASCII is the same in all candidates, so the sample starts near the first other byte.
@@ -93,18 +93,18 @@ mod tests {
     const TEXT: &str = "monitors 3\ntitle Führer fällt aus\nat 12s kill 0\n";
 
     #[test]
-    fn every_way_to_save_a_text_is_read() {
-        let wide = |of: fn(u16) -> [u8; 2]| TEXT.encode_utf16().flat_map(of).collect::<Vec<u8>>();
-        for (how, bytes) in [
+    fn common_encodings_are_decoded() {
+        let utf16 = |to_bytes: fn(u16) -> [u8; 2]| TEXT.encode_utf16().flat_map(to_bytes).collect::<Vec<u8>>();
+        for (label, bytes) in [
             ("UTF-8", TEXT.into()),
             ("UTF-8 with a mark", ["\u{feff}", TEXT].concat().into()),
-            ("UTF-16, as PowerShell", [vec![0xff, 0xfe], wide(u16::to_le_bytes)].concat()),
-            ("UTF-16, the other way", [vec![0xfe, 0xff], wide(u16::to_be_bytes)].concat()),
-            ("UTF-16 without a mark", wide(u16::to_le_bytes)),
-            ("and that", wide(u16::to_be_bytes)),
+            ("UTF-16, as PowerShell", [vec![0xff, 0xfe], utf16(u16::to_le_bytes)].concat()),
+            ("UTF-16, the other way", [vec![0xfe, 0xff], utf16(u16::to_be_bytes)].concat()),
+            ("UTF-16 without a mark", utf16(u16::to_le_bytes)),
+            ("and that", utf16(u16::to_be_bytes)),
             ("Windows-1252", WINDOWS_1252.encode(TEXT).0.into_owned()),
         ] {
-            assert_eq!(decode(&bytes).as_deref(), Ok(TEXT), "{how}");
+            assert_eq!(decode(&bytes).as_deref(), Ok(TEXT), "{label}");
         }
         let title = "title 主节点宕机\nmonitors 3\n";
         assert_eq!(decode(&GBK.encode(title).0).as_deref(), Ok(title));
@@ -114,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_text_is_named() {
+    fn binary_formats_are_identified() {
         let monmap = [&[9, 6, 20, 0, 0, 0][..], &[7; 20]].concat();
         for (bytes, phrase) in [
             (&b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR"[..], Phrase::GivenPicture),

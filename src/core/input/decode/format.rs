@@ -57,8 +57,8 @@ pub(super) fn detect(head: &[u8], is_complete: bool) -> Format {
 }
 
 /// Says what the file is, and what to provide instead.
-pub(super) fn refusal(what: Phrase) -> Said {
-    Phrase::GivenThen.with("what", what).with("instead", Phrase::GivenInstead)
+pub(super) fn refusal(description: Phrase) -> Said {
+    Phrase::GivenThen.with("what", description).with("instead", Phrase::GivenInstead)
 }
 
 /// Excludes the control characters that terminals and printers write into text.

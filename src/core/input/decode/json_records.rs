@@ -50,7 +50,7 @@ fn journal_record(line: &[u8]) -> Option<String> {
     let host = field(&["_HOSTNAME"]).unwrap_or_else(|| "localhost".to_owned());
     let program = field(&["SYSLOG_IDENTIFIER", "_COMM"]).unwrap_or_else(|| "unknown".to_owned());
     let pid = field(&["_PID", "SYSLOG_PID"]).map(|pid| format!("[{pid}]")).unwrap_or_default();
-    let message = super::strip_colours(&field(&["MESSAGE"]).unwrap_or_default());
+    let message = super::strip_colors(&field(&["MESSAGE"]).unwrap_or_default());
     Some(format!("{time} {host} {program}{pid}: {}", message.trim_end().replace('\n', "\n    ")))
 }
 

@@ -37,14 +37,14 @@ pub(in crate::input) fn mask(text: &[u8]) -> Cow<'_, [u8]> {
 }
 
 fn find(text: &[u8], from: usize) -> Option<Range<usize>> {
-    memchr3_iter(b'A', b'y', b'=', &text[from..]).map(|at| from + at).find_map(|at| match text[at] {
-        b'A' => by_prefix(text, at).or_else(|| by_length_field(text, at)),
-        b'y' => by_label(text, at + 1),
-        _ => by_padding(text, at),
+    memchr3_iter(b'A', b'y', b'=', &text[from..]).map(|offset| from + offset).find_map(|offset| match text[offset] {
+        b'A' => match_prefix(text, offset).or_else(|| match_length_field(text, offset)),
+        b'y' => match_label(text, offset + 1),
+        _ => match_padding(text, offset),
     })
 }
 
-fn by_prefix(text: &[u8], start: usize) -> Option<Range<usize>> {
+fn match_prefix(text: &[u8], start: usize) -> Option<Range<usize>> {
     let (before, rest) = text.split_at(start);
     let is_exact = matches!(rest, [_, b'Q' | b'g', b'A'..=b'D', ..]);
     if !is_exact && !rest.starts_with(b"AQ") || before.last().is_some_and(u8::is_ascii_alphanumeric) {
@@ -53,56 +53,57 @@ fn by_prefix(text: &[u8], start: usize) -> Option<Range<usize>> {
     let length = rest.iter().take(MAX_CHARS).take_while(|byte| is_base64(**byte)).count();
     let letters = rest[..length].iter().take_while(|byte| byte.is_ascii_alphanumeric()).count();
     let mut words = before[start.saturating_sub(16)..].split(|byte| !byte.is_ascii_alphabetic());
-    let is_labelled = words.any(|word| word.eq_ignore_ascii_case(b"key") || word.eq_ignore_ascii_case(b"secret"));
+    let is_labeled = words.any(|word| word.eq_ignore_ascii_case(b"key") || word.eq_ignore_ascii_case(b"secret"));
     // Host names and paths can begin like a key, so a short match needs a label. It is too short to leak the secret.
     let is_long = if is_exact { length } else { letters } >= HEADER_CHARS || length >= 2 * HEADER_CHARS;
-    (is_long || is_labelled && length > 3).then(|| start..end_of_key(text, start))
+    (is_long || is_labeled && length > 3).then(|| start..end_of_key(text, start))
 }
 
 /// The header ends with the length of the secret, 16 or 32, which is there even if the start is damaged.
-fn by_length_field(text: &[u8], at: usize) -> Option<Range<usize>> {
-    if !text[at..].starts_with(b"AA") || !b"BRhxCSiy".contains(text[..at].last()?) {
+fn match_length_field(text: &[u8], offset: usize) -> Option<Range<usize>> {
+    if !text[offset..].starts_with(b"AA") || !b"BRhxCSiy".contains(text[..offset].last()?) {
         return None;
     }
-    let secret = text[at + 2..].iter().take_while(|byte| is_base64(**byte)).take(HEADER_CHARS).count();
-    let header = text[..at].iter().rev().take(HEADER_CHARS - 2).take_while(|byte| is_base64(**byte)).count();
-    (secret > 0 && header + secret >= HEADER_CHARS - 1).then(|| at - header..end_of_key(text, at))
+    let secret = text[offset + 2..].iter().take_while(|byte| is_base64(**byte)).take(HEADER_CHARS).count();
+    let header = text[..offset].iter().rev().take(HEADER_CHARS - 2).take_while(|byte| is_base64(**byte)).count();
+    (secret > 0 && header + secret >= HEADER_CHARS - 1).then(|| offset - header..end_of_key(text, offset))
 }
 
 /// Returns the end of the key, including padding, URL-safe base64, and characters escaped for JSON or a URL.
 fn end_of_key(text: &[u8], from: usize) -> usize {
-    let is_part =
-        |at: &usize| is_base64(text[*at]) || matches!(text[*at..], [b'%' | b'-' | b'_', ..] | [b'\\', b'/' | b'u', ..]);
+    let is_part = |offset: &usize| {
+        is_base64(text[*offset]) || matches!(text[*offset..], [b'%' | b'-' | b'_', ..] | [b'\\', b'/' | b'u', ..])
+    };
     let end = from + (from..text.len()).take(MAX_CHARS).take_while(is_part).count();
     end + text[end..].iter().take_while(|byte| **byte == b'=').count()
 }
 
-fn by_label(text: &[u8], at: usize) -> Option<Range<usize>> {
-    let (before, after) = text.split_at(at);
-    let (_, separator, ends) = LABELS
+fn match_label(text: &[u8], offset: usize) -> Option<Range<usize>> {
+    let (before, after) = text.split_at(offset);
+    let (_, separator, terminators) = LABELS
         .iter()
         .find(|(label, separator, _)| before.ends_with(label.as_bytes()) && after.starts_with(separator.as_bytes()))?;
-    let start = at + separator.len();
-    let length = text[start..].iter().take_while(|byte| !ends.contains(byte) && !b"\r\n".contains(byte)).count();
+    let start = offset + separator.len();
+    let length = text[start..].iter().take_while(|byte| !terminators.contains(byte) && !b"\r\n".contains(byte)).count();
     (length > 0).then_some(start..start + length)
 }
 
 /// Matches the end of a key that was wrapped, or whose start was cut off.
-fn by_padding(text: &[u8], at: usize) -> Option<Range<usize>> {
+fn match_padding(text: &[u8], offset: usize) -> Option<Range<usize>> {
     const MIN_CHARS: usize = 8;
-    let end = if text[at..].starts_with(b"==") { at + 2 } else { at + 1 };
+    let end = if text[offset..].starts_with(b"==") { offset + 2 } else { offset + 1 };
     if text.get(end).is_some_and(|next| !next.is_ascii_whitespace() && !b":;,.'\")]<\\".contains(next)) {
         return None;
     }
-    let length = text[..at].iter().rev().take(MAX_CHARS).take_while(|byte| is_base64(**byte)).count();
-    let indent = text[..at - length].iter().rev().take(MAX_CHARS).find(|byte| !b"> \t".contains(byte));
+    let length = text[..offset].iter().rev().take(MAX_CHARS).take_while(|byte| is_base64(**byte)).count();
+    let indent = text[..offset - length].iter().rev().take(MAX_CHARS).find(|byte| !b"> \t".contains(byte));
     let starts_line = indent.is_none_or(|byte| b"\r\n".contains(byte));
-    let has_capital = text[at - length..at].iter().any(u8::is_ascii_uppercase);
-    let is_key = match end - at {
+    let has_capital = text[offset - length..offset].iter().any(u8::is_ascii_uppercase);
+    let is_key = match end - offset {
         2 => length >= MIN_CHARS || starts_line && length > 0,
         _ => length >= MIN_CHARS && starts_line && has_capital,
     };
-    is_key.then_some(at - length..end)
+    is_key.then_some(offset - length..end)
 }
 
 const fn is_base64(byte: u8) -> bool {

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use encoding_rs::Encoding;
 use memchr::{memchr, memchr3};
 
-use super::colours::{self, ESCAPE};
+use super::colors::{self, ESCAPE};
 use super::encoding::FILE_MAX;
 use super::{Sink, json_records, keys};
 
@@ -14,14 +14,19 @@ pub(super) struct Lines {
     /// The start of a line whose end has not arrived.
     partial: Vec<u8>,
     /// Carriage returns since the last line ended. Before a line feed, any number of them is one line break.
-    returns: usize,
+    carriage_returns: usize,
     /// The length of the text so far, as long as all its bytes are zero.
     leading_zeros: Option<usize>,
 }
 
 impl Lines {
     pub(super) fn new(utf16: Option<&'static Encoding>) -> Self {
-        Self { utf16: utf16.map(Encoding::new_decoder), partial: Vec::new(), returns: 0, leading_zeros: Some(0) }
+        Self {
+            utf16: utf16.map(Encoding::new_decoder),
+            partial: Vec::new(),
+            carriage_returns: 0,
+            leading_zeros: Some(0),
+        }
     }
 
     pub(super) const fn leading_zeros(&self) -> Option<usize> {
@@ -60,12 +65,12 @@ impl Lines {
     fn split(&mut self, mut text: &[u8], sink: &mut impl Sink) {
         let is_plain = is_plain(text);
         while let Some(first) = text.first() {
-            if self.returns > 0 {
+            if self.carriage_returns > 0 {
                 match first {
-                    b'\r' => self.returns = self.returns.saturating_add(1),
-                    b'\n' => self.returns = 0,
+                    b'\r' => self.carriage_returns = self.carriage_returns.saturating_add(1),
+                    b'\n' => self.carriage_returns = 0,
                     _ => {
-                        (1..std::mem::take(&mut self.returns)).for_each(|_| sink.line(b""));
+                        (1..std::mem::take(&mut self.carriage_returns)).for_each(|_| sink.line(b""));
                         continue;
                     }
                 }
@@ -86,7 +91,7 @@ impl Lines {
                 emit(&mask(&clean(&self.partial), sink), sink);
                 self.partial.clear();
             }
-            self.returns = usize::from(rest[0] == b'\r');
+            self.carriage_returns = usize::from(rest[0] == b'\r');
             text = &rest[1..];
         }
     }
@@ -118,7 +123,7 @@ pub(super) fn mask<'a>(line: &'a [u8], sink: &mut impl Sink) -> Cow<'a, [u8]> {
 /// Removes colors and a byte order mark, and replaces non-breaking spaces.
 fn clean(line: &[u8]) -> Cow<'_, [u8]> {
     let line = line.strip_prefix("\u{feff}".as_bytes()).unwrap_or(line);
-    let line = if memchr(ESCAPE, line).is_some() { colours::strip(line).into() } else { Cow::Borrowed(line) };
+    let line = if memchr(ESCAPE, line).is_some() { colors::strip(line).into() } else { Cow::Borrowed(line) };
     match str::from_utf8(&line) {
         // In a legacy encoding, the same two bytes can be a letter.
         Ok(text) if text.contains('\u{a0}') => text.replace('\u{a0}', " ").into_bytes().into(),

@@ -4,17 +4,17 @@
 //! Input is pushed in chunks and nothing here does I/O, so the same code runs in the CLI and in a browser's worker.
 
 mod archive;
-mod colours;
+mod colors;
 pub(super) mod encoding;
 mod format;
 mod gzip;
 mod json_records;
 pub(super) mod keys;
 mod lines;
-pub(super) mod signs;
+pub(super) mod whitespace;
 
 use archive::Archive;
-pub(super) use colours::strip_colours;
+pub(super) use colors::strip_colors;
 use format::Format;
 use gzip::Gzip;
 use lines::Lines;

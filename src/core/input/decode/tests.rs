@@ -32,7 +32,7 @@ impl Sink for Transcript {
     }
 }
 
-fn in_chunks(bytes: &[u8], size: usize) -> String {
+fn decode_in_chunks(bytes: &[u8], size: usize) -> String {
     let mut sink = Transcript::default();
     let mut decoder = Decoder::new("f", &mut sink);
     bytes.chunks(size).for_each(|chunk| decoder.feed(chunk, &mut sink));
@@ -42,11 +42,11 @@ fn in_chunks(bytes: &[u8], size: usize) -> String {
 
 /// Decodes `bytes`, and checks that the chunk size makes no difference.
 fn transcript(bytes: &[u8]) -> String {
-    let whole = in_chunks(bytes, usize::MAX);
+    let unchunked = decode_in_chunks(bytes, usize::MAX);
     for size in [1, 7, 512, 9_973] {
-        assert!(in_chunks(bytes, size) == whole, "chunks of {size}");
+        assert!(decode_in_chunks(bytes, size) == unchunked, "chunks of {size}");
     }
-    whole
+    unchunked
 }
 
 fn gzip(bytes: &[u8]) -> Vec<u8> {
@@ -72,7 +72,7 @@ fn long_text() -> String {
 }
 
 #[test]
-fn line_breaks_spaces_and_colours_are_normalized() {
+fn line_breaks_spaces_and_colors_are_normalized() {
     let text = "\u{feff}one\r\n\ntwo\u{a0}2\rthree\r\rfour\r\r\n\x1b[1mfi\0\0ve\x1b[m";
     assert_eq!(transcript(text.as_bytes()), "<f>one||two 2|three||four|five|;");
     let long = long_text();
@@ -106,8 +106,8 @@ fn a_log_may_start_with_a_hole() {
 #[test]
 fn long_lines_are_kept_up_to_the_limit() {
     let line = vec![b'x'; FILE_MAX + 100];
-    assert_eq!(in_chunks(&line[..1 << 20], 9_973).len(), (1 << 20) + 5);
-    assert_eq!(in_chunks(&line, 1 << 20).len(), FILE_MAX + 1 + 5);
+    assert_eq!(decode_in_chunks(&line[..1 << 20], 9_973).len(), (1 << 20) + 5);
+    assert_eq!(decode_in_chunks(&line, 1 << 20).len(), FILE_MAX + 1 + 5);
 }
 
 #[test]

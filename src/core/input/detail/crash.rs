@@ -1,6 +1,6 @@
 //! Parses the lines of a crash report.
 
-use super::{after, value};
+use super::{after, sanitize};
 
 /// Each signal's name in Ceph's crash reports and in systemd's messages.
 const SIGNALS: [(&str, &str); 5] = [
@@ -34,22 +34,22 @@ pub(crate) enum Crash {
 impl Crash {
     pub(super) fn parse(line: &str) -> Option<Self> {
         if let Some(rest) = after(line, "FAILED ceph_assert(").or_else(|| after(line, "FAILED assert(")) {
-            return Some(Self::Assertion(value(argument(rest)?)));
+            return Some(Self::Assertion(sanitize(argument(rest)?)));
         }
         if let Some(rest) = after(line, "ceph_abort_msg(") {
-            return Some(Self::Abort(value(argument(rest)?.trim_matches(['"', '\\']))));
+            return Some(Self::Abort(sanitize(argument(rest)?.trim_matches(['"', '\\']))));
         }
         if let Some(rest) = after(line, "an instance of '") {
-            return Some(Self::Exception(value(rest.split_once('\'')?.0)));
+            return Some(Self::Exception(sanitize(rest.split_once('\'')?.0)));
         }
-        let logged = after(line, "Caught signal (");
-        let of_unit = after(line, "signal=").or_else(|| after(after(line, "status=")?, "/"));
+        let from_log = after(line, "Caught signal (");
+        let from_unit = after(line, "signal=").or_else(|| after(after(line, "status=")?, "/"));
         // A shell or a Go program reports how its child process ended.
-        let of_parent = line.split_once("(core dumped)").map(|(before, _)| before.trim_end().to_ascii_lowercase());
+        let from_parent = line.split_once("(core dumped)").map(|(before, _)| before.trim_end().to_ascii_lowercase());
         let is_named = |(long, short): &&(&str, &str)| {
-            logged.is_some_and(|it| it.starts_with(long))
-                || of_unit.is_some_and(|it| it.starts_with(&short[3..]))
-                || of_parent.as_ref().is_some_and(|it| it.ends_with(&long.to_ascii_lowercase()))
+            from_log.is_some_and(|it| it.starts_with(long))
+                || from_unit.is_some_and(|it| it.starts_with(&short[3..]))
+                || from_parent.as_ref().is_some_and(|it| it.ends_with(&long.to_ascii_lowercase()))
         };
         SIGNALS.iter().find(is_named).map(|(_, short)| Self::Signal(short)).or_else(|| Self::parse_context(line))
     }
@@ -57,7 +57,7 @@ impl Crash {
     /// A line that describes a crash which another line reports.
     pub(super) fn parse_context(line: &str) -> Option<Self> {
         if let Some(text) = after(line, "what():") {
-            return Some(Self::ExceptionMessage(value(text)));
+            return Some(Self::ExceptionMessage(sanitize(text)));
         }
         let (depth, signature) = match after(line, ": In function '") {
             Some(signature) => (0, signature),
@@ -72,7 +72,7 @@ impl Crash {
             && function.chars().all(|c| c.is_ascii_alphanumeric() || "_:~".contains(c))
             && function.starts_with(|c: char| c.is_ascii_alphabetic())
             && !RUNTIME_PREFIXES.iter().any(|prefix| function.starts_with(prefix));
-        is_meaningful.then(|| Self::Frame { depth, function: value(function) })
+        is_meaningful.then(|| Self::Frame { depth, function: sanitize(function) })
     }
 
     pub fn text(&self) -> &str {

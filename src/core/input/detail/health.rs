@@ -59,7 +59,7 @@ impl Check {
     pub fn new(code: Option<&str>, summary: &str) -> Option<Self> {
         let text = format!("{summary} {}", code.unwrap_or_default()).to_ascii_lowercase();
         let words: Vec<&str> = text.split(|c: char| !c.is_ascii_alphanumeric()).collect();
-        let has = |word: &&str| words.iter().any(|it| it == word || it.strip_suffix('s') == Some(word));
+        let has_word = |word: &&str| words.iter().any(|it| it == word || it.strip_suffix('s') == Some(word));
         // `1 host (3 osds) down`
         let bucket = words.get(1).filter(|_| text.contains(" osds) down"));
         let site = SITE_TYPES.into_iter().find(|site| bucket.is_some_and(|bucket| bucket.starts_with(site)));
@@ -76,7 +76,7 @@ impl Check {
             _ if !slow_osds.is_empty() => Topic::Osds,
             _ => KEYWORDS
                 .iter()
-                .find(|(_, keywords)| keywords.iter().any(has))
+                .find(|(_, keywords)| keywords.iter().any(has_word))
                 .map_or(code.map(|_| Topic::Unknown), |row| row.0)?,
         };
         Some(Self { code: code.map(str::to_owned), topic, count: leading_number(summary), slow_osds, host: None })
@@ -98,7 +98,8 @@ impl Check {
     /// an offline host in `ceph orch host ls`.
     pub fn from_host_detail(line: &str) -> Option<Self> {
         let (host, rest) = line.strip_prefix("host ").or(line.strip_suffix("  Offline"))?.split_once(' ')?;
-        let is_unreachable = |why: &str| ["connect", "communicate", "reach"].iter().any(|word| why.contains(word));
+        let is_unreachable =
+            |reason: &str| ["connect", "communicate", "reach"].iter().any(|word| reason.contains(word));
         let is_down = line.ends_with("Offline")
             || rest.contains("osds) is down")
             || after(rest, "failed check").is_some_and(is_unreachable);

@@ -34,8 +34,10 @@ pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
         }
         if let Some(rest) = status {
             section = if line.starts_with("health") { Section::Summaries } else { Section::Details };
-            checks.extend(rest.split_once(' ').into_iter().flat_map(|(_, list)| list.split("; ")).filter_map(summary));
-        } else if let Some((code, text)) = coded(line, section) {
+            checks.extend(
+                rest.split_once(' ').into_iter().flat_map(|(_, list)| list.split("; ")).filter_map(parse_summary),
+            );
+        } else if let Some((code, text)) = split_code(line, section) {
             section = Section::Details;
             checks.extend(Check::new(Some(code), text).map(|check| (text, check)));
         } else if line.contains("\"message\"") {
@@ -45,10 +47,10 @@ pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
         } else if section == Section::Summaries && !line.starts_with("(muted") {
             // The line may be truncated or wrapped, unless another check or section follows it.
             let next = lines.clone().map(|(next, _)| next.trim_start_matches('>')).find(|next| !next.trim().is_empty());
-            let is_whole = is_indented && next.is_some_and(|next| next.starts_with("  "));
-            checks.extend(if is_whole { certain_summary(line) } else { summary(line) });
+            let is_complete = is_indented && next.is_some_and(|next| next.starts_with("  "));
+            checks.extend(if is_complete { parse_known_summary(line) } else { parse_summary(line) });
         } else {
-            checks.extend(failed_host(line));
+            checks.extend(parse_failed_host(line));
         }
         previous = line;
         for (text, check) in checks {
@@ -65,15 +67,15 @@ pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
     found.into_iter().map(observation).collect()
 }
 
-fn summary(text: &str) -> Option<(&str, Check)> {
+fn parse_summary(text: &str) -> Option<(&str, Check)> {
     Some((text, Check::new(None, text)?))
 }
 
-fn certain_summary(text: &str) -> Option<(&str, Check)> {
+fn parse_known_summary(text: &str) -> Option<(&str, Check)> {
     Some((text, Check::from_summary(text)?))
 }
 
-fn failed_host(text: &str) -> Option<(&str, Check)> {
+fn parse_failed_host(text: &str) -> Option<(&str, Check)> {
     Some((text, Check::from_host_detail(text)?))
 }
 
@@ -88,15 +90,15 @@ fn json_messages<'a>(line: &'a str, previous: &'a str) -> impl Iterator<Item = (
         let message = line[start + key.len()..].split_once('"')?.1.split_once('"')?.0;
         let before = if start == 0 { previous } else { &line[..start] };
         if before.trim_end_matches([':', ' ', '{']).ends_with("\"summary\"") {
-            certain_summary(message)
+            parse_known_summary(message)
         } else {
-            failed_host(message)
+            parse_failed_host(message)
         }
     })
 }
 
 /// Splits `[WRN] OSD_DOWN: 1 osds down` (before Octopus, `OSD_DOWN 1 osds down`) into code and summary.
-fn coded(line: &str, section: Section) -> Option<(&str, &str)> {
+fn split_code(line: &str, section: Section) -> Option<(&str, &str)> {
     let parts = match line.strip_prefix("[WRN] ").or_else(|| line.strip_prefix("[ERR] ")) {
         Some(rest) => rest.split_once(": "),
         None => line.split_once(' ').filter(|_| section == Section::Details),

@@ -43,7 +43,7 @@ impl Detail {
             Fact::Process { is_running: false } if line.contains("Result: exit-code") => Self::Exit(None),
             Fact::Message(Netsplit, _) if !line.contains(" mon.") => {
                 let (first, rest) = after(line, " between ")?.split_once(" and ")?;
-                Self::Sites([first, rest.split([' ', '"']).next()?].map(value))
+                Self::Sites([first, rest.split([' ', '"']).next()?].map(sanitize))
             }
             _ => return None,
         };
@@ -85,12 +85,12 @@ pub(super) fn observe_output(text: &str, file: usize) -> Vec<Observation> {
 pub(super) struct GeneralForm {
     pub message: Message,
     /// Whether only a monitor can have written it.
-    pub is_monitors: bool,
+    pub is_from_monitor: bool,
 }
 
 /// Recognizes a line that no row of the table matches. `is_error` is true at log level -1.
 pub(super) fn classify(line: &str, is_error: bool) -> Option<GeneralForm> {
-    let form = |message, is_monitors| Some(GeneralForm { message, is_monitors });
+    let form = |message, is_from_monitor| Some(GeneralForm { message, is_from_monitor });
     // Ceph logs some failures at an ordinary level: `unable to write to 'PATH': (13) Permission denied`.
     let is_error = is_error || line.contains("': (");
     // Most lines of a log are routine, and end here.
@@ -121,9 +121,9 @@ fn failure_status(line: &str) -> Option<u8> {
     leading_number(after(line, "code=exited, status=")?).filter(|status| ![0, 143].contains(status))
 }
 
-fn after<'a>(line: &'a str, words: &str) -> Option<&'a str> {
+fn after<'a>(line: &'a str, marker: &str) -> Option<&'a str> {
     // `contains` rejects a line much faster than `split_once` does.
-    line.contains(words).then(|| line.split_once(words))?.map(|(_, rest)| rest)
+    line.contains(marker).then(|| line.split_once(marker))?.map(|(_, rest)| rest)
 }
 
 fn leading_number<T: std::str::FromStr>(text: &str) -> Option<T> {
@@ -131,7 +131,7 @@ fn leading_number<T: std::str::FromStr>(text: &str) -> Option<T> {
 }
 
 /// Makes text from the input fit into a code span of a one-line title.
-fn value(text: &str) -> String {
+fn sanitize(text: &str) -> String {
     let text = text.split_whitespace().collect::<Vec<_>>().join(" ").replace('`', "'");
     match text.char_indices().nth(MAX_VALUE_CHARS) {
         Some((end, _)) => format!("{}...", &text[..end]),

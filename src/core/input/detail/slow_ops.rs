@@ -34,7 +34,7 @@ impl SlowOps {
             count: before.rsplit(|c: char| !c.is_ascii_digit()).next()?.parse().ok()?,
             age_secs: after(rest, "blocked for ").and_then(leading_number),
             since: created.filter(|(time, _)| time.contains('T')).and_then(|(time, _)| Instant::parse(time, 0)),
-            operation: oldest.map(|(name, _)| name).filter(is_identifier).map(super::value),
+            operation: oldest.map(|(name, _)| name).filter(is_identifier).map(super::sanitize),
             is_shared: rest.split(';').next()?.contains("daemons ["),
             has_initial_monmap: before.contains(") e0 "),
         })

@@ -14,14 +14,14 @@ pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
     let result = |kind, monitors, line| {
         Observation::new(Fact::StepResult(kind), monitors, Source { file, line, ..Source::default() })
     };
-    let (mut found, mut clean_at) = (Vec::new(), None);
+    let (mut found, mut clean_line) = (Vec::new(), None);
     for ((line, number), next) in text.lines().zip(1..).zip(text.lines().skip(1).chain([""])) {
         found.extend(journal_monitor(line).map(|name| result(StepResult::Journal, vec![name.to_owned()], number)));
         if let Some(states) = after(line, " pgs: ") {
-            clean_at = are_all_clean(states, next).then_some(number);
+            clean_line = are_all_clean(states, next).then_some(number);
         }
     }
-    found.extend(clean_at.map(|line| result(StepResult::CleanPlacementGroups, Vec::new(), line)));
+    found.extend(clean_line.map(|line| result(StepResult::CleanPlacementGroups, Vec::new(), line)));
     for (name, (used, source)) in disk_usage(text, file) {
         found.push(result(StepResult::DiskSpace, vec![name.clone()], source.line));
         // Without a quorum, Ceph cannot report a full disk.

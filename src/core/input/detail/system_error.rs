@@ -1,6 +1,6 @@
 //! The operation, path and errno of a failed system call.
 
-use super::value;
+use super::sanitize;
 use crate::input::observation::Message;
 
 /// Errors that have the same next step.
@@ -64,8 +64,13 @@ impl SystemError {
         let start = FAILURE_WORDS.iter().filter_map(|words| lowercase.rfind(words)).max();
         let operation = start.and_then(|start| before[start..].split([':', '/', '(']).next());
         let mut words = line[start.unwrap_or_default()..].split(PATH_DELIMITERS);
-        let path = words.find(|word| word.starts_with('/')).map(|path| value(path.trim_end_matches(':')));
-        Some(Self { operation: operation.map(|it| value(it.trim_end_matches(PATH_DELIMITERS))), path, reason, class })
+        let path = words.find(|word| word.starts_with('/')).map(|path| sanitize(path.trim_end_matches(':')));
+        Some(Self {
+            operation: operation.map(|it| sanitize(it.trim_end_matches(PATH_DELIMITERS))),
+            path,
+            reason,
+            class,
+        })
     }
 
     /// Returns the store fault that this error indicates, if it concerns a monitor's data directory.

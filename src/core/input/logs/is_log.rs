@@ -7,16 +7,16 @@ use crate::input::logs::parse::header;
 use crate::input::logs::reader::LogReader;
 
 /// How much of a file is examined.
-const ENOUGH: usize = 256 << 10;
+const SAMPLE_BYTES: usize = 256 << 10;
 
 /// Text that identifies status output, if it is in a line without a timestamp.
-const OF_A_STATE: [&[u8]; 6] =
+const DUMP_MARKERS: [&[u8]; 6] =
     [b"\"quorum\"", b"\"mons\"", b"\"election_epoch\"", b"\"monmap\"", b"dumped monmap", b"min_mon_release "];
 /// Identifies `ceph status`. This does not rule out a log: `ceph -w` prints the status, and then the cluster log.
-const OF_THE_STATUS: &[u8] = b"daemons, quorum ";
+const STATUS_MARKER: &[u8] = b"daemons, quorum ";
 
 /// A file without monitor events needs this many timestamped lines, and few others, to count as a log.
-const QUIET: u64 = 20;
+const MIN_ENTRIES_WITHOUT_EVENTS: u64 = 20;
 
 /// Whether the bytes start a log, which may be compressed and need not mention monitors yet.
 ///
@@ -25,13 +25,14 @@ const QUIET: u64 = 20;
 pub fn is_log(bytes: &[u8]) -> bool {
     let mut sample = Sample::default();
     let mut decoder = Decoder::new("", &mut sample);
-    decoder.feed(&bytes[..bytes.len().min(ENOUGH)], &mut sample);
+    decoder.feed(&bytes[..bytes.len().min(SAMPLE_BYTES)], &mut sample);
     decoder.finish(&mut sample);
-    let Sample { logs, lines, entries, has_state, has_status } = sample;
+    let Sample { logs, lines, entries, has_dump, has_status } = sample;
     // Email clients wrap each line into two or three.
-    let least = if has_status { lines / 2 } else { lines / 4 };
-    let least = if logs.event_count() == 0 { (lines * 9 / 10).max(QUIET) } else { least };
-    !has_state && entries >= least
+    let min_entries = if has_status { lines / 2 } else { lines / 4 };
+    let min_entries =
+        if logs.event_count() == 0 { (lines * 9 / 10).max(MIN_ENTRIES_WITHOUT_EVENTS) } else { min_entries };
+    !has_dump && entries >= min_entries
 }
 
 #[derive(Default)]
@@ -40,7 +41,7 @@ struct Sample {
     /// The number of nonblank lines. `entries` counts those with a timestamp.
     lines: u64,
     entries: u64,
-    has_state: bool,
+    has_dump: bool,
     has_status: bool,
 }
 
@@ -50,13 +51,13 @@ impl Sink for Sample {
     }
 
     fn line(&mut self, line: &[u8]) {
-        let bare = header::unquoted(line);
-        self.lines += u64::from(!bare.is_empty());
+        let unquoted = header::strip_quoting(line);
+        self.lines += u64::from(!unquoted.is_empty());
         if self.logs.line(line).is_some() {
             self.entries += 1;
         } else {
-            self.has_state |= OF_A_STATE.iter().any(|words| memmem::find(bare, words).is_some());
-            self.has_status |= memmem::find(bare, OF_THE_STATUS).is_some();
+            self.has_dump |= DUMP_MARKERS.iter().any(|marker| memmem::find(unquoted, marker).is_some());
+            self.has_status |= memmem::find(unquoted, STATUS_MARKER).is_some();
         }
     }
 

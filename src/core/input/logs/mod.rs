@@ -9,10 +9,10 @@
 
 mod analysis;
 mod is_log;
-mod like_this;
 pub(super) mod parse;
 mod reader;
 mod remarks;
+mod replay;
 mod run;
 
 pub use analysis::clocks::Clock;
@@ -20,10 +20,10 @@ pub(crate) use analysis::episodes::{Assessment, Episode, EpisodeDetail};
 pub use analysis::merge::Mon;
 pub use analysis::votes::Vote;
 pub use is_log::is_log;
-pub use like_this::like_this;
 pub use parse::instant::Instant;
-pub use parse::kept::Line;
+pub use parse::line_store::Line;
 pub use parse::roles::{LoggedRole, logged_roles};
 pub(super) use reader::LogReader;
 pub use reader::{Assumed, Window};
+pub use replay::like_this;
 pub use run::{Election, File, Finding, Kind, Outage, Reason, Run, State, Stretch, Sure, Trouble, When};

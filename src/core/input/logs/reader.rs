@@ -1,7 +1,7 @@
 //! Collects the events and observations of files, line by line.
 
 use crate::input::decode::Problem;
-use crate::input::logs::parse::found::EventStore;
+use crate::input::logs::parse::event_store::EventStore;
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::parse::parser::{FileParser, ParsedFile};
 use crate::input::logs::run::{File, Run, Trouble};
@@ -55,7 +55,7 @@ pub(in crate::input) struct LogLine<'a> {
 #[derive(Default)]
 pub(in crate::input) struct LogReader {
     assumed: Assumed,
-    found: EventStore,
+    store: EventStore,
     files: Vec<File>,
     /// Indices of the files that have their newest line first.
     reversed: Vec<usize>,
@@ -65,26 +65,26 @@ pub(in crate::input) struct LogReader {
 
 impl LogReader {
     pub fn new(assumed: Assumed, window: Window) -> Self {
-        Self { assumed, found: EventStore { window, ..EventStore::default() }, ..Self::default() }
+        Self { assumed, store: EventStore { window, ..EventStore::default() }, ..Self::default() }
     }
 
     /// Starts the next file. Its name may identify the monitor that wrote it.
     pub fn begin(&mut self, name: &str) {
         self.end(None);
-        self.parser = Some(FileParser::new(self.files.len(), name, self.assumed, &mut self.found));
+        self.parser = Some(FileParser::new(self.files.len(), name, self.assumed, &mut self.store));
         self.files.push(File { name: name.to_owned(), ..File::default() });
     }
 
     /// Returns `None` for a line without a timestamp. The time is provisional: see `Run::corrected_time`.
     pub fn line<'a>(&mut self, line: &'a [u8]) -> Option<LogLine<'a>> {
-        self.parser.as_mut()?.line(line, &mut self.found)
+        self.parser.as_mut()?.line(line, &mut self.store)
     }
 
     pub fn end(&mut self, problem: Option<&Problem>) -> ParsedFile {
         let Some(parser) = self.parser.take() else { return ParsedFile::default() };
         let index = self.files.len() - 1;
         let file = &mut self.files[index];
-        let parsed = parser.finish(file, &mut self.found);
+        let parsed = parser.finish(file, &mut self.store);
         self.reversed.extend(parsed.is_reversed.then_some(index));
         if let Some(Problem::Unsupported(message)) = problem {
             self.unsupported.push((index, message.clone()));
@@ -98,12 +98,12 @@ impl LogReader {
     }
 
     pub fn event_count(&self) -> u64 {
-        self.found.events.len() as u64
+        self.store.events.len() as u64
     }
 
     pub fn finish(mut self) -> Run {
         self.end(None);
-        let EventStore { events, timebase, .. } = &mut self.found;
+        let EventStore { events, timebase, .. } = &mut self.store;
         timebase.finish(self.assumed);
         let file_of = |segment: u32| timebase.segments[segment as usize].file;
         for events in events.chunk_by_mut(|event, next| file_of(event.segment) == file_of(next.segment)) {
@@ -115,7 +115,7 @@ impl LogReader {
             self.files[segment.file].lacks_year |= segment.lacks_year;
             self.files[segment.file].lacks_zone |= segment.lacks_zone;
         }
-        Run::of(self.found, self.files, self.unsupported, self.assumed.zone)
+        Run::new(self.store, self.files, self.unsupported, self.assumed.zone)
     }
 }
 
@@ -131,10 +131,10 @@ mod tests {
     fn read(window: Window, files: &[&[&str]]) -> (Run, Vec<Instant>) {
         let mut reader = LogReader::new(Assumed { year: 2026, zone: 0 }, window);
         let mut provisional = Vec::new();
-        for (file, stamps) in files.iter().enumerate() {
+        for (file, timestamps) in files.iter().enumerate() {
             reader.begin("");
-            for (line, stamp) in (1..).zip(*stamps) {
-                let text = format!("{stamp} mon.a [INF] mon.a is new leader, mons a in quorum (ranks 0)");
+            for (line, timestamp) in (1..).zip(*timestamps) {
+                let text = format!("{timestamp} mon.a [INF] mon.a is new leader, mons a in quorum (ranks 0)");
                 provisional.push((file, line, reader.line(text.as_bytes()).expect("a log line").at));
             }
         }
@@ -153,11 +153,11 @@ mod tests {
 
     #[test]
     fn later_lines_correct_the_zone() {
-        let stamps = ["2026-10-25 02:50:00", "2026-10-25 02:55:00", "2026-10-25 02:05:00"];
-        let (_, times) = read(Window::default(), &[&stamps, &["2026-10-25 02:06:00"]]);
+        let timestamps = ["2026-10-25 02:50:00", "2026-10-25 02:55:00", "2026-10-25 02:05:00"];
+        let (_, times) = read(Window::default(), &[&timestamps, &["2026-10-25 02:06:00"]]);
         assert_eq!(times, ["01:50", "01:55", "02:05", "02:06"].map(|time| at(&format!("2026-10-25 {time}"))));
-        let stamps = ["Mar 01 12:00:00", "Mar 01 12:05:00 host bash[7]: debug 2026-03-01T10:05:00Z"];
-        assert_eq!(read(Window::default(), &[&stamps]).1[0], at("2026-03-01 10:00"));
+        let timestamps = ["Mar 01 12:00:00", "Mar 01 12:05:00 host bash[7]: debug 2026-03-01T10:05:00Z"];
+        assert_eq!(read(Window::default(), &[&timestamps]).1[0], at("2026-03-01 10:00"));
     }
 
     #[test]
@@ -165,8 +165,8 @@ mod tests {
         let window = Window { since: Some(at("2025-12-31 23:00")), until: Some(at("2026-01-01 00:01")) };
         let syslog = ["Dec 31 22:00:00", "Dec 31 23:59:00", "Jan 01 00:01:00", "Jan 01 00:02:00"];
         let zoned = ["2025-12-31T22:00:00Z", "2025-12-31T23:59:00Z", "2026-01-01T00:01:00Z", "2026-01-01T00:02:00Z"];
-        for stamps in [syslog, zoned] {
-            let (run, times) = read(window, &[&stamps]);
+        for timestamps in [syslog, zoned] {
+            let (run, times) = read(window, &[&timestamps]);
             assert_eq!(run.elections.iter().map(|election| election.at).collect::<Vec<_>>(), times[1..3]);
             assert_eq!((run.from, run.to, run.window()), (window.since, window.until, window));
         }

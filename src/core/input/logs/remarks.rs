@@ -5,7 +5,7 @@ use super::run::{Run, Trouble};
 use crate::text::{Phrase, Said, Strings};
 
 /// Inputs to the remarks that are not stored in the run.
-pub(super) struct Notes {
+pub(super) struct RemarkContext {
     /// For files that are not text: the index, and the message that names the format.
     pub unsupported: Vec<(usize, Said)>,
     /// Monitors in another zone, and how far their times are ahead.
@@ -13,13 +13,13 @@ pub(super) struct Notes {
     pub is_over_limit: bool,
 }
 
-pub(super) fn remarks(run: &Run, notes: Notes) -> Vec<Said> {
+pub(super) fn remarks(run: &Run, context: RemarkContext) -> Vec<Said> {
     let mut remarks: Vec<Said> = Vec::new();
     let logs = || run.files.iter().filter(|file| file.entries > 0);
     for (index, file) in run.files.iter().enumerate() {
-        let unsupported = notes.unsupported.binary_search_by_key(&index, |(file, _)| *file);
+        let unsupported = context.unsupported.binary_search_by_key(&index, |(file, _)| *file);
         let remark = match (unsupported, file.trouble) {
-            (Ok(found), _) => Phrase::LogsUnsupported.with("why", notes.unsupported[found].1.clone()),
+            (Ok(position), _) => Phrase::LogsUnsupported.with("why", context.unsupported[position].1.clone()),
             (_, Some(Trouble::NoLog)) if file.lines > 0 => Phrase::LogsNoLog.into(),
             // Log rotation leaves empty files.
             (_, Some(Trouble::NoLog)) if run.from.is_none() => Phrase::LogsEmpty.into(),
@@ -38,10 +38,10 @@ pub(super) fn remarks(run: &Run, notes: Notes) -> Vec<Said> {
     if run.times.has_whole_seconds {
         remarks.push(Strings::LogsWholeSeconds.into());
     }
-    if let Some(at) = run.times.timebase.end_of_summer() {
+    if let Some(at) = run.times.timebase.dst_end() {
         remarks.push(Phrase::LogsSummerTime.with("at", at.in_zone(run.zone)));
     }
-    for (name, offset) in notes.zone_offsets {
+    for (name, offset) in context.zone_offsets {
         let phrase = if offset > 0 { Phrase::LogsZoneAhead } else { Phrase::LogsZoneBehind };
         let size = format!("{}{} h", offset.abs() / HOUR, if offset % HOUR == 0 { "" } else { ".5" });
         remarks.push(phrase.with("mons", format!("mon.{name}")).with("span", size));
@@ -51,7 +51,7 @@ pub(super) fn remarks(run: &Run, notes: Notes) -> Vec<Said> {
     if !unknown.is_empty() && logs().any(|file| file.lacks_zone) {
         remarks.push(Phrase::LogsNoClock.with("mons", run.names(&unknown)));
     }
-    if let (true, Some(from), Some(to)) = (notes.is_over_limit, run.from, run.to) {
+    if let (true, Some(from), Some(to)) = (context.is_over_limit, run.from, run.to) {
         remarks.push(Phrase::LogsFull.with("from", from.in_zone(run.zone)).with("to", to.in_zone(run.zone)));
     }
     remarks

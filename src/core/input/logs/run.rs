@@ -5,16 +5,16 @@ use super::analysis::clocks::{self, Clock};
 use super::analysis::episodes::Episode;
 use super::analysis::incidents::{self, Incident};
 use super::analysis::merge::{self, Mon};
-use super::analysis::times::Times;
+use super::analysis::times::TimeCorrections;
 use super::analysis::votes::{self, Vote};
 use super::analysis::{changes, elections, outages, skew, stalls, states, victories};
 use super::parse::event::{EventKind, MonitorRef};
-use super::parse::found::EventStore;
+use super::parse::event_store::EventStore;
 use super::parse::instant::Instant;
-use super::parse::kept::{Kept, Line};
+use super::parse::line_store::{Line, LineStore};
 use super::parse::timebase::extent;
 use super::reader::Window;
-use super::remarks::{Notes, remarks};
+use super::remarks::{RemarkContext, remarks};
 use crate::input::timeline::ChangeRecord;
 use crate::mon::named;
 use crate::text::{Phrase, Said};
@@ -125,19 +125,19 @@ pub struct Election {
 
 impl Election {
     /// Whether this entry is a placeholder for the quorum before the first logged election.
-    pub(in crate::input) const fn is_reign(&self) -> bool {
+    pub(in crate::input) const fn is_initial_quorum(&self) -> bool {
         self.won_at.is_none() && self.rounds == 0
     }
 
     /// Whether the epoch is even, which indicates a victory.
-    pub(in crate::input) fn is_settled(&self) -> bool {
+    pub(in crate::input) fn has_victory_epoch(&self) -> bool {
         self.epoch.is_some_and(|epoch| epoch.is_multiple_of(2))
     }
 
     /// Milliseconds from the first call to the victory.
     pub fn took_ms(&self) -> Option<u64> {
-        let took = self.won_at.filter(|_| !self.called_by.is_empty())?.since(self.at);
-        u64::try_from(took / 1_000).ok()
+        let duration = self.won_at.filter(|_| !self.called_by.is_empty())?.since(self.at);
+        u64::try_from(duration / 1_000).ok()
     }
 }
 
@@ -264,44 +264,44 @@ pub struct Run {
     pub release: Option<String>,
     /// Remarks on assumptions and unreadable files.
     pub remarks: Vec<Said>,
-    kept: Kept,
+    lines: LineStore,
     pub(in crate::input) changes: Vec<ChangeRecord>,
     /// The incidents in chronological order, with each crash loop and each flapping monitor merged into one.
     pub(super) episodes: Vec<Incident>,
-    pub(super) times: Times,
+    pub(super) times: TimeCorrections,
     /// Minutes east of UTC, for displaying times.
     pub(crate) zone: i64,
     window: Window,
 }
 
 impl Run {
-    pub(super) fn of(mut found: EventStore, mut files: Vec<File>, unsupported: Vec<(usize, Said)>, zone: i64) -> Self {
-        let (times, logs) = Times::apply(&mut found);
+    pub(super) fn new(mut store: EventStore, mut files: Vec<File>, unsupported: Vec<(usize, Said)>, zone: i64) -> Self {
+        let (times, logs) = TimeCorrections::apply(&mut store);
         for (index, file) in files.iter_mut().enumerate() {
-            (file.from, file.to) = times.of_file(index).unzip();
+            (file.from, file.to) = times.file_period(index).unzip();
         }
-        let EventStore { mut events, names, kept, release, mut window, dropped_until, .. } = found;
-        events.retain(|event| event.what == EventKind::Ranked || window.contains(event.at));
+        let EventStore { mut events, names, lines, release, mut window, dropped_until, .. } = store;
+        events.retain(|event| event.kind == EventKind::RankAssigned || window.contains(event.at));
         if dropped_until.is_some() {
-            let first = events.iter().filter(|event| event.what != EventKind::Ranked).map(|event| event.at).min();
+            let first = events.iter().filter(|event| event.kind != EventKind::RankAssigned).map(|event| event.at).min();
             window.since = window.since.max(first);
         }
-        let logs: Vec<_> = logs.into_iter().filter_map(|(who, from, to)| Some((who, window.clip(from, to)?))).collect();
+        let logs: Vec<_> = logs.into_iter().filter_map(|(mon, from, to)| Some((mon, window.clip(from, to)?))).collect();
         let mut merged = merge::merge(events, &names, &logs);
         let clocks = clocks::align(&mut merged);
         let mut victories = victories::find(&merged);
         if clocks::order_by_epochs(&mut merged, &victories) {
             victories = victories::find(&merged);
         }
-        let reign = victories::before(&merged, &victories);
-        let mut elections = elections::find(&merged, reign.as_ref(), &victories);
+        let initial = victories::initial_quorum(&merged, &victories);
+        let mut elections = elections::find(&merged, initial.as_ref(), &victories);
         drop(victories);
 
-        let is_moved = !times.zone_offsets.is_empty() || clocks.iter().any(Clock::is_far_off);
+        let is_shifted = !times.zone_offsets.is_empty() || clocks.iter().any(Clock::has_large_offset);
         let periods = files.iter().filter_map(|file| window.clip(file.from?, file.to?));
-        let (from, to) = match (merged.acts.first(), merged.acts.last()) {
+        let (from, to) = match (merged.events.first(), merged.events.last()) {
             // The files' periods come from clocks that disagree, so use the aligned events.
-            (Some(first), Some(last)) if is_moved => (Some(first.at), Some(last.at)),
+            (Some(first), Some(last)) if is_shifted => (Some(first.at), Some(last.at)),
             _ => extent(periods).unzip(),
         };
         let (begin, end) = (from.unwrap_or_default(), to.unwrap_or_default());
@@ -311,13 +311,13 @@ impl Run {
         incidents.sort_by_key(|incident| incident.when.from);
         let outages = outages::find(&elections, &incidents, &stalls);
         let changes = changes::find(&merged, &elections, &incidents, &stalls, &outages);
-        let (votes, episodes) = (votes::find(&merged), incidents::sum_up(&merged, &incidents));
+        let (votes, episodes) = (votes::find(&merged), incidents::summarize(&merged, &incidents));
         let monitors = merged.mons.clone();
         let states = states::find(merged, &elections, &incidents, &stalls, When { from: begin, to: end });
-        elections.drain(..usize::from(reign.is_some()));
+        elections.drain(..usize::from(initial.is_some()));
         let name =
-            |who: &MonitorRef| if let MonitorRef::Name(name) = who { Some(names.text(*name).to_owned()) } else { None };
-        let zone_offsets = times.zone_offsets.iter().filter_map(|(who, offset)| Some((name(who)?, *offset))).collect();
+            |mon: &MonitorRef| if let MonitorRef::Name(name) = mon { Some(names.text(*name).to_owned()) } else { None };
+        let zone_offsets = times.zone_offsets.iter().filter_map(|(mon, offset)| Some((name(mon)?, *offset))).collect();
         let mut run = Self {
             from,
             to,
@@ -332,13 +332,14 @@ impl Run {
             files,
             elections,
             clocks,
-            kept,
+            lines,
             times,
             zone,
             window,
             ..Self::default()
         };
-        run.remarks = remarks(&run, Notes { unsupported, zone_offsets, is_over_limit: dropped_until.is_some() });
+        run.remarks =
+            remarks(&run, RemarkContext { unsupported, zone_offsets, is_over_limit: dropped_until.is_some() });
         run
     }
 
@@ -369,7 +370,7 @@ impl Run {
         let name = |mon: &usize| format!("mon.{}", self.name(*mon));
         match monitors {
             [] => Phrase::verbatim("").into(),
-            [one] => Phrase::verbatim("{name}").with("name", name(one)),
+            [mon] => Phrase::verbatim("{name}").with("name", name(mon)),
             [first @ .., last] => {
                 let first: Vec<String> = first.iter().map(name).collect();
                 Phrase::LogsAnd.with("names", first.join(", ")).with("last", name(last))
@@ -390,12 +391,12 @@ impl Run {
     /// Applies what later lines revealed about a file's year and zone to the time that `LogReader::line` returned.
     /// `file` is an index into `files`, and `line` counts from 1.
     pub(in crate::input) fn corrected_time(&self, file: usize, line: u64, at: Instant) -> Instant {
-        self.times.of_line(file, line, at)
+        self.times.line_time(file, line, at)
     }
 
     /// Returns the log line that an election or finding refers to.
-    pub fn line(&self, place: u32) -> Line {
-        self.kept.line(place)
+    pub fn line(&self, index: u32) -> Line {
+        self.lines.line(index)
     }
 
     /// Whether the logs mention no monitors.
@@ -404,8 +405,8 @@ impl Run {
     }
 
     pub fn outage_ms(&self) -> u64 {
-        let ended = self.outages.iter().filter_map(|outage| Some(outage.to.or(self.to)?.since(outage.from)));
-        u64::try_from(ended.sum::<i64>() / 1_000).unwrap_or_default()
+        let durations = self.outages.iter().filter_map(|outage| Some(outage.to.or(self.to)?.since(outage.from)));
+        u64::try_from(durations.sum::<i64>() / 1_000).unwrap_or_default()
     }
 
     /// Returns the leader and quorum at the end of the logs, or `None` if there is no quorum or it is unknown.

@@ -11,7 +11,7 @@ use crate::scenario::{Led, MonSpec, Origin, Scenario, Strategy, default_addr};
 const MONMAP_COMMANDS: [&str; 4] =
     ["ceph mon dump", "ceph quorum_status", "ceph tell mon.X mon_status", "monmaptool --print"];
 
-pub(super) fn observed(fact: Fact, monitors: Vec<String>) -> Observation {
+pub(super) fn new_observation(fact: Fact, monitors: Vec<String>) -> Observation {
     Observation::new(fact, monitors, Source::default())
 }
 
@@ -41,13 +41,13 @@ impl Listing {
     }
 
     pub(super) fn facts(&self) -> Vec<Observation> {
-        let stretch_mode = self.stretch.then(|| observed(Fact::StretchMode, Vec::new()));
+        let stretch_mode = self.is_stretch_mode.then(|| new_observation(Fact::StretchMode, Vec::new()));
         [self.membership()].into_iter().chain(stretch_mode).collect()
     }
 
     fn membership(&self) -> Observation {
         let Some(ranks) = self.quorum.filter(|ranks| !ranks.is_empty() && !self.no_quorum) else {
-            return observed(Fact::Monmap(self.monmap()), Vec::new());
+            return new_observation(Fact::Monmap(self.monmap()), Vec::new());
         };
         let members = self.mons.iter().enumerate().filter(|(rank, _)| ranks.contains(Rank(*rank as u8)));
         let quorum = Quorum {
@@ -58,24 +58,24 @@ impl Listing {
             monmap: Some(self.monmap()),
             is_from_health: false,
         };
-        observed(Fact::Quorum(quorum), members.map(|(_, mon)| mon.name.clone()).collect())
+        new_observation(Fact::Quorum(quorum), members.map(|(_, mon)| mon.name.clone()).collect())
     }
 }
 
 impl Evidence {
     /// Recovers evidence from a saved scenario that was imported from status output.
     pub fn of_scenario(scenario: &Scenario) -> Self {
-        Self { observations: of_scenario(scenario), ..Self::default() }
+        Self { observations: scenario_observations(scenario), ..Self::default() }
     }
 }
 
-pub(in crate::input) fn of_scenario(scenario: &Scenario) -> Vec<Observation> {
+pub(in crate::input) fn scenario_observations(scenario: &Scenario) -> Vec<Observation> {
     let Origin::Ceph { command, down, led } = &scenario.origin else { return Vec::new() };
     let spec = |id: &MonId| &scenario.monitors[id.index()];
     let names = |ids: &[MonId]| ids.iter().map(|id| spec(id).name.clone()).collect::<Vec<_>>();
     // The import fills in missing addresses with the defaults.
-    let is_invented = |address: &str| (0..2 * scenario.monitors.len()).any(|index| default_addr(index) == address);
-    let entry = |name: &str, address: &str| member(name, if is_invented(address) { "" } else { address });
+    let is_placeholder = |address: &str| (0..2 * scenario.monitors.len()).any(|index| default_addr(index) == address);
+    let entry = |name: &str, address: &str| member(name, if is_placeholder(address) { "" } else { address });
     let ranked: Vec<MonId> = scenario.by_rank().into_iter().filter(|id| spec(id).seat).collect();
     // A saved run stores adjusted epochs, chosen so that its first election reaches the epoch that Ceph printed.
     let has_printed_epochs = scenario.engine.is_none() || *led == Led::Nobody;
@@ -91,11 +91,11 @@ pub(in crate::input) fn of_scenario(scenario: &Scenario) -> Vec<Observation> {
         min_release: scenario.min_release.map(|release| release.0),
         barred_leaders: barred_leaders(scenario, command),
     };
-    let heard: Vec<MonId> = ranked.iter().copied().filter(|id| !down.contains(id)).collect();
-    let mut found = vec![observed(Fact::Monmap(monmap.clone()), Vec::new())];
+    let running: Vec<MonId> = ranked.iter().copied().filter(|id| !down.contains(id)).collect();
+    let mut observations = vec![new_observation(Fact::Monmap(monmap.clone()), Vec::new())];
     if matches!(led, Led::Mon(_) | Led::Unnamed) {
         let members: Vec<MonId> =
-            heard.iter().copied().filter(|id| spec(id).state.is_none_or(|it| it.in_quorum())).collect();
+            running.iter().copied().filter(|id| spec(id).state.is_none_or(|state| state.in_quorum())).collect();
         let quorum = Quorum {
             leader: if let Led::Mon(id) = led { Some(spec(id).name.clone()) } else { None },
             size: Some(ranked.len()),
@@ -103,31 +103,33 @@ pub(in crate::input) fn of_scenario(scenario: &Scenario) -> Vec<Observation> {
             monmap: Some(monmap.clone()),
             ..Quorum::default()
         };
-        found.push(observed(Fact::Quorum(quorum), names(&members)));
+        observations.push(new_observation(Fact::Quorum(quorum), names(&members)));
     }
-    found.extend(scenario.tiebreaker.map(|_| observed(Fact::StretchMode, Vec::new())));
+    observations.extend(scenario.tiebreaker.map(|_| new_observation(Fact::StretchMode, Vec::new())));
     for mon in &scenario.monitors {
-        found.extend(mon.release.map(|release| observed(Fact::Release(release.0), vec![mon.name.clone()])));
+        observations
+            .extend(mon.release.map(|release| new_observation(Fact::Release(release.0), vec![mon.name.clone()])));
         let Some(state) = mon.state else { continue };
-        let mut own = monmap.clone();
-        own.epoch = mon.monmap_epoch.map(u64::from).or(own.epoch);
-        own.fsid = mon.fsid.clone().or(own.fsid);
+        let mut own_map = monmap.clone();
+        own_map.epoch = mon.monmap_epoch.map(u64::from).or(own_map.epoch);
+        own_map.fsid = mon.fsid.clone().or(own_map.fsid);
         if !mon.own_map.is_empty() {
-            own.members = mon.own_map.iter().map(|id| entry(&spec(id).name, &spec(id).addr)).collect();
+            own_map.members = mon.own_map.iter().map(|id| entry(&spec(id).name, &spec(id).addr)).collect();
         }
-        if let (Some(address), Some(itself)) = (&mon.public_addr, own.members.iter_mut().find(|it| it.name == mon.name))
+        if let (Some(address), Some(own_entry)) =
+            (&mon.public_addr, own_map.members.iter_mut().find(|member| member.name == mon.name))
         {
-            *itself = member(&mon.name, address);
+            *own_entry = member(&mon.name, address);
         }
         // The scenario does not record which of the monitors that answered reached each other.
-        let unasked =
-            heard.iter().map(spec).filter(|other| other.state.is_none() && *led == Led::Nobody && !down.is_empty());
-        let reached = unasked.chain([mon]).map(|mon| mon.name.clone()).collect();
-        let answer = Answer { state, epoch: election_epoch(mon), reached, monmap: own };
-        found.push(observed(Fact::Answer(answer), vec![mon.name.clone()]));
+        let peers_without_status =
+            running.iter().map(spec).filter(|other| other.state.is_none() && *led == Led::Nobody && !down.is_empty());
+        let reached = peers_without_status.chain([mon]).map(|mon| mon.name.clone()).collect();
+        let answer = Answer { state, epoch: election_epoch(mon), reached, monmap: own_map };
+        observations.push(new_observation(Fact::Answer(answer), vec![mon.name.clone()]));
     }
     let source = Source { text: (*command).to_owned(), summary: command, ..Source::default() };
-    found.into_iter().map(|observation| Observation { source: source.clone(), ..observation }).collect()
+    observations.into_iter().map(|observation| Observation { source: source.clone(), ..observation }).collect()
 }
 
 /// Returns the monitors that may not lead, or `None` if the imported command does not show them.

@@ -8,13 +8,13 @@ mod commands;
 pub(super) mod facts;
 mod gather;
 pub(super) mod import;
-mod named;
+mod normalize;
 mod objects;
 mod outputs;
 pub(super) mod prose;
 pub(super) mod refusal;
+mod summary;
 pub(super) mod surroundings;
-mod typed;
 mod views;
 mod xml;
 mod yaml;
@@ -32,11 +32,13 @@ use crate::scenario::syntax::Value;
 /// Returns the JSON objects and lists in a text, each with its byte range.
 pub(super) fn json_values(text: &str) -> Vec<(Value, Range<usize>)> {
     const MAX_VALUES: usize = 20;
-    let value = |piece: &objects::Piece<'_>| Some((piece.value().ok()?, piece.start..piece.start + piece.text.len()));
-    objects::pieces(text).iter().take(MAX_VALUES).filter_map(value).collect()
+    let value = |fragment: &objects::Fragment<'_>| {
+        Some((fragment.value().ok()?, fragment.start..fragment.start + fragment.text.len()))
+    };
+    objects::find_fragments(text).iter().take(MAX_VALUES).filter_map(value).collect()
 }
 
 /// Parses a monmap from a log line such as `monmap e3: 3 mons at {a=…,b=…,c=…}`.
 pub(super) fn logged_monmap(line: &str) -> Option<Monmap> {
-    Some(import::stat(&[line], 0)?.ok()?.monmap())
+    Some(import::parse_mon_stat(&[line], 0)?.ok()?.monmap())
 }

@@ -5,54 +5,58 @@ use crate::scenario::syntax::json::{parse, parse_value};
 use crate::scenario::syntax::{Cursor, Data, DocError, Value};
 
 /// A top-level JSON object or list within a text.
-pub(super) struct Piece<'a> {
+pub(super) struct Fragment<'a> {
     pub(super) text: &'a str,
     /// The byte offset in the enclosing text.
     pub(super) start: usize,
-    place: Place,
+    position: Place,
 }
 
 struct Bracket {
     is_list: bool,
     start: usize,
-    place: Place,
+    position: Place,
 }
 
 /// Finds the JSON fragments in one pass, tolerating malformed text around them. A closing bracket matches the nearest
 /// open bracket of its kind. A string ends at the end of its line, unless the next line has an unmatched quote.
-pub(super) fn pieces(text: &str) -> Vec<Piece<'_>> {
+pub(super) fn find_fragments(text: &str) -> Vec<Fragment<'_>> {
     let bytes = text.as_bytes();
-    let mut found: Vec<Piece<'_>> = Vec::new();
-    let mut open: Vec<Bracket> = Vec::new();
-    let mut lists = 0;
+    let mut fragments: Vec<Fragment<'_>> = Vec::new();
+    let mut open_brackets: Vec<Bracket> = Vec::new();
+    let mut open_lists = 0;
     // The last offset whose position is known. Columns are counted incrementally from there.
-    let (mut last, mut place) = (0, Place { line: 1, column: 1 });
-    let (mut in_string, mut at) = (false, 0);
-    while at < bytes.len() {
-        match bytes[at] {
+    let (mut last_offset, mut position) = (0, Place { line: 1, column: 1 });
+    let (mut in_string, mut offset) = (false, 0);
+    while offset < bytes.len() {
+        match bytes[offset] {
             b'\n' => {
-                (place, last) = (Place { line: place.line + 1, column: 1 }, at + 1);
-                in_string = in_string && text[at + 1..].lines().next().is_some_and(has_half_a_string);
+                (position, last_offset) = (Place { line: position.line + 1, column: 1 }, offset + 1);
+                in_string = in_string && text[offset + 1..].lines().next().is_some_and(has_unmatched_quote);
             }
-            b'\\' if bytes.get(at + 1).is_some_and(|next| *next != b'\n') => at += 1,
+            b'\\' if bytes.get(offset + 1).is_some_and(|next| *next != b'\n') => offset += 1,
             b'"' => in_string = !in_string,
             _ if in_string => {}
-            sign @ (b'{' | b'[') => {
-                let is_list = sign == b'[';
-                lists += usize::from(is_list);
-                place.column += text[last..at].chars().count() as u32;
-                last = at;
-                open.push(Bracket { is_list, start: at, place });
+            byte @ (b'{' | b'[') => {
+                let is_list = byte == b'[';
+                open_lists += usize::from(is_list);
+                position.column += text[last_offset..offset].chars().count() as u32;
+                last_offset = offset;
+                open_brackets.push(Bracket { is_list, start: offset, position });
             }
-            sign @ (b'}' | b']') => {
-                let of_its_kind = if sign == b']' { lists } else { open.len() - lists };
-                while let Some(bracket) = (of_its_kind > 0).then(|| open.pop()).flatten() {
-                    lists -= usize::from(bracket.is_list);
-                    if bracket.is_list == (sign == b']') {
-                        let whole = &text[bracket.start..=at];
-                        if is_json(whole) {
-                            found.truncate(found.partition_point(|piece| piece.start < bracket.start));
-                            found.push(Piece { text: whole, start: bracket.start, place: bracket.place });
+            byte @ (b'}' | b']') => {
+                let open_of_kind = if byte == b']' { open_lists } else { open_brackets.len() - open_lists };
+                while let Some(bracket) = (open_of_kind > 0).then(|| open_brackets.pop()).flatten() {
+                    open_lists -= usize::from(bracket.is_list);
+                    if bracket.is_list == (byte == b']') {
+                        let candidate = &text[bracket.start..=offset];
+                        if looks_like_json(candidate) {
+                            fragments.truncate(fragments.partition_point(|fragment| fragment.start < bracket.start));
+                            fragments.push(Fragment {
+                                text: candidate,
+                                start: bracket.start,
+                                position: bracket.position,
+                            });
                         }
                         break;
                     }
@@ -60,47 +64,47 @@ pub(super) fn pieces(text: &str) -> Vec<Piece<'_>> {
             }
             _ => {}
         }
-        at += 1;
+        offset += 1;
     }
-    found
+    fragments
 }
 
-pub(super) fn has_half_a_string(line: &str) -> bool {
+pub(super) fn has_unmatched_quote(line: &str) -> bool {
     line.replace("\\\"", "").matches('"').count() % 2 == 1
 }
 
 /// Returns whether bracketed text looks like JSON, as opposed to a shell prompt or log prefix.
-fn is_json(text: &str) -> bool {
-    let inside = text.trim_start_matches(|c: char| c.is_whitespace() || "[{".contains(c));
-    inside.starts_with(['"', '\'', '\\']) || inside.starts_with("u'")
+fn looks_like_json(text: &str) -> bool {
+    let inner = text.trim_start_matches(|c: char| c.is_whitespace() || "[{".contains(c));
+    inner.starts_with(['"', '\'', '\\']) || inner.starts_with("u'")
 }
 
 /// Larger values are skipped unless they mention monitors, because parsed values take many times the memory of their
 /// text. An example is the OSD data in `ceph report`.
-const BULK: usize = 1 << 18;
+const MAX_UNRELATED_BYTES: usize = 1 << 18;
 
 /// Replaces large objects and lists that do not mention monitors with `null`. Preserves line numbers.
-fn without_bulk(text: &str) -> String {
+fn prune_large_values(text: &str) -> String {
     let mut out = String::new();
-    let (mut open, mut in_string, mut is_escaped, mut from) = (Vec::new(), false, false, 0);
-    for (at, sign) in text.bytes().enumerate() {
-        match sign {
+    let (mut open_brackets, mut in_string, mut is_escaped, mut copied_until) = (Vec::new(), false, false, 0);
+    for (offset, byte) in text.bytes().enumerate() {
+        match byte {
             _ if std::mem::take(&mut is_escaped) => {}
             b'\\' => is_escaped = true,
             b'"' => in_string = !in_string,
             _ if in_string => {}
             b'{' | b'[' => {
-                out.push_str(&text[from..at]);
-                from = at;
-                open.push(out.len());
+                out.push_str(&text[copied_until..offset]);
+                copied_until = offset;
+                open_brackets.push(out.len());
             }
             b'}' | b']' => {
-                out.push_str(&text[from..=at]);
-                from = at + 1;
-                let Some(start) = open.pop() else { continue };
-                let inside = &out[start..];
-                if inside.len() > BULK && !inside.contains("\"mon") {
-                    let lines = inside.matches('\n').count();
+                out.push_str(&text[copied_until..=offset]);
+                copied_until = offset + 1;
+                let Some(start) = open_brackets.pop() else { continue };
+                let inner = &out[start..];
+                if inner.len() > MAX_UNRELATED_BYTES && !inner.contains("\"mon") {
+                    let lines = inner.matches('\n').count();
                     out.truncate(start);
                     out.push_str("null");
                     out.extend(std::iter::repeat_n('\n', lines));
@@ -109,42 +113,45 @@ fn without_bulk(text: &str) -> String {
             _ => {}
         }
     }
-    out.push_str(&text[from..]);
+    out.push_str(&text[copied_until..]);
     out
 }
 
-impl Piece<'_> {
+impl Fragment<'_> {
     pub(super) fn value(&self) -> Result<Value, DocError> {
-        let read = |text: &str| parse_value(&mut Cursor { rest: text, place: self.place });
-        let whole = if self.text.len() > BULK { read(&without_bulk(self.text)).ok() } else { None };
-        whole.map_or_else(|| read(self.text), Ok).or_else(|error| self.escaped().or_else(|| self.mended()).ok_or(error))
+        let parse_text = |text: &str| parse_value(&mut Cursor { rest: text, position: self.position });
+        let pruned =
+            if self.text.len() > MAX_UNRELATED_BYTES { parse_text(&prune_large_values(self.text)).ok() } else { None };
+        pruned
+            .map_or_else(|| parse_text(self.text), Ok)
+            .or_else(|error| self.parse_escaped().or_else(|| self.parse_lenient()).ok_or(error))
     }
 
     /// Parses JSON that was escaped for a string, such as `{\"name\": \"a\"}`.
-    fn escaped(&self) -> Option<Value> {
+    fn parse_escaped(&self) -> Option<Value> {
         if !self.text[1..].trim_start().starts_with('\\') {
             return None;
         }
         let line = self.text.replace('\n', " ");
-        let Data::Text(inside) = parse(&["\"", &line, "\""].concat()).ok()?.data else { return None };
-        parse(&inside).ok()
+        let Data::Text(inner) = parse(&["\"", &line, "\""].concat()).ok()?.data else { return None };
+        parse(&inner).ok()
     }
 
     /// Parses JSON that has Python syntax (`{'rank': 0, 'quorum': None}`), comments, or strings wrapped by an email
     /// client.
-    fn mended(&self) -> Option<Value> {
+    fn parse_lenient(&self) -> Option<Value> {
         let mut out = String::with_capacity(self.text.len());
         let mut quote = None;
-        let mut signs = self.text.chars().peekable();
-        while let Some(sign) = signs.next() {
-            match (quote, sign) {
+        let mut chars = self.text.chars().peekable();
+        while let Some(c) = chars.next() {
+            match (quote, c) {
                 (None, '"' | '\'') => {
-                    quote = Some(sign);
+                    quote = Some(c);
                     out.push('"');
                 }
                 (None, 'A'..='Z' | 'a'..='z') => {
-                    let mut word = String::from(sign);
-                    while let Some(next) = signs.next_if(char::is_ascii_alphanumeric) {
+                    let mut word = String::from(c);
+                    while let Some(next) = chars.next_if(char::is_ascii_alphanumeric) {
                         word.push(next);
                     }
                     out.push_str(match word.as_str() {
@@ -152,28 +159,28 @@ impl Piece<'_> {
                         "False" => "false",
                         "None" => "null",
                         // Drop Python 2's Unicode string prefix.
-                        "u" if signs.peek().is_some_and(|next| matches!(next, '"' | '\'')) => "",
+                        "u" if chars.peek().is_some_and(|next| matches!(next, '"' | '\'')) => "",
                         other => other,
                     });
                 }
                 // Skip an annotation such as `<-- here`, `# …` or `// …`.
-                (None, '<' | '#' | '/') => while signs.next_if(|next| *next != '\n').is_some() {},
-                (Some(open), _) if sign == open => {
+                (None, '<' | '#' | '/') => while chars.next_if(|next| *next != '\n').is_some() {},
+                (Some(open), _) if c == open => {
                     quote = None;
                     out.push('"');
                 }
                 (Some(_), '"') => out.push_str("\\\""),
-                (Some(_), '\\') if signs.peek() == Some(&'\'') => {}
+                (Some(_), '\\') if chars.peek() == Some(&'\'') => {}
                 (Some(_), '\\') => {
-                    out.push(sign);
-                    out.extend(signs.next());
+                    out.push(c);
+                    out.extend(chars.next());
                 }
                 (Some(_), '\n') => {
                     out.truncate(out.trim_end().len());
                     out.push(' ');
-                    while signs.next_if(|next| next.is_whitespace()).is_some() {}
+                    while chars.next_if(|next| next.is_whitespace()).is_some() {}
                 }
-                _ => out.push(sign),
+                _ => out.push(c),
             }
         }
         parse(&out).ok()
@@ -186,16 +193,16 @@ mod tests {
     use crate::scenario::syntax::json::print;
 
     #[test]
-    fn what_is_long_and_not_of_monitors_is_left_out() {
-        let osds = r#"{ "osd": 1, "uuid": "]\"x" },"#.repeat(BULK / 20);
+    fn prunes_large_values_without_monitors() {
+        let osds = r#"{ "osd": 1, "uuid": "]\"x" },"#.repeat(MAX_UNRELATED_BYTES / 20);
         let text = format!("{{ \"osds\": [\n{osds} 0\n], \"monmap\": {{ \"epoch\": 3 }},\n\"x\": }}");
-        let left = without_bulk(&text);
-        assert_eq!(left, "{ \"osds\": null\n\n, \"monmap\": { \"epoch\": 3 },\n\"x\": }");
+        let pruned = prune_large_values(&text);
+        assert_eq!(pruned, "{ \"osds\": null\n\n, \"monmap\": { \"epoch\": 3 },\n\"x\": }");
     }
 
     #[test]
-    fn json_is_found_among_other_things() {
-        for (text, inside) in [
+    fn finds_json_in_surrounding_text() {
+        for (text, expected) in [
             ("[root@a ~]# ceph\n{\"a\": [1]}\n[root@a ~]#", "{ \"a\": [1] }"),
             ("x { y\n{\"a\": \"}\"} z", "{ \"a\": \"}\" }"),
             ("stdout: '{\"a\": 1}'", "{ \"a\": 1 }"),
@@ -206,9 +213,10 @@ mod tests {
             ("[{\"a\": 1}] {\"b\": 2}", "[{ \"a\": 1 }] { \"b\": 2 }"),
             ("{Quorum:[0 2] a:{}}", ""),
         ] {
-            let found = pieces(text);
-            let values: Vec<String> = found.iter().filter_map(|piece| Some(print(&piece.value().ok()?))).collect();
-            assert_eq!(values.join(" "), inside, "{text}");
+            let fragments = find_fragments(text);
+            let values: Vec<String> =
+                fragments.iter().filter_map(|fragment| Some(print(&fragment.value().ok()?))).collect();
+            assert_eq!(values.join(" "), expected, "{text}");
         }
     }
 }

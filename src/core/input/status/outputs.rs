@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use super::commands::{Found, Parsed};
+use super::commands::{ParseResult, Parsed};
 use super::gather;
-use super::refusal::then_run;
+use super::refusal::with_next_step;
 use super::views::{View, latest_views};
 use crate::input::cluster::derive_scenario;
 use crate::input::excerpt::excerpt;
@@ -24,7 +24,7 @@ pub(crate) struct Outputs {
     /// A health check that shows stretch mode, which `ceph status` does not show otherwise.
     stretch_check: Option<Source>,
     /// The first output that is truncated or malformed.
-    damage: Option<DocError>,
+    parse_error: Option<DocError>,
     /// The line of the quotation that is being scanned, if any. It replaces the line numbers within the quoted text.
     pub(super) outer_line: Option<u32>,
 }
@@ -35,37 +35,37 @@ struct Output {
     file: usize,
     line: u32,
     text: String,
-    found: Found,
+    result: ParseResult,
 }
 
 impl Outputs {
-    pub fn in_text(text: &str) -> Self {
+    pub fn from_text(text: &str) -> Self {
         let mut outputs = Self::default();
         gather::gather(text, 0, &mut outputs);
         if !outputs.list.is_empty() {
             outputs.stretch_check = (1..).zip(text.lines()).find_map(|(line, text)| {
-                let summary = STRETCH_CHECKS.into_iter().find(|words| text.contains(words))?;
+                let summary = STRETCH_CHECKS.into_iter().find(|pattern| text.contains(pattern))?;
                 Some(Source { file: 0, line, text: excerpt(text), summary })
             });
         }
         outputs
     }
 
-    pub fn in_value(value: &Value) -> Self {
+    pub fn from_value(value: &Value) -> Self {
         let mut outputs = Self::default();
-        gather::look_into(&Node::root(value), 0, &mut outputs);
+        gather::gather_value(&Node::root(value), 0, &mut outputs);
         outputs
     }
 
-    pub(super) fn add(&mut self, command: &'static str, line: u32, text: &str, found: Found) {
+    pub(super) fn add(&mut self, command: &'static str, line: u32, text: &str, result: ParseResult) {
         if self.list.len() == MAX_OUTPUTS {
             self.list.remove(MAX_OUTPUTS / 2);
         }
-        self.list.push(Output { command, file: 0, line: self.outer_line.unwrap_or(line), text: excerpt(text), found });
+        self.list.push(Output { command, file: 0, line: self.outer_line.unwrap_or(line), text: excerpt(text), result });
     }
 
-    pub(super) fn damaged(&mut self, error: DocError) {
-        self.damage.get_or_insert(error);
+    pub(super) fn record_error(&mut self, error: DocError) {
+        self.parse_error.get_or_insert(error);
     }
 
     /// Adds the outputs of another file.
@@ -73,20 +73,20 @@ impl Outputs {
         let file = self.list.last().map_or(0, |last| last.file + 1);
         self.list.extend(other.list.into_iter().map(|output| Output { file, ..output }));
         self.stretch_check = self.stretch_check.take().or(other.stretch_check);
-        self.damage = self.damage.take().or(other.damage);
+        self.parse_error = self.parse_error.take().or(other.parse_error);
     }
 
     /// Merges the outputs into one scenario. The error, if known, explains why they describe no cluster.
     pub fn merge(&self) -> Result<Scenario, Option<DocError>> {
-        let (mut all, mut ranges) = (Vec::new(), Vec::new());
+        let (mut observations, mut ranges) = (Vec::new(), Vec::new());
         for (output, parsed) in self.parsed() {
-            let start = all.len();
-            all.extend(output.observations(output.file));
-            ranges.extend(parsed.listing.as_ref().map(|listing| (listing, start..all.len())));
+            let start = observations.len();
+            observations.extend(output.observations(output.file));
+            ranges.extend(parsed.listing.as_ref().map(|listing| (listing, start..observations.len())));
         }
-        all.extend(self.stretch_mode(0));
-        let listings = ranges.into_iter().map(|(listing, range)| (listing, &all[range])).collect();
-        let mut scenario = derive_scenario(&all, listings).ok_or_else(|| self.error(&all))?;
+        observations.extend(self.stretch_mode(0));
+        let listings = ranges.into_iter().map(|(listing, range)| (listing, &observations[range])).collect();
+        let mut scenario = derive_scenario(&observations, listings).ok_or_else(|| self.error(&observations))?;
         scenario.import_remarks.extend(self.omissions().map(|(phrase, line)| phrase.with("line", line)));
         Ok(scenario)
     }
@@ -94,7 +94,8 @@ impl Outputs {
     /// Returns the distinct commands whose output is usable, in order of appearance.
     pub fn commands(&self) -> Vec<String> {
         let mut seen = BTreeSet::new();
-        let usable = self.parsed().filter(|(output, parsed)| parsed.obstacle.is_none() && seen.insert(output.command));
+        let usable =
+            self.parsed().filter(|(output, parsed)| parsed.import_error.is_none() && seen.insert(output.command));
         usable.map(|(output, _)| output.command.to_owned()).collect()
     }
 
@@ -103,33 +104,38 @@ impl Outputs {
     }
 
     fn parsed(&self) -> impl Iterator<Item = (&Output, &Parsed)> {
-        self.list.iter().filter_map(|output| Some((output, output.found.as_ref().ok()?)))
+        self.list.iter().filter_map(|output| Some((output, output.result.as_ref().ok()?)))
     }
 
     /// Returns the error that best explains why the outputs describe no cluster.
-    fn error(&self, all: &[Observation]) -> Option<DocError> {
-        let first = self.list.iter().find_map(|it| it.found.as_ref().map_or_else(Some, |it| it.obstacle.as_ref()));
-        self.damage.as_ref().or(first).cloned().or_else(|| {
-            let answer = all.iter().rfind(|it| matches!(it.fact, Fact::Answer(_)));
-            let single = answer.or_else(|| all.iter().rfind(|it| matches!(it.fact, Fact::Release(_))))?;
+    fn error(&self, observations: &[Observation]) -> Option<DocError> {
+        let first_error =
+            self.list.iter().find_map(|it| it.result.as_ref().map_or_else(Some, |it| it.import_error.as_ref()));
+        self.parse_error.as_ref().or(first_error).cloned().or_else(|| {
+            let answer = observations.iter().rfind(|entry| matches!(entry.fact, Fact::Answer(_)));
+            let observation =
+                answer.or_else(|| observations.iter().rfind(|entry| matches!(entry.fact, Fact::Release(_))))?;
             let phrase = if answer.is_some() { Phrase::GivenEmptyMap } else { Phrase::GivenOneMon };
-            Some(DocError::new(Place::NOWHERE, then_run(phrase.with("name", single.monitors.first()?.as_str()))))
+            Some(DocError::new(
+                Place::NOWHERE,
+                with_next_step(phrase.with("name", observation.monitors.first()?.as_str())),
+            ))
         })
     }
 
     /// Whether no output was found, not even a damaged one.
     pub const fn is_empty(&self) -> bool {
-        self.list.is_empty() && self.damage.is_none()
+        self.list.is_empty() && self.parse_error.is_none()
     }
 
     /// Returns a warning for each kind of output that was ignored, with the line of its first occurrence.
     pub fn omissions(&self) -> impl Iterator<Item = (Phrase, u64)> {
-        let damage = self.damage.as_ref().map(|error| (Phrase::GivenLeftOut, error.line.into()));
+        let parse_error = self.parse_error.as_ref().map(|error| (Phrase::GivenLeftOut, error.line.into()));
         let unknown_state = self.parsed().find(|(_, parsed)| {
             parsed.views.iter().any(|view| !view.state.is_empty())
-                && !parsed.facts.iter().any(|it| matches!(it.fact, Fact::Answer(_)))
+                && !parsed.facts.iter().any(|entry| matches!(entry.fact, Fact::Answer(_)))
         });
-        damage.into_iter().chain(unknown_state.map(|(output, _)| (Strings::GivenUnknownState, output.line.into())))
+        parse_error.into_iter().chain(unknown_state.map(|(output, _)| (Strings::GivenUnknownState, output.line.into())))
     }
 
     pub fn observations(&self, file: usize) -> Vec<Observation> {
@@ -143,7 +149,7 @@ impl Outputs {
 
 impl Output {
     fn observations(&self, file: usize) -> impl Iterator<Item = Observation> {
-        self.found.iter().flat_map(|parsed| &parsed.facts).map(move |fact| {
+        self.result.iter().flat_map(|parsed| &parsed.facts).map(move |fact| {
             let row = &fact.source;
             let text = if row.text.is_empty() { &self.text } else { &row.text }.clone();
             Observation {

@@ -1,6 +1,6 @@
 //! Separates a scenario from the email, ticket or Markdown document around it. Every line keeps its number.
 
-use super::typed::{first_word, normalize};
+use super::normalize::{first_word, normalize};
 use crate::scenario::format::keywords::words;
 use crate::scenario::format::text::{LineKind, Recognizer, begins_with_action, statements};
 use crate::scenario::{self, DocError, Place, Scenario};
@@ -11,7 +11,7 @@ const MAX_RANGES: usize = 20;
 
 struct TextLine<'a> {
     /// The line without quote markers, bullets, line numbers and code fences.
-    typed: &'a str,
+    content: &'a str,
     /// The number of code fences before the line.
     block: usize,
     has_keyword: bool,
@@ -19,7 +19,7 @@ struct TextLine<'a> {
 
 impl TextLine<'_> {
     fn has_content(&self) -> bool {
-        !self.typed.is_empty() && !self.typed.starts_with('#')
+        !self.content.is_empty() && !self.content.starts_with('#')
     }
 }
 
@@ -37,55 +37,57 @@ impl<'a> Text<'a> {
         let is_listing = text.lines().filter(is_numbered).nth(1).is_some();
         let mut fences = 0;
         let line = |line| {
-            let (typed, opens, closes) = without_fences(without_marks(line, is_listing, &has_keyword));
+            let (content, opens, closes) = strip_fences(strip_markers(line, is_listing, &has_keyword));
             let block = fences + usize::from(opens);
             fences = block + usize::from(closes);
-            TextLine { typed, block, has_keyword: has_keyword(typed) }
+            TextLine { content, block, has_keyword: has_keyword(content) }
         };
         let lines: Vec<TextLine<'_>> = text.lines().map(line).collect();
         let with_keyword = lines.iter().filter(|line| line.has_keyword);
-        let with_keyword: Vec<_> = with_keyword.map(|line| (line.typed, normalize(line.typed, &words))).collect();
+        let with_keyword: Vec<_> = with_keyword.map(|line| (line.content, normalize(line.content, &words))).collect();
         Self { recognizer: Recognizer::new(&with_keyword), lines, words }
     }
 
     /// Returns the normalized line and its kind, or `None` for a blank line or a comment.
-    fn read(&self, line: &TextLine<'_>) -> Option<(String, LineKind)> {
-        let normalized = line.has_content().then(|| normalize(line.typed, &self.words))?;
-        let kind = self.recognizer.classify(line.typed, &normalized);
+    fn classify(&self, line: &TextLine<'_>) -> Option<(String, LineKind)> {
+        let normalized = line.has_content().then(|| normalize(line.content, &self.words))?;
+        let kind = self.recognizer.classify(line.content, &normalized);
         Some((normalized, kind))
     }
 
     fn is_scenario(&self) -> bool {
-        let is_statement = |line: &&TextLine<'_>| self.read(line).is_some_and(|(_, kind)| kind == LineKind::Statement);
+        let is_statement =
+            |line: &&TextLine<'_>| self.classify(line).is_some_and(|(_, kind)| kind == LineKind::Statement);
         let statements: Vec<_> = self.lines.iter().filter(|line| line.has_keyword).filter(is_statement).collect();
         // A line with only the word "monitors" is a table heading.
-        let has_monitors =
-            statements.iter().any(|line| first_word(line.typed) == "monitors" && line.typed.len() > "monitors".len());
+        let has_monitors = statements
+            .iter()
+            .any(|line| first_word(line.content) == "monitors" && line.content.len() > "monitors".len());
         has_monitors || 2 * statements.len() > self.lines.iter().filter(|line| line.has_content()).count()
     }
 }
 
 /// Parses the scenario in a text, and adds a remark that lists the lines of prose. `None` if there is no scenario.
 pub(in crate::input) fn parse_scenario(text: &str) -> Option<Result<Scenario, DocError>> {
-    let (document, skipped) = statements_in(text)?;
+    let (document, skipped) = extract_statements(text)?;
     Some(scenario::parse(&document).map(|scenario| with_remark(scenario, &skipped)))
 }
 
 /// Returns the normalized statements of a text, each on its original line, and the numbers of the prose lines.
-pub(in crate::input) fn statements_in(text: &str) -> Option<(String, Vec<usize>)> {
+pub(in crate::input) fn extract_statements(text: &str) -> Option<(String, Vec<usize>)> {
     let text = Some(Text::new(text)).filter(Text::is_scenario)?;
-    let read: Vec<_> = text.lines.iter().map(|line| text.read(line)).collect();
+    let classified: Vec<_> = text.lines.iter().map(|line| text.classify(line)).collect();
     // The first and the last statement of each block.
     let mut spans = vec![None; text.lines.last()?.block + 1];
     for (index, line) in text.lines.iter().enumerate() {
-        if matches!(read[index], Some((_, LineKind::Statement))) {
+        if matches!(classified[index], Some((_, LineKind::Statement))) {
             spans[line.block].get_or_insert(index..index).end = index;
         }
     }
     let (mut document, mut skipped) = (String::new(), Vec::new());
-    for (index, (line, read)) in text.lines.iter().zip(read).enumerate() {
+    for (index, (line, classified)) in text.lines.iter().zip(classified).enumerate() {
         let is_between_statements = spans[line.block].as_ref().is_some_and(|span| span.contains(&index));
-        match read {
+        match classified {
             Some((statement, LineKind::Statement)) => document.push_str(&statement),
             Some((statement, LineKind::Unclear)) if is_between_statements => document.push_str(&statement),
             Some(_) => skipped.push(index + 1),
@@ -97,13 +99,13 @@ pub(in crate::input) fn statements_in(text: &str) -> Option<(String, Vec<usize>)
 }
 
 /// Checks the `text` around a scenario in the JSON format, and adds a remark that lists its lines.
-pub(in crate::input) fn around_json(scenario: Scenario, text: &str) -> Result<Scenario, DocError> {
+pub(in crate::input) fn check_text_around_json(scenario: Scenario, text: &str) -> Result<Scenario, DocError> {
     let text = Text::new(text);
     let mut skipped = Vec::new();
     for (number, line) in (1..).zip(&text.lines) {
-        match text.read(line) {
+        match text.classify(line) {
             // The command that ran the scenario is often quoted with it.
-            Some((_, LineKind::Statement)) if first_word(line.typed) != "monscope" => {
+            Some((_, LineKind::Statement)) if first_word(line.content) != "monscope" => {
                 return Err(DocError::new(Place { line: number as u32, column: 1 }, Strings::DocBesideJson));
             }
             Some(_) => skipped.push(number),
@@ -132,12 +134,12 @@ fn remark(skipped: &[usize]) -> Option<Said> {
 }
 
 /// Strips the markers of a quotation, a list, a numbered listing or a horizontal rule.
-fn without_marks<'a>(line: &'a str, is_listing: bool, has_keyword: &dyn Fn(&str) -> bool) -> &'a str {
-    let is_mark = |c: char| c.is_whitespace() || ">|-*•+=_".contains(c);
+fn strip_markers<'a>(line: &'a str, is_listing: bool, has_keyword: &dyn Fn(&str) -> bool) -> &'a str {
+    let is_marker = |c: char| c.is_whitespace() || ">|-*•+=_".contains(c);
     let is_number = |word: &str| word.parse::<u32>().is_ok();
     let line = line.trim_end();
-    let line = line.strip_suffix("**").unwrap_or(line).trim_start_matches(is_mark);
-    let rest = line.trim_start_matches(|c: char| is_mark(c) || c.is_ascii_digit() || ".:)".contains(c));
+    let line = line.strip_suffix("**").unwrap_or(line).trim_start_matches(is_marker);
+    let rest = line.trim_start_matches(|c: char| is_marker(c) || c.is_ascii_digit() || ".:)".contains(c));
     let words: Vec<&str> = line.split_whitespace().take(3).collect();
     // "3 monitors remain" is not line 3 of a listing.
     if !is_listing && matches!(words[..], [count, "monitors", name] if is_number(count) && !is_number(name)) {
@@ -148,7 +150,7 @@ fn without_marks<'a>(line: &'a str, is_listing: bool, has_keyword: &dyn Fn(&str)
 }
 
 /// Removes code fences and the backticks of inline code. Also returns whether a fence precedes and follows the rest.
-fn without_fences(line: &str) -> (&str, bool, bool) {
+fn strip_fences(line: &str) -> (&str, bool, bool) {
     let is_fence = |c: char| c == '`' || c == '~';
     let opens = line.starts_with("```") || line.starts_with("~~~");
     let rest = if opens { line.trim_start_matches(is_fence).trim_start() } else { line };

@@ -1,13 +1,13 @@
 //! Explains input that describes no cluster, and says which command to run instead.
 
-use super::gather::end_of;
+use super::gather::end_position;
 use crate::input::status::import::{self, hint};
 use crate::scenario::syntax::Value;
 use crate::scenario::{DocError, Place};
 use crate::text::{Lang, Phrase, Said, Strings};
 
 /// Words that identify a kind of output, its description, and the advice. The first row that matches is used.
-const KINDS: &[(&[&str], Phrase, Phrase)] = &[
+const OUTPUT_KINDS: &[(&[&str], Phrase, Phrase)] = &[
     (
         &[
             "monclient(hunting)",
@@ -71,45 +71,48 @@ fn error_line(text: &str) -> Option<u32> {
 }
 
 /// Appends advice on which command to run to a description of the input.
-pub(in crate::input) fn then_run(what: impl Into<Said>) -> Said {
-    Phrase::GivenThen.with("what", what.into()).with("instead", Phrase::GivenInstead)
+pub(in crate::input) fn with_next_step(description: impl Into<Said>) -> Said {
+    Phrase::GivenThen.with("what", description.into()).with("instead", Phrase::GivenInstead)
 }
 
-pub(in crate::input) fn refuse<T>(what: Phrase) -> Result<T, DocError> {
-    Err(DocError::new(Place::NOWHERE, then_run(what)))
+pub(in crate::input) fn reject<T>(description: Phrase) -> Result<T, DocError> {
+    Err(DocError::new(Place::NOWHERE, with_next_step(description)))
 }
 
 /// Explains a text that is neither a scenario nor usable status output. `output_error` is the error of an output in it,
 /// and `json` is its first JSON value.
-pub(in crate::input) fn explain(text: &str, known: Option<DocError>, json: Option<&Value>) -> DocError {
-    if hint::is_cut_off(text) {
+pub(in crate::input) fn explain(text: &str, output_error: Option<DocError>, json: Option<&Value>) -> DocError {
+    if hint::is_truncated(text) {
         // Point to the ellipsis, or else to the end of the text.
-        let dots = text.lines().position(|line| matches!(line.trim(), "..." | "…" | "[...]"));
-        let place = dots.map_or_else(|| end_of(text), |line| Place { line: line as u32 + 1, column: 1 });
-        return DocError::new(place, Phrase::PrintedCutOff);
+        let ellipsis_line = text.lines().position(|line| matches!(line.trim(), "..." | "…" | "[...]"));
+        let position =
+            ellipsis_line.map_or_else(|| end_position(text), |line| Place { line: line as u32 + 1, column: 1 });
+        return DocError::new(position, Phrase::PrintedCutOff);
     }
-    if let Some(error) = known {
-        let said = if names_a_command(&error) { error.said.clone() } else { then_run(error.said.clone()) };
-        return DocError::new(Place { line: error.line, column: error.column }, said).with_path(error.path.clone());
+    if let Some(error) = output_error {
+        let message = if suggests_command(&error) { error.said.clone() } else { with_next_step(error.said.clone()) };
+        return DocError::new(Place { line: error.line, column: error.column }, message).with_path(error.path.clone());
     }
     let error_line = error_line(text);
-    let mut kinds = KINDS.iter().filter(|(words, ..)| words.iter().any(|word| text.contains(word)));
+    let mut kinds = OUTPUT_KINDS.iter().filter(|(words, ..)| words.iter().any(|word| text.contains(word)));
     let has_kind = kinds.clone().next().is_some();
     // If the text has an error message, describing only the routine output around it would be misleading.
-    if let Some((_, what, advice)) = kinds.find(|(_, what, _)| error_line.is_none() || KINDS_WITH_ERRORS.contains(what))
+    if let Some((_, description, advice)) =
+        kinds.find(|(_, description, _)| error_line.is_none() || KINDS_WITH_ERRORS.contains(description))
     {
-        return DocError::new(Place::NOWHERE, Phrase::GivenThen.with("what", *what).with("instead", *advice));
+        return DocError::new(Place::NOWHERE, Phrase::GivenThen.with("what", *description).with("instead", *advice));
     }
     let hint = match json {
-        Some(json) => Some(import::refusal(json)).filter(|it| it.said != hint::instead(Phrase::PrintedNeither.into())),
-        None => hint::of_text(text).map(|hint| DocError::new(Place { line: 1, column: 1 }, hint)),
+        Some(json) => Some(import::no_monitors_error(json))
+            .filter(|error| error.said != hint::with_advice(Phrase::PrintedNeither.into())),
+        None => hint::for_text(text).map(|hint| DocError::new(Place { line: 1, column: 1 }, hint)),
     };
     match error_line.filter(|_| has_kind || hint.is_some()) {
-        Some(line) => DocError::new(Place { line, column: 1 }, then_run(Strings::GivenErrorOnly)),
-        None => hint.unwrap_or_else(|| DocError::new(Place::NOWHERE, then_run(Phrase::GivenNothing))),
+        Some(line) => DocError::new(Place { line, column: 1 }, with_next_step(Strings::GivenErrorOnly)),
+        None => hint.unwrap_or_else(|| DocError::new(Place::NOWHERE, with_next_step(Phrase::GivenNothing))),
     }
 }
 
-fn names_a_command(error: &DocError) -> bool {
+fn suggests_command(error: &DocError) -> bool {
     error.said.text(Lang::En).contains("`ceph quorum_status")
 }

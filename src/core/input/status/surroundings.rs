@@ -1,49 +1,50 @@
 //! Strips the formatting that emails, tickets and tools add to Ceph's output: quote markers, line prefixes, colors and
 //! HTML. Line numbers are preserved where possible, so that errors point to the right line.
 
-use super::objects::has_half_a_string;
-use crate::input::decode::strip_colours;
+use super::objects::has_unmatched_quote;
+use crate::input::decode::strip_colors;
 
 /// Returns the text with all recognized formatting removed.
-pub(in crate::input) fn without(text: &str) -> String {
-    let mut text = strip_colours(text);
+pub(in crate::input) fn strip_formatting(text: &str) -> String {
+    let mut text = strip_colors(text);
     if ["&quot;", "&nbsp;", "<br", "<span", "<pre", "<td", "&#34;"].iter().any(|part| text.contains(part)) {
-        text = without_html(&text);
+        text = strip_html(&text);
     }
     // `a=203.0.113.1` is an address, not an encoded space.
     let is_address =
-        |rest: &str| rest.split('.').take(3).filter(|it| it.replace('\n', "").parse::<u8>().is_ok()).count() == 3;
+        |rest: &str| rest.split('.').take(3).filter(|octet| octet.replace('\n', "").parse::<u8>().is_ok()).count() == 3;
     let has_code = |code: &str| {
-        text.match_indices(code).any(|(at, _)| !is_address(&text[at + 1..].chars().take(24).collect::<String>()))
+        text.match_indices(code)
+            .any(|(offset, _)| !is_address(&text[offset + 1..].chars().take(24).collect::<String>()))
     };
     if text.contains("=\n") && ["=22", "=20", "quoted-printable"].into_iter().any(has_code) || text.contains("=3D") {
-        text = without_soft_breaks(&text);
+        text = decode_quoted_printable(&text);
     }
     if ["\\_", "\\["].iter().any(|mark| text.contains(mark)) {
-        text = without_escapes(&text);
+        text = unescape_markdown(&text);
     }
     text = text.replace(['“', '”', '„', '«', '»'], "\"");
     if ["| mon.", "│"].iter().any(|part| text.contains(part)) {
-        text = without_borders(&text);
+        text = strip_table_borders(&text);
     }
-    without_wraps(&without_prefix(&without_hosts(&without_quotation(&without_numbers(&text)))))
+    unwrap_lines(&strip_log_prefix(&group_by_host(&strip_quote_markers(&strip_line_numbers(&text)))))
 }
 
 /// Removes Markdown escapes, as in `last\_changed` or `\[v2:10.0.0.1:3300/0\]`. None of them is valid in JSON.
-fn without_escapes(text: &str) -> String {
-    const SIGNS: [&str; 7] = ["_", "[", "]", "*", "-", ">", "#"];
-    SIGNS.iter().fold(text.to_owned(), |text, sign| text.replace(&["\\", sign].concat(), sign))
+fn unescape_markdown(text: &str) -> String {
+    const ESCAPED_CHARS: [&str; 7] = ["_", "[", "]", "*", "-", ">", "#"];
+    ESCAPED_CHARS.iter().fold(text.to_owned(), |text, c| text.replace(&["\\", c].concat(), c))
 }
 
-fn without_html(text: &str) -> String {
-    const LONGEST: usize = 200;
+fn strip_html(text: &str) -> String {
+    const MAX_TAG_BYTES: usize = 200;
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
-    while let Some(at) = rest.find('<') {
-        out.push_str(&rest[..at]);
-        let after = &rest[at + 1..];
+    while let Some(offset) = rest.find('<') {
+        out.push_str(&rest[..offset]);
+        let after = &rest[offset + 1..];
         let is_tag = after.starts_with(|c: char| c.is_ascii_alphabetic() || c == '/');
-        match after.bytes().take(LONGEST).position(|sign| sign == b'>').filter(|_| is_tag) {
+        match after.bytes().take(MAX_TAG_BYTES).position(|byte| byte == b'>').filter(|_| is_tag) {
             Some(end) => {
                 // Separate table cells with a space.
                 if after.starts_with("td") || after.starts_with("th") {
@@ -67,11 +68,11 @@ fn without_html(text: &str) -> String {
         ("&gt;", ">"),
         ("&amp;", "&"),
     ];
-    ENTITIES.iter().fold(out, |text, (entity, sign)| text.replace(entity, sign))
+    ENTITIES.iter().fold(out, |text, (entity, decoded)| text.replace(entity, decoded))
 }
 
 /// Decodes quoted-printable email text, in which `=22` is a quote and a trailing `=` continues the line.
-fn without_soft_breaks(text: &str) -> String {
+fn decode_quoted_printable(text: &str) -> String {
     let joined = text.replace("=\r\n", "").replace("=\n", "");
     let mut parts = joined.split('=');
     let mut out = parts.next().unwrap_or_default().to_owned();
@@ -86,33 +87,36 @@ fn without_soft_breaks(text: &str) -> String {
 }
 
 /// Rejoins JSON lines that a terminal wrapped at a fixed width, possibly inside a word.
-fn without_wraps(text: &str) -> String {
-    const NARROWEST: usize = 32;
+fn unwrap_lines(text: &str) -> String {
+    const MIN_TERMINAL_WIDTH: usize = 32;
     let lines: Vec<&str> = text.lines().collect();
-    let breaks = |line: &&str| has_half_a_string(line);
-    if !lines.iter().any(breaks) {
+    let splits_string = |line: &&str| has_unmatched_quote(line);
+    if !lines.iter().any(splits_string) {
         return text.to_owned();
     }
     let mut out: Vec<String> = Vec::with_capacity(lines.len());
     while let Some(first) = lines.get(out.len()) {
-        let from = out.len();
+        let start = out.len();
         // Allow slightly different lengths, because trailing spaces are often lost.
-        let is_full = |line: &&&str| line.len().abs_diff(first.len()) <= 2 && first.len() >= NARROWEST;
-        let full = lines[from..].iter().take_while(is_full).count().max(1);
-        let end = lines.len().min(from + full + 1);
-        let run = &lines[from..end];
-        if first.len() >= NARROWEST && run.iter().any(breaks) && run.iter().any(|line| line.contains("\":")) {
+        let is_full = |line: &&&str| line.len().abs_diff(first.len()) <= 2 && first.len() >= MIN_TERMINAL_WIDTH;
+        let full_count = lines[start..].iter().take_while(is_full).count().max(1);
+        let end = lines.len().min(start + full_count + 1);
+        let run = &lines[start..end];
+        if first.len() >= MIN_TERMINAL_WIDTH
+            && run.iter().any(splits_string)
+            && run.iter().any(|line| line.contains("\":"))
+        {
             out.push(run.concat());
             out.resize(end, String::new());
         } else {
-            out.extend(lines[from..from + full].iter().map(|line| (*line).to_owned()));
+            out.extend(lines[start..start + full_count].iter().map(|line| (*line).to_owned()));
         }
     }
     out.join("\n")
 }
 
 /// Replaces the cell borders of Markdown and terminal tables with spaces.
-fn without_borders(text: &str) -> String {
+fn strip_table_borders(text: &str) -> String {
     let row = |line: &str| {
         let is_row = ['|', '│'].iter().any(|border| line.trim().starts_with(*border) && line.trim().ends_with(*border));
         if is_row { line.replace(['|', '│'], " ") } else { line.to_owned() }
@@ -121,119 +125,122 @@ fn without_borders(text: &str) -> String {
 }
 
 /// Removes line numbers that are on separate lines, as in text copied from some web pages.
-fn without_numbers(text: &str) -> String {
-    let mut next = 1;
+fn strip_line_numbers(text: &str) -> String {
+    let mut next_number = 1;
     let mut count = 0;
-    let is_number = |line: &str, next: &mut usize| {
-        let is = line.trim().parse() == Ok(*next);
-        *next += usize::from(is);
-        is
+    let is_number = |line: &str, next_number: &mut usize| {
+        let is_match = line.trim().parse() == Ok(*next_number);
+        *next_number += usize::from(is_match);
+        is_match
     };
-    let lines: Vec<&str> =
-        text.lines().inspect(|_| count += 1).map(|line| if is_number(line, &mut next) { "" } else { line }).collect();
-    if next > 5 && 3 * next >= count { lines.join("\n") } else { text.to_owned() }
+    let lines: Vec<&str> = text
+        .lines()
+        .inspect(|_| count += 1)
+        .map(|line| if is_number(line, &mut next_number) { "" } else { line })
+        .collect();
+    if next_number > 5 && 3 * next_number >= count { lines.join("\n") } else { text.to_owned() }
 }
 
 /// Removes email quote markers such as `> > ` from the start of lines.
-fn without_quotation(text: &str) -> String {
-    const FEW: usize = 3;
+fn strip_quote_markers(text: &str) -> String {
+    const MIN_QUOTED_LINES: usize = 3;
     let is_quoted = |line: &&str| line.trim_start().starts_with('>');
-    let lines = text.lines().filter(|line| !line.trim().is_empty()).count();
-    let quoted = text.lines().filter(is_quoted).count();
-    if quoted < FEW && 2 * quoted <= lines {
+    let line_count = text.lines().filter(|line| !line.trim().is_empty()).count();
+    let quoted_count = text.lines().filter(is_quoted).count();
+    if quoted_count < MIN_QUOTED_LINES && 2 * quoted_count <= line_count {
         return text.to_owned();
     }
-    let bare = |line| if is_quoted(&line) { line.trim_start_matches(['>', ' ', '\t']) } else { line };
-    text.lines().map(bare).collect::<Vec<_>>().join("\n")
+    let strip = |line| if is_quoted(&line) { line.trim_start_matches(['>', ' ', '\t']) } else { line };
+    text.lines().map(strip).collect::<Vec<_>>().join("\n")
 }
 
 /// Removes the `host1: ` prefixes of tools that query several hosts at once, and groups the interleaved lines by host.
-fn without_hosts(text: &str) -> String {
-    let parts = |line: &'_ str| {
+fn group_by_host(text: &str) -> String {
+    let split_host = |line: &'_ str| {
         let (host, rest) = line.split_once(':')?;
         let is_name = !host.is_empty() && host.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c));
         is_name.then(|| (host.to_owned(), rest.strip_prefix(' ').unwrap_or(rest).to_owned()))
     };
-    let mut answers: Vec<(String, Vec<String>)> = Vec::new();
-    let mut others = Vec::new();
+    let mut host_outputs: Vec<(String, Vec<String>)> = Vec::new();
+    let mut other_lines = Vec::new();
     let mut count = 0;
     for line in text.lines() {
-        let begins = |rest: &str| BEGINS.iter().any(|begin| rest.starts_with(begin));
-        match parts(line).ok_or(line) {
-            Ok((host, rest)) if answers.iter().any(|(known, _)| *known == host) || begins(&rest) => {
+        let starts_output = |rest: &str| OUTPUT_STARTS.iter().any(|marker| rest.starts_with(marker));
+        match split_host(line).ok_or(line) {
+            Ok((host, rest)) if host_outputs.iter().any(|(known, _)| *known == host) || starts_output(&rest) => {
                 count += 1;
-                match answers.iter_mut().find(|(known, _)| *known == host) {
+                match host_outputs.iter_mut().find(|(known, _)| *known == host) {
                     Some((_, lines)) => lines.push(rest),
-                    None => answers.push((host, vec![rest])),
+                    None => host_outputs.push((host, vec![rest])),
                 }
             }
-            _ => others.push(line),
+            _ => other_lines.push(line),
         }
     }
-    if answers.len() < 2 || count < 3 * answers.len() || count < others.len() {
+    if host_outputs.len() < 2 || count < 3 * host_outputs.len() || count < other_lines.len() {
         return text.to_owned();
     }
-    let lines = answers.iter().flat_map(|(_, lines)| lines.iter().map(String::as_str));
-    lines.chain(others).collect::<Vec<_>>().join("\n")
+    let lines = host_outputs.iter().flat_map(|(_, lines)| lines.iter().map(String::as_str));
+    lines.chain(other_lines).collect::<Vec<_>>().join("\n")
 }
 
 /// The strings that Ceph's JSON and monmap output begin with.
-const BEGINS: [&str; 3] = ["{", "epoch ", "dumped monmap epoch "];
+const OUTPUT_STARTS: [&str; 3] = ["{", "epoch ", "dumped monmap epoch "];
 
 /// Removes a per-line prefix such as `[2018-08-18 22:04:51,980][rack1-b][DEBUG ] `. The prefix is detected on the line
 /// where JSON or a monmap begins, and is stripped from every line that matches it, ignoring its numbers.
-fn without_prefix(text: &str) -> String {
+fn strip_log_prefix(text: &str) -> String {
     let lines: Vec<&str> = text.lines().collect();
-    let ends_there = |line: &str| {
-        let start = BEGINS.iter().find_map(|begin| {
-            line.trim_end().strip_suffix(begin.trim_end()).or_else(|| {
-                let (before, after) = line.split_once(begin)?;
-                (*begin != "{" && after.trim().bytes().all(|byte| byte.is_ascii_digit())).then_some(before)
+    let candidate_prefix = |line: &str| {
+        let start = OUTPUT_STARTS.iter().find_map(|marker| {
+            line.trim_end().strip_suffix(marker.trim_end()).or_else(|| {
+                let (before, after) = line.split_once(marker)?;
+                (*marker != "{" && after.trim().bytes().all(|byte| byte.is_ascii_digit())).then_some(before)
             })
         });
         start.filter(|before| !before.trim().is_empty()).map(str::to_owned)
     };
     // Try only the first candidates, because later ones come from inside the output.
-    const TRIES: usize = 20;
-    for prefix in lines.iter().filter_map(|line| ends_there(line)).take(TRIES) {
-        let begin_alike = lines.iter().filter(|line| after_prefix(line, &prefix).is_some()).count();
-        if begin_alike >= 4 && 2 * begin_alike >= lines.len() {
-            let bare = lines.iter().map(|line| after_prefix(line, &prefix).unwrap_or(line));
-            return bare.collect::<Vec<_>>().join("\n");
+    const MAX_CANDIDATES: usize = 20;
+    for prefix in lines.iter().filter_map(|line| candidate_prefix(line)).take(MAX_CANDIDATES) {
+        let match_count = lines.iter().filter(|line| strip_similar_prefix(line, &prefix).is_some()).count();
+        if match_count >= 4 && 2 * match_count >= lines.len() {
+            let stripped = lines.iter().map(|line| strip_similar_prefix(line, &prefix).unwrap_or(line));
+            return stripped.collect::<Vec<_>>().join("\n");
         }
     }
     text.to_owned()
 }
 
 /// Strips `prefix` from `line`. Any run of digits matches any other, and so does any run of whitespace.
-fn after_prefix<'a>(line: &'a str, prefix: &str) -> Option<&'a str> {
+fn strip_similar_prefix<'a>(line: &'a str, prefix: &str) -> Option<&'a str> {
     let (mut line, mut prefix) = (line, prefix);
-    while let Some(sign) = prefix.chars().next() {
-        let like: fn(char) -> bool = match sign {
-            _ if sign.is_ascii_digit() => |c| c.is_ascii_digit(),
-            _ if sign.is_whitespace() => char::is_whitespace,
+    while let Some(c) = prefix.chars().next() {
+        let is_same_class: fn(char) -> bool = match c {
+            _ if c.is_ascii_digit() => |c| c.is_ascii_digit(),
+            _ if c.is_whitespace() => char::is_whitespace,
             _ => {
-                line = line.strip_prefix(sign)?;
-                prefix = &prefix[sign.len_utf8()..];
+                line = line.strip_prefix(c)?;
+                prefix = &prefix[c.len_utf8()..];
                 continue;
             }
         };
-        let rest = line.trim_start_matches(like);
-        if rest.len() == line.len() && !sign.is_whitespace() {
+        let rest = line.trim_start_matches(is_same_class);
+        if rest.len() == line.len() && !c.is_whitespace() {
             return None;
         }
-        (line, prefix) = (rest, prefix.trim_start_matches(like));
+        (line, prefix) = (rest, prefix.trim_start_matches(is_same_class));
     }
     Some(line)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::without;
+    use super::strip_formatting;
 
     #[test]
-    fn what_tools_and_mails_add_goes_and_lines_stay() {
-        for (around, bare) in [
+    fn strips_email_and_tool_formatting() {
+        for (input, expected) in [
             ("\u{1b}[34;1m\"epoch\"\u{1b}[0m\u{1b}[1;39m:\u{1b}[0m 4", "\"epoch\": 4"),
             ("quorum [0,1]", "quorum [0,1]"),
             ("<p>{&quot;a&quot;:&nbsp;1}<br>\n</p>", "{\"a\": 1}\n"),
@@ -255,7 +262,7 @@ mod tests {
                 "epoch 3\nfsid y\n0: z\n1: w",
             ),
         ] {
-            assert_eq!(without(around), bare, "{around}");
+            assert_eq!(strip_formatting(input), expected, "{input}");
         }
     }
 }

@@ -14,7 +14,7 @@ pub enum AnyElector {
 
 /// A call from the monitor into its elector.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::mon) enum Call<'a> {
+pub(in crate::mon) enum ElectorCall<'a> {
     Start,
     Expire,
     Dispatch(&'a Arrival<'a>),
@@ -23,18 +23,18 @@ pub(in crate::mon) enum Call<'a> {
 }
 
 impl AnyElector {
-    pub(in crate::mon) fn call(&mut self, view: &Surroundings<'_>, call: &Call<'_>, out: &mut Out<'_>) {
+    pub(in crate::mon) fn call(&mut self, view: &Surroundings<'_>, call: &ElectorCall<'_>, out: &mut Out<'_>) {
         match (self, call) {
-            (Self::Luminous(elector), Call::Start) => elector.start(view, out),
-            (Self::Luminous(elector), Call::Expire) => elector.expire(view, out),
-            (Self::Luminous(elector), Call::Dispatch(m)) => elector.dispatch(view, m, out),
-            (Self::Luminous(elector), Call::Standalone) => elector.win_standalone(view, out),
-            (Self::Luminous(elector), Call::Shutdown) => elector.shutdown(out),
-            (Self::Modern(owner), Call::Start) => owner.start(view, out),
-            (Self::Modern(owner), Call::Expire) => owner.expire(view, out),
-            (Self::Modern(owner), Call::Dispatch(m)) => owner.dispatch(view, m, out),
-            (Self::Modern(owner), Call::Standalone) => owner.win_standalone(view, out),
-            (Self::Modern(owner), Call::Shutdown) => owner.shutdown(out),
+            (Self::Luminous(elector), ElectorCall::Start) => elector.start(view, out),
+            (Self::Luminous(elector), ElectorCall::Expire) => elector.expire(view, out),
+            (Self::Luminous(elector), ElectorCall::Dispatch(message)) => elector.dispatch(view, message, out),
+            (Self::Luminous(elector), ElectorCall::Standalone) => elector.win_standalone(view, out),
+            (Self::Luminous(elector), ElectorCall::Shutdown) => elector.shutdown(out),
+            (Self::Modern(owner), ElectorCall::Start) => owner.start(view, out),
+            (Self::Modern(owner), ElectorCall::Expire) => owner.expire(view, out),
+            (Self::Modern(owner), ElectorCall::Dispatch(message)) => owner.dispatch(view, message, out),
+            (Self::Modern(owner), ElectorCall::Standalone) => owner.win_standalone(view, out),
+            (Self::Modern(owner), ElectorCall::Shutdown) => owner.shutdown(out),
         }
     }
 

@@ -9,8 +9,8 @@
 use std::sync::Arc;
 
 use super::{
-    Arrival, DEFER_PLUS, ElectorEffect, Handled, Out, Surroundings, arm_timer, assert_that, cancel_timer, is_old,
-    lacks, nak_old_peer, passes_gate,
+    Arrival, DEFER_EXTRA_TIMEOUT, ElectorEffect, ElectorResult, Out, Surroundings, admit_message, arm_timer,
+    assert_that, cancel_timer, is_stale, lacks_features, nak_old_peer,
 };
 use crate::mon::message::{Election, ElectionOp};
 use crate::mon::{Branch, Features, Rank, RankSet};
@@ -47,23 +47,23 @@ impl Elector {
     /// START: becomes a candidate and proposes to all peers. (`Elector::call_election`)
     pub fn start(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
         // Cannot fail: the only reachable assertion is BUMP-1, and START always increases the epoch.
-        let _unreachable = self.try_start(view, out);
+        let _aborted = self.try_start(view, out);
     }
 
     /// EXPIRE: handles the election timeout. Wins with a majority, and otherwise starts over. (`Elector::expire`)
     pub fn expire(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
         self.timer_armed = false;
         out.path.take(Branch::TimerFire);
-        let (voters, needed) = (self.voters(), view.monmap.majority());
-        if self.electing_me && voters.len() >= needed {
-            out.path.take2(Branch::Expire1, voters, needed);
+        let (voters, majority) = (self.voters(), view.monmap.majority());
+        if self.electing_me && voters.len() >= majority {
+            out.path.take2(Branch::Expire1, voters, majority);
             // A failed assertion has already been recorded as an effect.
             let _aborted = self.victory(view, out);
         } else if view.has_ever_joined {
-            out.path.take2(Branch::Expire2a, voters, needed);
+            out.path.take2(Branch::Expire2a, voters, majority);
             self.start(view, out);
         } else {
-            out.path.take2(Branch::Expire2b, voters, needed);
+            out.path.take2(Branch::Expire2b, voters, majority);
             out.effect(ElectorEffect::Bootstrap);
         }
     }
@@ -86,7 +86,7 @@ impl Elector {
     /// WIN-STANDALONE: makes the only monitor in the monmap the leader. The epoch may end up odd.
     pub fn win_standalone(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
         self.init(out);
-        if self.bump(self.epoch + 1, out).is_ok() {
+        if self.bump_epoch(self.epoch + 1, out).is_ok() {
             out.effect(ElectorEffect::Win {
                 epoch: self.epoch,
                 quorum: RankSet::one(view.me),
@@ -111,25 +111,25 @@ impl Elector {
             out.path.take1(Branch::Init2, self.epoch);
         } else if self.epoch % 2 == 1 {
             self.epoch += 1;
-            self.persist(out);
+            self.persist_epoch(out);
             out.path.take1(Branch::Init3, self.epoch);
         } else {
             out.path.take1(Branch::Init4, self.epoch);
         }
     }
 
-    fn persist(&mut self, out: &mut Out<'_>) {
+    fn persist_epoch(&mut self, out: &mut Out<'_>) {
         self.stored_epoch = self.epoch;
         out.effect(ElectorEffect::PersistEpoch(self.epoch));
     }
 
     /// BUMP: moves to `epoch`, which ends this monitor's quorum membership and candidacy.
-    fn bump(&mut self, epoch: u32, out: &mut Out<'_>) -> Handled {
+    fn bump_epoch(&mut self, epoch: u32, out: &mut Out<'_>) -> ElectorResult {
         out.path.take2(Branch::Bump1, self.epoch, epoch);
         assert_that(self.epoch <= epoch, Branch::Bump1, out)?;
         self.epoch = epoch;
         out.path.take1(Branch::Bump2, epoch);
-        self.persist(out);
+        self.persist_epoch(out);
         out.path.take1(Branch::Bump3, epoch);
         out.effect(ElectorEffect::JoinElection);
         out.path.take(Branch::Bump4);
@@ -140,7 +140,7 @@ impl Elector {
         Ok(())
     }
 
-    fn try_start(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) -> Handled {
+    fn try_start(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) -> ElectorResult {
         if !self.participating {
             out.path.take(Branch::Start1);
             return Ok(());
@@ -151,7 +151,7 @@ impl Elector {
         self.init(out);
         if self.epoch.is_multiple_of(2) {
             out.path.take1(Branch::Start4a, self.epoch + 1);
-            self.bump(self.epoch + 1, out)?;
+            self.bump_epoch(self.epoch + 1, out)?;
         } else {
             out.path.take1(Branch::Start4b, self.epoch);
             out.effect(ElectorEffect::ValidateStore);
@@ -172,39 +172,39 @@ impl Elector {
     }
 
     /// DEFER: acks `candidate`, and gives up this monitor's own candidacy.
-    fn defer(&mut self, who: Rank, view: &Surroundings<'_>, out: &mut Out<'_>) {
+    fn defer(&mut self, candidate: Rank, view: &Surroundings<'_>, out: &mut Out<'_>) {
         if self.electing_me {
             out.path.take1(Branch::Defer1, self.voters());
             self.acked_me.clear();
             self.electing_me = false;
         }
-        self.leader_acked = Some(who);
-        out.path.take1(Branch::Defer2, who);
-        out.path.take2(Branch::Defer3, who, self.epoch);
-        self.send(who, ElectionOp::Ack, view.supported.mon, view, out);
+        self.leader_acked = Some(candidate);
+        out.path.take1(Branch::Defer2, candidate);
+        out.path.take2(Branch::Defer3, candidate, self.epoch);
+        self.send(candidate, ElectionOp::Ack, view.supported.mon, view, out);
         out.path.take(Branch::Defer4);
-        arm_timer(&mut self.timer_armed, view.election_timeout + DEFER_PLUS, out);
+        arm_timer(&mut self.timer_armed, view.election_timeout + DEFER_EXTRA_TIMEOUT, out);
     }
 
     /// VICTORY: becomes the leader of the monitors that acked, in the next (even) epoch.
-    fn victory(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) -> Handled {
+    fn victory(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) -> ElectorResult {
         self.leader_acked = None;
         self.electing_me = false;
         out.path.take(Branch::Victory1);
         let quorum = self.voters();
-        let all = Features { con: u64::MAX, mon: view.supported.mon };
-        let features = self.acked_me.iter().fold(all, |all, (_, each)| all.and(*each));
+        let supported = Features { con: u64::MAX, mon: view.supported.mon };
+        let features = self.acked_me.iter().fold(supported, |common, (_, peer)| common.and(*peer));
         out.path.take1(Branch::Victory2, quorum);
         out.path.take(Branch::Victory3);
         cancel_timer(&mut self.timer_armed, out);
         out.path.take1(Branch::Victory4, self.epoch);
         assert_that(self.epoch % 2 == 1, Branch::Victory4, out)?;
         out.path.take1(Branch::Victory5, self.epoch + 1);
-        self.bump(self.epoch + 1, out)?;
-        let mut followers = quorum;
-        followers.remove(view.me);
-        out.path.take1(Branch::Victory6, followers);
-        for to in followers.iter() {
+        self.bump_epoch(self.epoch + 1, out)?;
+        let mut peons = quorum;
+        peons.remove(view.me);
+        out.path.take1(Branch::Victory6, peons);
+        for to in peons.iter() {
             let op = ElectionOp::Victory { quorum, quorum_features: features.con, commands: true };
             self.send(to, op, features.mon, view, out);
         }
@@ -220,20 +220,20 @@ impl Elector {
 
     // -- Message handlers
 
-    fn try_dispatch(&mut self, view: &Surroundings<'_>, m: &Arrival<'_>, out: &mut Out<'_>) -> Handled {
-        if !passes_gate(self.participating, &mut self.timer_armed, view, m, out) {
+    fn try_dispatch(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
+        if !admit_message(self.participating, &mut self.timer_armed, view, message, out) {
             return Ok(());
         }
-        if is_old(m, self.epoch, out) {
+        if is_stale(message, self.epoch, out) {
             return Ok(());
         }
-        match m.election.op {
-            ElectionOp::Propose => self.handle_propose(view, m, out),
-            ElectionOp::Ack => self.handle_ack(view, m, out),
-            ElectionOp::Victory { .. } => self.handle_victory(view, m, out),
+        match message.election.op {
+            ElectionOp::Propose => self.handle_propose(view, message, out),
+            ElectionOp::Ack => self.handle_ack(view, message, out),
+            ElectionOp::Victory { .. } => self.handle_victory(view, message, out),
             ElectionOp::Nak { required_con } => {
-                out.path.take2(Branch::HandleNak2, required_con, m.election.mon_features);
-                out.path.take1(Branch::HandleNak3, m.from);
+                out.path.take2(Branch::HandleNak2, required_con, message.election.mon_features);
+                out.path.take1(Branch::HandleNak3, message.from);
                 // Ceph exits without canceling the timer.
                 self.timer_armed = false;
                 out.effect(ElectorEffect::Exit);
@@ -242,24 +242,24 @@ impl Elector {
         }
     }
 
-    fn handle_propose(&mut self, view: &Surroundings<'_>, m: &Arrival<'_>, out: &mut Out<'_>) -> Handled {
-        let epoch = m.election.epoch;
+    fn handle_propose(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
+        let epoch = message.election.epoch;
         out.path.take1(Branch::Propose1, epoch);
         assert_that(epoch % 2 == 1, Branch::Propose1, out)?;
-        if lacks(m.con_features, view.required.con) {
-            out.path.take2(Branch::Propose2, m.con_features, view.required.con);
-            nak_old_peer(view, m, None, out);
+        if lacks_features(message.con_features, view.required.con) {
+            out.path.take2(Branch::Propose2, message.con_features, view.required.con);
+            nak_old_peer(view, message, None, out);
             return Ok(());
         }
-        if lacks(m.election.mon_features, view.required.mon) {
-            out.path.take2(Branch::Propose3, m.election.mon_features, view.required.mon);
-            nak_old_peer(view, m, None, out);
+        if lacks_features(message.election.mon_features, view.required.mon) {
+            out.path.take2(Branch::Propose3, message.election.mon_features, view.required.mon);
+            nak_old_peer(view, message, None, out);
             // Ceph lacks a `return` here, so it skips the epoch checks but still compares ranks.
         } else if epoch > self.epoch {
             out.path.take2(Branch::Propose4, epoch, self.epoch);
-            self.bump(epoch, out)?;
+            self.bump_epoch(epoch, out)?;
         } else if epoch < self.epoch {
-            if self.epoch.is_multiple_of(2) && !view.quorum.contains(m.from) {
+            if self.epoch.is_multiple_of(2) && !view.quorum.contains(message.from) {
                 out.path.take3(Branch::Propose5a, epoch, self.epoch, view.quorum);
                 out.effect(ElectorEffect::StartElection);
                 self.try_start(view, out)?;
@@ -269,11 +269,11 @@ impl Elector {
                 return Ok(());
             }
         }
-        self.compare_ranks(view, m.from, out)
+        self.compare_ranks(view, message.from, out)
     }
 
     /// PROPOSE-6 and 7: decides whether to ack `from`. The lower rank wins.
-    fn compare_ranks(&mut self, view: &Surroundings<'_>, from: Rank, out: &mut Out<'_>) -> Handled {
+    fn compare_ranks(&mut self, view: &Surroundings<'_>, from: Rank, out: &mut Out<'_>) -> ElectorResult {
         let me = view.me;
         if me < from {
             match self.leader_acked {
@@ -301,23 +301,23 @@ impl Elector {
         }
     }
 
-    fn handle_ack(&mut self, view: &Surroundings<'_>, m: &Arrival<'_>, out: &mut Out<'_>) -> Handled {
-        let epoch = m.election.epoch;
+    fn handle_ack(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
+        let epoch = message.election.epoch;
         out.path.take1(Branch::Hack1, epoch);
         assert_that(epoch % 2 == 1, Branch::Hack1, out)?;
         if epoch > self.epoch {
             out.path.take2(Branch::Hack2, epoch, self.epoch);
-            self.bump(epoch, out)?;
+            self.bump_epoch(epoch, out)?;
             return self.try_start(view, out);
         }
         out.path.take2(Branch::Hack3, epoch, self.epoch);
         assert_that(epoch == self.epoch, Branch::Hack3, out)?;
-        if lacks(m.con_features, view.required.con) {
-            out.path.take2(Branch::Hack4, m.con_features, view.required.con);
+        if lacks_features(message.con_features, view.required.con) {
+            out.path.take2(Branch::Hack4, message.con_features, view.required.con);
             return Ok(());
         }
-        let features = Features { con: m.con_features, mon: m.election.mon_features };
-        if lacks(features.mon, view.required.mon) {
+        let features = Features { con: message.con_features, mon: message.election.mon_features };
+        if lacks_features(features.mon, view.required.mon) {
             out.path.take2(Branch::Hack5, features.mon, view.required.mon);
             return Ok(());
         }
@@ -325,9 +325,9 @@ impl Elector {
             out.path.take1(Branch::Hack7, self.leader_acked);
             return assert_that(self.leader_acked.is_some(), Branch::Hack7, out);
         }
-        match self.acked_me.iter_mut().find(|(rank, _)| *rank == m.from) {
+        match self.acked_me.iter_mut().find(|(rank, _)| *rank == message.from) {
             Some(entry) => entry.1 = features,
-            None => self.acked_me.push((m.from, features)),
+            None => self.acked_me.push((message.from, features)),
         }
         out.path.take2(Branch::Hack6, self.voters(), view.monmap.len());
         if self.acked_me.len() == view.monmap.len() {
@@ -336,31 +336,31 @@ impl Elector {
         Ok(())
     }
 
-    fn handle_victory(&mut self, view: &Surroundings<'_>, m: &Arrival<'_>, out: &mut Out<'_>) -> Handled {
-        let ElectionOp::Victory { quorum, quorum_features, commands } = m.election.op else {
+    fn handle_victory(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
+        let ElectionOp::Victory { quorum, quorum_features, commands: has_commands } = message.election.op else {
             return Ok(());
         };
-        let features = Features { con: quorum_features, mon: m.election.mon_features };
-        let epoch = m.election.epoch;
-        out.path.take2(Branch::Hvic1, m.from, view.me);
-        assert_that(m.from < view.me, Branch::Hvic1, out)?;
+        let features = Features { con: quorum_features, mon: message.election.mon_features };
+        let epoch = message.election.epoch;
+        out.path.take2(Branch::Hvic1, message.from, view.me);
+        assert_that(message.from < view.me, Branch::Hvic1, out)?;
         out.path.take1(Branch::Hvic2, epoch);
         assert_that(epoch.is_multiple_of(2), Branch::Hvic2, out)?;
         self.leader_acked = None;
         out.path.take(Branch::Hvic3);
         if epoch != self.epoch + 1 {
             out.path.take2(Branch::Hvic4, epoch, self.epoch);
-            self.bump(epoch, out)?;
+            self.bump_epoch(epoch, out)?;
             return self.try_start(view, out);
         }
         out.path.take2(Branch::Hvic5, epoch, self.epoch);
-        self.bump(epoch, out)?;
-        out.path.take2(Branch::Hvic6, m.from, quorum);
-        out.effect(ElectorEffect::Lose { epoch, leader: m.from, quorum, features });
+        self.bump_epoch(epoch, out)?;
+        out.path.take2(Branch::Hvic6, message.from, quorum);
+        out.effect(ElectorEffect::Lose { epoch, leader: message.from, quorum, features });
         out.path.take(Branch::Hvic7);
         cancel_timer(&mut self.timer_armed, out);
         out.path.take(Branch::Hvic8);
-        assert_that(commands, Branch::Hvic8, out)?;
+        assert_that(has_commands, Branch::Hvic8, out)?;
         out.effect(ElectorEffect::SetLeaderCommands);
         Ok(())
     }

@@ -23,7 +23,7 @@ pub mod modern;
 
 pub use crate::compat::mon::in_elector::*;
 pub use any::AnyElector;
-pub(in crate::mon) use any::Call;
+pub(in crate::mon) use any::ElectorCall;
 
 use std::sync::Arc;
 
@@ -32,7 +32,7 @@ use super::message::{Election, ElectionOp, Ping, Scoring};
 use crate::mon::{Addr, Branch, Features, MonMap, Rank, RankSet, Span};
 
 /// Extra time on the election timer after acking another candidate. Hard-coded in Ceph.
-const DEFER_PLUS: Span = Span::from_secs(1);
+const DEFER_EXTRA_TIMEOUT: Span = Span::from_secs(1);
 
 /// The monitor's state as seen by its elector, fixed for the duration of one call.
 #[derive(Clone, Copy, Debug)]
@@ -120,10 +120,10 @@ impl Out<'_> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Aborted;
 
-type Handled<T = ()> = Result<T, Aborted>;
+type ElectorResult<T = ()> = Result<T, Aborted>;
 
-fn assert_that(holds: bool, branch: Branch, out: &mut Out<'_>) -> Handled {
-    if holds {
+fn assert_that(condition: bool, branch: Branch, out: &mut Out<'_>) -> ElectorResult {
+    if condition {
         return Ok(());
     }
     out.effect(ElectorEffect::Abort(branch));
@@ -132,30 +132,30 @@ fn assert_that(holds: bool, branch: Branch, out: &mut Out<'_>) -> Handled {
 
 /// DISPATCH-1 to 7: returns whether to handle the message. If the message has a newer monmap, the monitor adopts that
 /// map and bootstraps instead.
-fn passes_gate(
+fn admit_message(
     participating: bool,
     timer_armed: &mut bool,
     view: &Surroundings<'_>,
-    m: &Arrival<'_>,
+    message: &Arrival<'_>,
     out: &mut Out<'_>,
 ) -> bool {
-    let (theirs, mine) = (&m.election.monmap, view.monmap);
+    let (peer_map, own_map) = (&message.election.monmap, view.monmap);
     if !participating {
         out.path.take(Branch::Dispatch1);
-    } else if m.from.index() >= mine.len() {
-        out.path.take2(Branch::Dispatch2, m.from, mine.len());
-    } else if theirs.fsid != mine.fsid {
+    } else if message.from.index() >= own_map.len() {
+        out.path.take2(Branch::Dispatch2, message.from, own_map.len());
+    } else if peer_map.fsid != own_map.fsid {
         out.path.take(Branch::Dispatch3);
-    } else if mine.rank_of_addr(m.addr).is_none() {
-        out.path.take1(Branch::Dispatch5, m.from);
-    } else if theirs.epoch > mine.epoch {
-        out.path.take2(Branch::Dispatch6, theirs.epoch, mine.epoch);
-        out.effect(ElectorEffect::TakeMonmap(Arc::clone(theirs)));
+    } else if own_map.rank_of_addr(message.addr).is_none() {
+        out.path.take1(Branch::Dispatch5, message.from);
+    } else if peer_map.epoch > own_map.epoch {
+        out.path.take2(Branch::Dispatch6, peer_map.epoch, own_map.epoch);
+        out.effect(ElectorEffect::TakeMonmap(Arc::clone(peer_map)));
         cancel_timer(timer_armed, out);
         out.effect(ElectorEffect::Bootstrap);
     } else {
-        if theirs.epoch < mine.epoch {
-            out.path.take2(Branch::Dispatch7, theirs.epoch, mine.epoch);
+        if peer_map.epoch < own_map.epoch {
+            out.path.take2(Branch::Dispatch7, peer_map.epoch, own_map.epoch);
         }
         return true;
     }
@@ -163,21 +163,21 @@ fn passes_gate(
 }
 
 /// DISPATCH-8 to 10: returns whether to drop the message because of its old epoch. Proposals always pass.
-fn is_old(m: &Arrival<'_>, mine: u32, out: &mut Out<'_>) -> bool {
-    let proposes = m.election.op == ElectionOp::Propose;
-    let old = !proposes && m.election.epoch < mine;
-    if old {
-        out.path.take2(Branch::Dispatch9, m.election.epoch, mine);
+fn is_stale(message: &Arrival<'_>, own_epoch: u32, out: &mut Out<'_>) -> bool {
+    let is_proposal = message.election.op == ElectionOp::Propose;
+    let stale = !is_proposal && message.election.epoch < own_epoch;
+    if stale {
+        out.path.take2(Branch::Dispatch9, message.election.epoch, own_epoch);
     } else {
-        out.path.take(if proposes { Branch::Dispatch8 } else { Branch::Dispatch10 });
+        out.path.take(if is_proposal { Branch::Dispatch8 } else { Branch::Dispatch10 });
     }
-    old
+    stale
 }
 
-fn arm_timer(armed: &mut bool, wait: Span, out: &mut Out<'_>) {
+fn arm_timer(armed: &mut bool, timeout: Span, out: &mut Out<'_>) {
     *armed = true;
-    out.path.take1(Branch::TimerSet, wait.0);
-    out.effect(ElectorEffect::ArmTimer(wait));
+    out.path.take1(Branch::TimerSet, timeout.0);
+    out.effect(ElectorEffect::ArmTimer(timeout));
 }
 
 fn cancel_timer(armed: &mut bool, out: &mut Out<'_>) {
@@ -188,18 +188,18 @@ fn cancel_timer(armed: &mut bool, out: &mut Out<'_>) {
 }
 
 /// NAK-OLD-PEER: rejects a proposal, and tells its sender which features are required.
-fn nak_old_peer(view: &Surroundings<'_>, m: &Arrival<'_>, scoring: Option<Scoring>, out: &mut Out<'_>) {
-    out.path.take2(Branch::NakOldPeer, m.from, m.election.epoch);
+fn nak_old_peer(view: &Surroundings<'_>, message: &Arrival<'_>, scoring: Option<Scoring>, out: &mut Out<'_>) {
+    out.path.take2(Branch::NakOldPeer, message.from, message.election.epoch);
     let election = Election {
         op: ElectionOp::Nak { required_con: view.required.con },
-        epoch: m.election.epoch,
+        epoch: message.election.epoch,
         mon_features: view.required.mon,
         monmap: Arc::clone(view.monmap),
         scoring,
     };
-    out.effect(ElectorEffect::Send { to: m.from, election });
+    out.effect(ElectorEffect::Send { to: message.from, election });
 }
 
-const fn lacks(offered: u64, required: u64) -> bool {
+const fn lacks_features(offered: u64, required: u64) -> bool {
     required & !offered != 0
 }

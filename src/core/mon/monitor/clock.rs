@@ -12,7 +12,7 @@ impl Monitor {
     /// The virtual time at which this monitor's own clock reaches the end of its lease. `None` out of quorum, before
     /// the first lease, during a write, and in a quorum of one, which needs no lease.
     pub fn lease_end(&self) -> Option<Time> {
-        self.lease_stamp().filter(|_| self.quorum.len() > 1).map(|stamp| self.clock.time_of(stamp))
+        self.lease_stamp().filter(|_| self.quorum.len() > 1).map(|timestamp| self.clock.time_of(timestamp))
     }
 
     /// The state of the lease at `at` by this monitor's own clock, or `None` if it has no lease. (`is_lease_valid`)
@@ -44,10 +44,10 @@ impl Monitor {
         pending.sort_by_cached_key(|(_, armed)| armed.at.0);
         let mut moved = Vec::with_capacity(pending.len());
         for (timer, armed) in pending {
-            let at = self.clock.time_of(old.reading(armed.at)).max(now);
+            let deadline = self.clock.time_of(old.reading(armed.at)).max(now);
             let start = Time(armed.at.0.saturating_sub(armed.length.0));
-            self.timers[timer as usize] = Some(Armed { at, length: at.since(start).max(Span(1)) });
-            moved.push((timer, at));
+            self.timers[timer as usize] = Some(Armed { at: deadline, length: deadline.since(start).max(Span(1)) });
+            moved.push((timer, deadline));
         }
         moved
     }

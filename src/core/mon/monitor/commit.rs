@@ -1,14 +1,14 @@
 //! Phase 2 of Paxos: the leader proposes a value, and commits it once the whole quorum has accepted it.
 
-use super::Handled;
+use super::MonitorResult;
 use crate::mon::effect::{Effect, Outcome, Write};
-use crate::mon::message::{Paxos as Word, PaxosOp};
+use crate::mon::message::{Paxos as PaxosMessage, PaxosOp};
 use crate::mon::paxos::{Accepted, Phase, Share, Value};
 use crate::mon::{Branch, Monitor, Rank, RankSet, State, Time, Timer};
 
 impl Monitor {
     /// PROPOSE: proposes the next queued value, if this monitor is the leader and Paxos is active.
-    pub(super) fn propose_next(&mut self, now: Time, out: &mut Outcome) -> Handled {
+    pub(super) fn propose_next(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         if self.state != State::Leader || self.paxos.phase != Phase::Active {
             return Ok(());
         }
@@ -23,7 +23,7 @@ impl Monitor {
     }
 
     /// BEGIN: stores `value`, and asks the peons to accept it.
-    pub(super) fn begin(&mut self, now: Time, value: Value, out: &mut Outcome) -> Handled {
+    pub(super) fn begin(&mut self, now: Time, value: Value, out: &mut Outcome) -> MonitorResult {
         out.path.take(Branch::Begin1);
         let ready = self.state == State::Leader
             && self.paxos.phase.is_updating()
@@ -43,51 +43,62 @@ impl Monitor {
             self.commit_start(out);
             return Ok(());
         }
-        let members = self.members();
-        out.path.take1(Branch::Begin5, members);
-        for to in members.iter() {
-            self.say(to, PaxosOp::Begin { value: value.clone() }, pn, out);
+        let peons = self.members();
+        out.path.take1(Branch::Begin5, peons);
+        for to in peons.iter() {
+            self.send_paxos(to, PaxosOp::Begin { value: value.clone() }, pn, out);
         }
         out.path.take(Branch::Begin6);
-        self.arm(now, Timer::Accept, self.accept_patience(), out);
+        self.arm_timer(now, Timer::Accept, self.accept_timeout_span(), out);
         Ok(())
     }
 
     /// HANDLE-BEGIN: a peon stores the value and accepts it. Its lease timeout is left running.
-    pub(super) fn handle_begin(&mut self, from: Rank, word: &Word, value: &Value, out: &mut Outcome) -> Handled {
-        let promised = self.paxos.accepted_pn;
-        if word.pn < promised {
-            out.path.take2(Branch::HandleBegin1, word.pn, promised);
+    pub(super) fn handle_begin(
+        &mut self,
+        from: Rank,
+        message: &PaxosMessage,
+        value: &Value,
+        out: &mut Outcome,
+    ) -> MonitorResult {
+        let promised_pn = self.paxos.accepted_pn;
+        if message.pn < promised_pn {
+            out.path.take2(Branch::HandleBegin1, message.pn, promised_pn);
             return Ok(());
         }
-        let last = self.store.paxos.last_committed;
-        out.path.take2(Branch::HandleBegin2, word.last_committed, last);
-        Self::assert_that(word.pn == promised && word.last_committed == last, Branch::HandleBegin2, out)?;
+        let last_committed = self.store.paxos.last_committed;
+        out.path.take2(Branch::HandleBegin2, message.last_committed, last_committed);
+        Self::assert_that(
+            message.pn == promised_pn && message.last_committed == last_committed,
+            Branch::HandleBegin2,
+            out,
+        )?;
         out.path.take(Branch::HandleBegin3);
         self.paxos.phase = Phase::Updating;
         self.paxos.lease_expire = Time::ZERO;
-        out.path.take2(Branch::HandleBegin4, last + 1, word.pn);
-        self.store.paxos.accepted = Some(Accepted { version: last + 1, pn: word.pn, value: value.clone() });
-        Self::persist(Write::Accepted(last + 1), out);
-        out.path.take1(Branch::HandleBegin5, last + 1);
-        self.say(from, PaxosOp::Accept, word.pn, out);
+        out.path.take2(Branch::HandleBegin4, last_committed + 1, message.pn);
+        self.store.paxos.accepted =
+            Some(Accepted { version: last_committed + 1, pn: message.pn, value: value.clone() });
+        Self::persist(Write::Accepted(last_committed + 1), out);
+        out.path.take1(Branch::HandleBegin5, last_committed + 1);
+        self.send_paxos(from, PaxosOp::Accept, message.pn, out);
         Ok(())
     }
 
     /// HANDLE-ACCEPT: counts a peon's accept. A commit needs the whole quorum, not just a majority.
-    pub(super) fn handle_accept(&mut self, from: Rank, word: &Word, out: &mut Outcome) -> Handled {
-        if word.pn != self.paxos.accepted_pn {
-            out.path.take2(Branch::HandleAccept1, word.pn, self.paxos.accepted_pn);
+    pub(super) fn handle_accept(&mut self, from: Rank, message: &PaxosMessage, out: &mut Outcome) -> MonitorResult {
+        if message.pn != self.paxos.accepted_pn {
+            out.path.take2(Branch::HandleAccept1, message.pn, self.paxos.accepted_pn);
             return Ok(());
         }
-        let last = self.store.paxos.last_committed;
-        if last > 0 && word.last_committed + 1 < last {
-            out.path.take2(Branch::HandleAccept2, word.last_committed, last);
+        let last_committed = self.store.paxos.last_committed;
+        if last_committed > 0 && message.last_committed + 1 < last_committed {
+            out.path.take2(Branch::HandleAccept2, message.last_committed, last_committed);
             return Ok(());
         }
         out.path.take1(Branch::HandleAccept3, self.paxos.accepted);
-        let awaited = self.paxos.phase.is_updating() && !self.paxos.accepted.contains(from);
-        Self::assert_that(awaited, Branch::HandleAccept3, out)?;
+        let is_expected = self.paxos.phase.is_updating() && !self.paxos.accepted.contains(from);
+        Self::assert_that(is_expected, Branch::HandleAccept3, out)?;
         self.paxos.accepted.insert(from);
         out.path.take2(Branch::HandleAccept4, self.paxos.accepted, self.quorum);
         if self.paxos.accepted == self.quorum {
@@ -99,14 +110,14 @@ impl Monitor {
     /// COMMIT-START: queues the disk write.
     fn commit_start(&mut self, out: &mut Outcome) {
         out.path.take1(Branch::CommitStart, self.store.paxos.last_committed + 1);
-        let previous = self.paxos.phase == Phase::UpdatingPrevious;
-        self.paxos.phase = if previous { Phase::WritingPrevious } else { Phase::Writing };
-        self.cancel(Timer::Accept, out);
+        let is_recovered_value = self.paxos.phase == Phase::UpdatingPrevious;
+        self.paxos.phase = if is_recovered_value { Phase::WritingPrevious } else { Phase::Writing };
+        self.cancel_timer(Timer::Accept, out);
         out.effects.push(Effect::QueueWrite);
     }
 
     /// COMMIT-FINISH: completes the commit after the disk write, and notifies the peons.
-    pub(super) fn commit_finish(&mut self, now: Time, out: &mut Outcome) -> Handled {
+    pub(super) fn commit_finish(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         if !self.paxos.phase.is_writing() {
             // `wait_for_write` has already completed this commit.
             return Ok(());
@@ -116,24 +127,24 @@ impl Monitor {
             return Ok(());
         };
         self.paxos.lease_expire = Time::ZERO;
-        let before = self.store.paxos.last_committed;
+        let previous_version = self.store.paxos.last_committed;
         self.store.paxos.commit(&value);
         let version = self.store.paxos.last_committed;
         out.path.take1(Branch::CommitFinish1, version);
         Self::persist(Write::LastCommitted(version), out);
         out.effects.push(Effect::Committed { version, value: value.clone(), by: self.monmap.addrs_of(self.quorum) });
-        let share: Option<Share> = self.store.paxos.share_beyond(before);
-        let members = self.members();
-        out.path.take1(Branch::CommitFinish2, members);
-        for to in members.iter() {
-            self.say_with(to, PaxosOp::Commit, self.paxos.accepted_pn, share.clone(), out);
+        let share: Option<Share> = self.store.paxos.share_beyond(previous_version);
+        let peons = self.members();
+        out.path.take1(Branch::CommitFinish2, peons);
+        for to in peons.iter() {
+            self.send_paxos_with_versions(to, PaxosOp::Commit, self.paxos.accepted_pn, share.clone(), out);
         }
         self.paxos.phase = Phase::Refresh;
         out.path.take(Branch::CommitFinish3);
         if self.refresh(now, out)? {
             return Ok(());
         }
-        self.answer(&value, out);
+        self.reply_on_commit(&value, out);
         if self.quorum.len() > 1 {
             out.path.take(Branch::CommitFinish4);
             self.extend_lease(now, out);
@@ -142,28 +153,30 @@ impl Monitor {
     }
 
     /// HANDLE-COMMIT: stores the committed versions. The peon does not become active until the next lease.
-    pub(super) fn handle_commit(&mut self, now: Time, word: &Word, out: &mut Outcome) -> Handled {
+    pub(super) fn handle_commit(&mut self, now: Time, message: &PaxosMessage, out: &mut Outcome) -> MonitorResult {
         out.path.take(Branch::HandleCommit1);
         Self::assert_that(self.state == State::Peon, Branch::HandleCommit1, out)?;
-        out.path.take2(Branch::HandleCommit2, word.last_committed, self.store.paxos.last_committed);
-        if let Some(share) = &word.share {
-            self.store_share(share, out);
+        out.path.take2(Branch::HandleCommit2, message.last_committed, self.store.paxos.last_committed);
+        if let Some(share) = &message.share {
+            self.store_state(share, out);
         }
         self.refresh(now, out)?;
         Ok(())
     }
 
     /// FINISH-ROUND: makes Paxos active, queues a trim if one is due, and proposes the next value.
-    pub(super) fn finish_round(&mut self, now: Time, out: &mut Outcome) -> Handled {
+    pub(super) fn finish_round(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         out.path.take(Branch::FinishRound);
         self.become_active(out);
-        let (first, last) = (self.store.paxos.first_committed, self.store.paxos.last_committed);
-        let (o, kept) = (&self.options, last.saturating_sub(first));
-        let to = last.saturating_sub(o.paxos_min).min(first.saturating_add(o.paxos_trim_max));
-        if kept > o.paxos_min.saturating_add(o.paxos_trim_min) && to > first {
+        let (first_committed, last_committed) = (self.store.paxos.first_committed, self.store.paxos.last_committed);
+        let (options, version_count) = (&self.options, last_committed.saturating_sub(first_committed));
+        let trim_to = last_committed
+            .saturating_sub(options.paxos_min)
+            .min(first_committed.saturating_add(options.paxos_trim_max));
+        if version_count > options.paxos_min.saturating_add(options.paxos_trim_min) && trim_to > first_committed {
             // Ceph adds the trim to the next proposal, so it is committed before any queued value.
-            out.path.take2(Branch::FinishRoundTrim, first, to);
-            self.paxos.proposals.push_front(Value::Trim(to));
+            out.path.take2(Branch::FinishRoundTrim, first_committed, trim_to);
+            self.paxos.proposals.push_front(Value::Trim(trim_to));
         }
         self.propose_next(now, out)
     }

@@ -2,40 +2,40 @@
 
 use std::sync::Arc;
 
-use super::{Effect, Handled, Write};
+use super::{Effect, MonitorResult, Write};
 use crate::mon::effect::Outcome;
 use crate::mon::elector::modern::{PingCall, Watch};
-use crate::mon::elector::{self, Arrival, Call, ElectorEffect, Surroundings};
+use crate::mon::elector::{self, Arrival, ElectorCall, ElectorEffect, Surroundings};
 use crate::mon::message::{Body, Message};
 use crate::mon::monmap::NameSet;
 use crate::mon::{Branch, Features, MonMap, Monitor, Rank, RankSet, State, Time, Timer};
 
 impl Monitor {
     /// GATE: passes a message to the elector, unless the sender is unauthorized or this monitor is probing or syncing.
-    pub(super) fn dispatch_election(&mut self, now: Time, m: &Message, out: &mut Outcome) -> Handled {
-        if !m.from_monitor {
+    pub(super) fn dispatch_election(&mut self, now: Time, message: &Message, out: &mut Outcome) -> MonitorResult {
+        if !message.from_monitor {
             out.path.take(Branch::Gate1);
-        } else if !m.capable {
+        } else if !message.capable {
             out.path.take(Branch::Gate2);
         } else if self.state.is_searching() {
             out.path.take(Branch::Gate3);
-        } else if let Body::Election(election) = &m.body {
+        } else if let Body::Election(election) = &message.body {
             // Give an unranked sender a rank that no monmap has, so that the elector drops the message.
-            let from = m.source.unwrap_or(Rank(u8::MAX));
-            let arrival = Arrival { from, addr: m.addr, con_features: m.con_features, election };
-            return self.elect(now, &Call::Dispatch(&arrival), out);
+            let from = message.source.unwrap_or(Rank(u8::MAX));
+            let arrival = Arrival { from, addr: message.addr, con_features: message.con_features, election };
+            return self.call_elector(now, &ElectorCall::Dispatch(&arrival), out);
         }
         Ok(())
     }
 
     /// START-ELECTION: calls an election.
-    pub(super) fn start_election(&mut self, now: Time, out: &mut Outcome) -> Handled {
+    pub(super) fn start_election(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         self.enter_election(now, Branch::StartElection, out)?;
-        self.elect(now, &Call::Start, out)
+        self.call_elector(now, &ElectorCall::Start, out)
     }
 
     /// Handles `quorum exit`: calls one last election, then stops participating.
-    pub(super) fn quorum_exit(&mut self, now: Time, out: &mut Outcome) -> Handled {
+    pub(super) fn quorum_exit(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         out.path.take(Branch::Exit1);
         if self.rank.is_some() {
             self.start_election(now, out)?;
@@ -46,7 +46,7 @@ impl Monitor {
     }
 
     /// Handles `quorum enter`: resumes participating, and calls an election.
-    pub(super) fn quorum_enter(&mut self, now: Time, out: &mut Outcome) -> Handled {
+    pub(super) fn quorum_enter(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         out.path.take(Branch::Enter1);
         self.elector.set_participating(true);
         out.path.take(Branch::Enter2);
@@ -58,13 +58,13 @@ impl Monitor {
     }
 
     /// WIN-STANDALONE: makes the only monitor in the monmap the leader.
-    pub(super) fn win_standalone(&mut self, now: Time, out: &mut Outcome) -> Handled {
+    pub(super) fn win_standalone(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         out.path.take1(Branch::WinStandalone, self.elector.epoch());
-        self.elect(now, &Call::Standalone, out)
+        self.call_elector(now, &ElectorCall::Standalone, out)
     }
 
     /// Leaves the quorum and enters the electing state. Shared by JOIN-ELECTION and START-ELECTION.
-    fn enter_election(&mut self, now: Time, step: Branch, out: &mut Outcome) -> Handled {
+    fn enter_election(&mut self, now: Time, step: Branch, out: &mut Outcome) -> MonitorResult {
         out.path.take(step);
         self.wait_for_write(now, out)?;
         self.reset(now, out);
@@ -72,9 +72,9 @@ impl Monitor {
         Ok(())
     }
 
-    pub(super) fn elect(&mut self, now: Time, call: &Call<'_>, out: &mut Outcome) -> Handled {
+    pub(super) fn call_elector(&mut self, now: Time, call: &ElectorCall<'_>, out: &mut Outcome) -> MonitorResult {
         let Some(me) = self.rank else { return Ok(()) };
-        let mut asked = std::mem::take(&mut self.asked);
+        let mut effects = std::mem::take(&mut self.effect_buffer);
         let view = Surroundings {
             me,
             monmap: &self.monmap,
@@ -83,39 +83,39 @@ impl Monitor {
             supported: self.supported,
             required: self.required,
             election_timeout: self.options.mon_election_timeout,
-            watch: self.watch(now),
+            watch: self.ping_context(now),
         };
-        self.elector.call(&view, call, &mut elector::Out { effects: &mut asked, path: &mut out.path });
-        self.carry_out_all(now, asked, out)
+        self.elector.call(&view, call, &mut elector::Out { effects: &mut effects, path: &mut out.path });
+        self.apply_effects(now, effects, out)
     }
 
     /// Passes `call` to the elector's ping handlers. Does nothing in the luminous edition.
-    pub(super) fn ping(&mut self, now: Time, call: &PingCall<'_>, out: &mut Outcome) -> Handled {
-        let watch = self.watch(now);
+    pub(super) fn dispatch_ping(&mut self, now: Time, call: &PingCall<'_>, out: &mut Outcome) -> MonitorResult {
+        let context = self.ping_context(now);
         let Some(owner) = self.elector.modern_mut() else {
             return Ok(());
         };
-        let mut asked = std::mem::take(&mut self.asked);
-        owner.ping(&watch, call, &mut elector::Out { effects: &mut asked, path: &mut out.path });
-        self.carry_out_all(now, asked, out)
+        let mut effects = std::mem::take(&mut self.effect_buffer);
+        owner.ping(&context, call, &mut elector::Out { effects: &mut effects, path: &mut out.path });
+        self.apply_effects(now, effects, out)
     }
 
-    fn watch(&self, now: Time) -> Watch {
+    fn ping_context(&self, now: Time) -> Watch {
         Watch::new(now, &self.monmap, self.state.in_quorum(), &self.options)
     }
 
-    fn carry_out_all(&mut self, now: Time, mut asked: Vec<ElectorEffect>, out: &mut Outcome) -> Handled {
+    fn apply_effects(&mut self, now: Time, mut effects: Vec<ElectorEffect>, out: &mut Outcome) -> MonitorResult {
         if self.store.scores.as_ref() != self.elector.stored_scores() {
             self.store.scores = self.elector.stored_scores().cloned();
         }
-        let mut handled = Ok(());
-        for effect in asked.drain(..) {
-            if handled.is_ok() {
-                handled = self.carry_out(now, effect, out);
+        let mut result = Ok(());
+        for effect in effects.drain(..) {
+            if result.is_ok() {
+                result = self.apply_effect(now, effect, out);
             }
         }
-        self.asked = asked;
-        handled
+        self.effect_buffer = effects;
+        result
     }
 
     /// Switches to `map`, and updates the elector's strategy, ranks and disallowed leaders. (`notify_new_monmap`)
@@ -128,24 +128,24 @@ impl Monitor {
         map: Arc<MonMap>,
         (removed, may_elect): (Option<RankSet>, bool),
         out: &mut Outcome,
-    ) -> Handled {
+    ) -> MonitorResult {
         self.monmap = map;
         let strategy = self.monmap.rules.strategy;
         if let Some(owner) = self.elector.modern_mut() {
-            let old = std::mem::replace(&mut owner.logic.strategy, strategy);
-            if old != strategy {
-                out.path.take2(Branch::C1, old as u32, strategy as u32);
+            let old_strategy = std::mem::replace(&mut owner.logic.strategy, strategy);
+            if old_strategy != strategy {
+                out.path.take2(Branch::C1, old_strategy as u32, strategy as u32);
             }
         }
         match removed {
             Some(RankSet::EMPTY) => {}
-            Some(ranks) => self.ping(now, &PingCall::Removed { ranks, now: self.seat() }, out)?,
-            None => self.ping(now, &PingCall::Clear, out)?,
+            Some(ranks) => self.dispatch_ping(now, &PingCall::Removed { ranks, now: self.seat() }, out)?,
+            None => self.dispatch_ping(now, &PingCall::Clear, out)?,
         }
-        self.say_who_may_lead(now, may_elect, out)
+        self.update_disallowed_leaders(now, may_elect, out)
     }
 
-    fn carry_out(&mut self, now: Time, effect: ElectorEffect, out: &mut Outcome) -> Handled {
+    fn apply_effect(&mut self, now: Time, effect: ElectorEffect, out: &mut Outcome) -> MonitorResult {
         match effect {
             ElectorEffect::PersistEpoch(epoch) => {
                 self.store.election_epoch = epoch;
@@ -156,8 +156,8 @@ impl Monitor {
             ElectorEffect::StartElection => self.enter_election(now, Branch::StartElection, out)?,
             ElectorEffect::Bootstrap => self.bootstrap(now, out)?,
             ElectorEffect::Send { to, election } => self.send(to, Body::Election(election), out),
-            ElectorEffect::ArmTimer(length) => self.arm(now, Timer::Election, length, out),
-            ElectorEffect::CancelTimer => self.cancel(Timer::Election, out),
+            ElectorEffect::ArmTimer(timeout) => self.arm_timer(now, Timer::Election, timeout, out),
+            ElectorEffect::CancelTimer => self.cancel_timer(Timer::Election, out),
             ElectorEffect::TakeMonmap(map) => {
                 Self::persist(Write::Monmap(map.epoch), out);
                 self.store.monmap = Arc::clone(&map);
@@ -171,10 +171,10 @@ impl Monitor {
             // The leader's command table is not modeled. HVIC-8 only asserts that it was sent.
             ElectorEffect::SetLeaderCommands => {}
             ElectorEffect::Ping { to, ping } => self.send(to, Body::Ping(ping), out),
-            ElectorEffect::ArmPing(length) => self.arm(now, Timer::Ping, length, out),
-            ElectorEffect::CancelPing => self.cancel(Timer::Ping, out),
-            ElectorEffect::Exit => return Self::end_by(Effect::Exit, out),
-            ElectorEffect::Abort(branch) => return Self::end_by(Effect::Abort(branch), out),
+            ElectorEffect::ArmPing(timeout) => self.arm_timer(now, Timer::Ping, timeout, out),
+            ElectorEffect::CancelPing => self.cancel_timer(Timer::Ping, out),
+            ElectorEffect::Exit => return Self::end_process(Effect::Exit, out),
+            ElectorEffect::Abort(branch) => return Self::end_process(Effect::Abort(branch), out),
         }
         Ok(())
     }
@@ -185,7 +185,7 @@ impl Monitor {
         epoch: u32,
         (quorum, features): (RankSet, Features),
         out: &mut Outcome,
-    ) -> Handled {
+    ) -> MonitorResult {
         out.path.take(Branch::WinElection1);
         Self::assert_that(self.state == State::Electing, Branch::WinElection1, out)?;
         out.path.take2(Branch::WinElection2, epoch, quorum);
@@ -198,7 +198,7 @@ impl Monitor {
         out.effects.push(Effect::Victory { epoch, quorum });
         out.path.take(Branch::WinElection5);
         self.leader_init(now, out)?;
-        self.ping(now, &PingCall::InQuorum(features.mon), out)?;
+        self.dispatch_ping(now, &PingCall::InQuorum(features.mon), out)?;
         out.path.take(Branch::WinElection10);
         self.finish_election(now, out)
     }
@@ -209,7 +209,7 @@ impl Monitor {
         (epoch, leader): (u32, Rank),
         (quorum, features): (RankSet, Features),
         out: &mut Outcome,
-    ) -> Handled {
+    ) -> MonitorResult {
         out.path.take3(Branch::LoseElection1, epoch, leader, quorum);
         self.state = State::Peon;
         self.leader_since = Time::ZERO;
@@ -219,14 +219,14 @@ impl Monitor {
         self.outside_quorum = NameSet::EMPTY;
         out.path.take(Branch::LoseElection2);
         self.peon_init(now, out);
-        self.ping(now, &PingCall::InQuorum(features.mon), out)?;
+        self.dispatch_ping(now, &PingCall::InQuorum(features.mon), out)?;
         out.path.take(Branch::LoseElection6);
         self.finish_election(now, out)
     }
 
     /// FINISH-ELECTION: resumes the requests that were waiting for a quorum, and asks to correct this monitor's monmap
     /// entry if its name or site is wrong.
-    fn finish_election(&mut self, now: Time, out: &mut Outcome) -> Handled {
+    fn finish_election(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         out.path.take(Branch::FinishElection3);
         self.exited_quorum = Time::ZERO;
         out.path.take(Branch::FinishElection4);
@@ -234,25 +234,27 @@ impl Monitor {
             self.handle_request(now, request, out)?;
         }
         self.resend_routed(now, out)?;
-        let seat = self.rank.and_then(|rank| self.monmap.members.get(rank.index()));
-        let misnamed = seat.is_some_and(|seat| seat.name != self.name);
-        if (misnamed || !self.stands_as_listed())
-            && let Some((asked, addr)) =
-                self.edition.asked_to_join(self.quorum, self.leader).and_then(|r| self.monmap.addr(r).map(|a| (r, a)))
+        let member = self.rank.and_then(|rank| self.monmap.members.get(rank.index()));
+        let misnamed = member.is_some_and(|member| member.name != self.name);
+        if (misnamed || !self.site_matches_monmap())
+            && let Some((target, addr)) = self
+                .edition
+                .asked_to_join(self.quorum, self.leader)
+                .and_then(|rank| self.monmap.addr(rank).map(|addr| (rank, addr)))
         {
-            out.path.take1(Branch::FinishElection7, asked);
+            out.path.take1(Branch::FinishElection7, target);
             self.ask_to_join(addr, out);
             return Ok(());
         }
-        self.stretch_work(now, out)
+        self.check_stretch_sites(now, out)
     }
 
     /// Returns false if this monitor has a configured site that differs from its monmap entry.
-    pub(super) fn stands_as_listed(&self) -> bool {
+    pub(super) fn site_matches_monmap(&self) -> bool {
         let Some(site) = self.settings.site else {
             return true;
         };
-        let seat = self.monmap.members.iter().find(|m| m.name == self.name);
-        seat.is_none_or(|seat| seat.site == Some(site))
+        let member = self.monmap.members.iter().find(|m| m.name == self.name);
+        member.is_none_or(|member| member.site == Some(site))
     }
 }

@@ -1,8 +1,8 @@
 //! Paxos leases, which allow peons to serve reads and also act as the quorum's heartbeat.
 
-use super::Handled;
+use super::MonitorResult;
 use crate::mon::effect::Outcome;
-use crate::mon::message::{Paxos as Word, PaxosOp};
+use crate::mon::message::{Paxos as PaxosMessage, PaxosOp};
 use crate::mon::{Branch, ClockOffset, Monitor, Rank, RankSet, State, Time, Timer};
 
 impl Monitor {
@@ -12,19 +12,19 @@ impl Monitor {
         (self.paxos.lease_expire, self.paxos.lease_clock) = (until, self.clock);
         self.paxos.acked_lease = self.rank.map_or(RankSet::EMPTY, RankSet::one);
         out.path.take1(Branch::ExtendLease1, until.0);
-        let members = self.members();
-        out.path.take1(Branch::ExtendLease2, members);
-        for to in members.iter() {
-            self.say(to, PaxosOp::Lease { until, clock: self.clock }, 0, out);
+        let peons = self.members();
+        out.path.take1(Branch::ExtendLease2, peons);
+        for to in peons.iter() {
+            self.send_paxos(to, PaxosOp::Lease { until, clock: self.clock }, 0, out);
         }
         if self.armed(Timer::LeaseAck).is_none() {
             // A running timer is not restarted: the timeout counts from the first lease that a peon has not acked.
             out.path.take(Branch::ExtendLease3);
-            self.arm(now, Timer::LeaseAck, self.lease_patience(), out);
+            self.arm_timer(now, Timer::LeaseAck, self.lease_timeout_span(), out);
         }
         out.path.take(Branch::ExtendLease4);
-        let renew = self.options.mon_lease.times_milli(self.options.mon_lease_renew_interval_factor);
-        self.arm(now, Timer::LeaseRenew, renew, out);
+        let renew_interval = self.options.mon_lease.times_milli(self.options.mon_lease_renew_interval_factor);
+        self.arm_timer(now, Timer::LeaseRenew, renew_interval, out);
     }
 
     /// HANDLE-LEASE: records and acks a lease, even one that has already expired by this peon's clock.
@@ -32,21 +32,21 @@ impl Monitor {
         &mut self,
         now: Time,
         from: Rank,
-        word: &Word,
+        message: &PaxosMessage,
         (until, clock): (Time, ClockOffset),
         out: &mut Outcome,
-    ) -> Handled {
-        let last = self.store.paxos.last_committed;
-        if self.state != State::Peon || word.last_committed != last {
-            out.path.take2(Branch::HandleLease1, word.last_committed, last);
+    ) -> MonitorResult {
+        let last_committed = self.store.paxos.last_committed;
+        if self.state != State::Peon || message.last_committed != last_committed {
+            out.path.take2(Branch::HandleLease1, message.last_committed, last_committed);
             return Ok(());
         }
-        if self.lease_stamp().is_none_or(|held| held < clock.reading(until)) {
+        if self.lease_stamp().is_none_or(|expiry| expiry < clock.reading(until)) {
             (self.paxos.lease_expire, self.paxos.lease_clock) = (until, clock);
         }
         out.path.take1(Branch::HandleLease2, self.paxos.lease_expire.0);
-        self.say(from, PaxosOp::LeaseAck, 0, out);
-        self.arm(now, Timer::LeaseTimeout, self.lease_patience(), out);
+        self.send_paxos(from, PaxosOp::LeaseAck, 0, out);
+        self.arm_timer(now, Timer::LeaseTimeout, self.lease_timeout_span(), out);
         self.become_active(out);
         if !self.waiting.is_empty() && !self.is_blocked_by_skew(now) {
             for request in std::mem::take(&mut self.waiting) {
@@ -68,7 +68,7 @@ impl Monitor {
         self.paxos.acked_lease.insert(from);
         out.path.take2(Branch::HandleLeaseAck2, self.paxos.acked_lease, self.quorum);
         if self.paxos.acked_lease == self.quorum {
-            self.cancel(Timer::LeaseAck, out);
+            self.cancel_timer(Timer::LeaseAck, out);
         }
     }
 }

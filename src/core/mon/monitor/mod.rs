@@ -26,7 +26,7 @@ use std::sync::Arc;
 
 use super::effect::{Effect, Outcome, Write};
 use super::elector::modern::PingCall;
-use super::elector::{self, AnyElector, Call};
+use super::elector::{self, AnyElector, ElectorCall};
 use super::message::{Body, Forward, Message, Request};
 use super::monmap::{AddrSet, DeadSites, Member, NameSet, Protocols, Site};
 use super::paxos::sync::{Client, Requester, SyncStore};
@@ -168,14 +168,14 @@ pub struct Monitor {
     pub timers: [Option<Armed>; Timer::ALL.len()],
 
     /// A reusable buffer for the elector's effects.
-    asked: Vec<elector::ElectorEffect>,
+    effect_buffer: Vec<elector::ElectorEffect>,
 }
 
 /// The error for a process that exited or aborted while handling an input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Ended;
+pub(crate) struct ProcessEnded;
 
-pub(crate) type Handled<T = ()> = Result<T, Ended>;
+pub(crate) type MonitorResult<T = ()> = Result<T, ProcessEnded>;
 
 impl Monitor {
     pub fn new(
@@ -224,7 +224,7 @@ impl Monitor {
             netsplits: Netsplits::default(),
             started: Time::ZERO,
             timers: [None; Timer::ALL.len()],
-            asked: Vec::new(),
+            effect_buffer: Vec::new(),
             store,
         }
     }
@@ -239,14 +239,14 @@ impl Monitor {
 
     /// Ends the process: discards all in-memory state, and keeps the store.
     pub fn end(&mut self) {
-        let next = Self::new(
+        let fresh = Self::new(
             self.id,
             self.addr,
             (self.supported, self.required),
             (self.edition, self.options),
             self.store.clone(),
         );
-        *self = Self { clock: self.clock, ..next.with(self.settings) };
+        *self = Self { clock: self.clock, ..fresh.with(self.settings) };
     }
 
     /// Handles one input at `now`. Clears `out`, then fills it with the resulting effects and branches.
@@ -256,7 +256,7 @@ impl Monitor {
         let _ended = match input {
             Input::Boot => self.boot(now, out),
             Input::Message(message) => self.dispatch(now, message, out),
-            Input::Timer(timer) => self.fire(now, timer, out),
+            Input::Timer(timer) => self.handle_timer(now, timer, out),
             Input::QuorumExit => self.quorum_exit(now, out),
             Input::QuorumEnter => self.quorum_enter(now, out),
             Input::Written => self.commit_finish(now, out),
@@ -276,10 +276,10 @@ impl Monitor {
 
     /// Updates the leader's list of quorum members that cannot reach each other. Requires the connectivity strategy and
     /// at least three monitors, because a split between two breaks the quorum.
-    fn look_for_splits(&mut self, now: Time) {
-        let heeded = self.monmap.rules.strategy == Strategy::Connectivity && self.monmap.len() >= 3;
+    fn detect_netsplits(&mut self, now: Time) {
+        let is_enabled = self.monmap.rules.strategy == Strategy::Connectivity && self.monmap.len() >= 3;
         let splits = match self.elector.modern() {
-            Some(owner) if heeded && self.state == State::Leader => owner.logic.peer_tracker.splits(self.quorum),
+            Some(owner) if is_enabled && self.state == State::Leader => owner.logic.peer_tracker.splits(self.quorum),
             _ => Vec::new(),
         };
         self.netsplits.look(now, &splits);
@@ -290,16 +290,16 @@ impl Monitor {
         self.netsplits.reported(now, self.options.mon_netsplit_grace_period)
     }
 
-    fn boot(&mut self, now: Time, out: &mut Outcome) -> Handled {
+    fn boot(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         self.started = now;
         if self.edition.begins_in_init() {
             out.path.take(Branch::MonInit);
         }
-        let removed = self.has_ever_joined && !self.monmap.has_name(self.name);
-        if removed && !self.options.mon_force_quorum_join {
+        let was_removed = self.has_ever_joined && !self.monmap.has_name(self.name);
+        if was_removed && !self.options.mon_force_quorum_join {
             // A monitor that was removed from the monmap refuses to start.
             out.path.take(Branch::Preinit);
-            return Self::end_by(Effect::Exit, out);
+            return Self::end_process(Effect::Exit, out);
         }
         if self.store.sync.in_sync {
             // A full sync was interrupted, so the store is incomplete.
@@ -307,15 +307,15 @@ impl Monitor {
             self.wipe_paxos();
         }
         if !self.has_ever_joined && !self.options.mon_initial_members.is_empty() {
-            self.keep_founders(out);
+            self.apply_initial_members(out);
         }
-        let (seat, monitors) = (self.seat(), self.monmap.len());
+        let (own_rank, monitors) = (self.seat(), self.monmap.len());
         if let Some(scores) = self.elector.stored_scores() {
             out.path.take2(Branch::D5Load, scores.epoch, scores.version);
-            if !scores.is_clean(seat, monitors) {
+            if !scores.is_clean(own_rank, monitors) {
                 // The stored scores belong to a different monmap.
-                out.path.take2(Branch::D5Dirty, seat, monitors);
-                self.ping(now, &PingCall::Clear, out)?;
+                out.path.take2(Branch::D5Dirty, own_rank, monitors);
+                self.dispatch_ping(now, &PingCall::Clear, out)?;
             }
         }
         self.bootstrap(now, out)
@@ -323,34 +323,34 @@ impl Monitor {
 
     /// Restricts the seed monmap to `mon_initial_members`, and adds any of them that are missing. The monitors that
     /// this removes are still probed.
-    fn keep_founders(&mut self, out: &mut Outcome) {
-        let founders = self.options.mon_initial_members;
+    fn apply_initial_members(&mut self, out: &mut Outcome) {
+        let initial_members = self.options.mon_initial_members;
         let mut map = (*self.monmap).clone();
         for member in &map.members {
-            if !founders.contains(member.name) && member.addr != Addr::BLANK {
+            if !initial_members.contains(member.name) && member.addr != Addr::BLANK {
                 self.extra_probe_peers.insert(member.addr);
             }
         }
-        map.members.retain(|member| founders.contains(member.name));
-        for name in founders.iter() {
+        map.members.retain(|member| initial_members.contains(member.name));
+        for name in initial_members.iter() {
             if !map.has_name(name) {
                 let addr = if name == self.name { self.addr } else { Addr::BLANK };
                 map.members.push(Member::new(name, addr));
             }
         }
         map.sort(self.edition);
-        out.path.take2(Branch::InitialMembers, founders.len(), map.len());
+        out.path.take2(Branch::InitialMembers, initial_members.len(), map.len());
         self.monmap = Arc::new(map);
     }
 
-    fn terminate(&mut self, now: Time, out: &mut Outcome) -> Handled {
+    fn terminate(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         self.wait_for_write(now, out)?;
         out.path.take(Branch::Shutdown);
-        self.elect(now, &Call::Shutdown, out)?;
-        Self::end_by(Effect::Exit, out)
+        self.call_elector(now, &ElectorCall::Shutdown, out)?;
+        Self::end_process(Effect::Exit, out)
     }
 
-    fn dispatch(&mut self, now: Time, message: &Message, out: &mut Outcome) -> Handled {
+    fn dispatch(&mut self, now: Time, message: &Message, out: &mut Outcome) -> MonitorResult {
         match &message.body {
             Body::Probe(probe) => self.handle_probe(now, message, probe, out)?,
             Body::Election(_) => self.dispatch_election(now, message, out)?,
@@ -360,13 +360,13 @@ impl Monitor {
             Body::Forward(forward) => self.handle_forward(now, message.addr, *forward, out)?,
             Body::Route(tid) => self.handle_route(*tid, out),
             Body::Ping(ping) => {
-                self.ping(now, &PingCall::Message(self.monmap.rank_of_addr(message.addr), ping), out)?
+                self.dispatch_ping(now, &PingCall::Message(self.monmap.rank_of_addr(message.addr), ping), out)?
             }
         }
         Ok(())
     }
 
-    fn fire(&mut self, now: Time, timer: Timer, out: &mut Outcome) -> Handled {
+    fn handle_timer(&mut self, now: Time, timer: Timer, out: &mut Outcome) -> MonitorResult {
         self.timers[timer as usize] = None;
         match timer {
             Timer::Probe => {
@@ -374,7 +374,7 @@ impl Monitor {
                 Self::assert_that(self.state.is_searching(), Branch::ProbeTimeout, out)?;
                 self.bootstrap(now, out)
             }
-            Timer::Election => self.elect(now, &Call::Expire, out),
+            Timer::Election => self.call_elector(now, &ElectorCall::Expire, out),
             Timer::Collect => self.collect_timeout(now, out),
             Timer::Accept => self.accept_timeout(now, out),
             Timer::Sync => self.sync_timeout(now, out),
@@ -386,8 +386,8 @@ impl Monitor {
             Timer::LeaseAck => self.lease_ack_timeout(now, out),
             Timer::LeaseTimeout => self.lease_timeout(now, out),
             Timer::Ping => {
-                self.ping(now, &PingCall::Timer, out)?;
-                self.look_for_splits(now);
+                self.dispatch_ping(now, &PingCall::Timer, out)?;
+                self.detect_netsplits(now);
                 Ok(())
             }
             Timer::Recovery => self.recover_stretch(now, out),
@@ -395,28 +395,28 @@ impl Monitor {
     }
 
     /// BOOTSTRAP: returns to probing, which is how Ceph recovers from most failures. Leaves the election timer running.
-    fn bootstrap(&mut self, now: Time, out: &mut Outcome) -> Handled {
+    fn bootstrap(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         self.wait_for_write(now, out)?;
         out.path.take(Branch::Boot2);
-        self.cancel(Timer::Sync, out);
+        self.cancel_timer(Timer::Sync, out);
         self.syncing = None;
         out.path.take(Branch::Boot3);
-        self.cancel(Timer::Probe, out);
-        let (release, oldest) = (self.settings.release, self.monmap.rules.min_release);
+        self.cancel_timer(Timer::Probe, out);
+        let (release, min_release) = (self.settings.release, self.monmap.rules.min_release);
         if self.monmap.epoch == 0 {
             self.sort_map();
         }
-        if !self.edition.can_use_map_of(release, oldest) {
-            out.path.take2(Branch::Boot4, release.0, oldest.0);
-            return Self::end_by(Effect::Exit, out);
+        if !self.edition.can_use_map_of(release, min_release) {
+            out.path.take2(Branch::Boot4, release.0, min_release.0);
+            return Self::end_process(Effect::Exit, out);
         }
         let new_rank = self.seat();
         if new_rank.is_none() && self.rank.is_some() && self.has_ever_joined {
             out.path.take1(Branch::Boot5a, self.rank);
-            return Self::end_by(Effect::Exit, out);
+            return Self::end_process(Effect::Exit, out);
         }
         if new_rank.is_none() && self.rank.is_some() {
-            self.ping(now, &PingCall::Clear, out)?;
+            self.dispatch_ping(now, &PingCall::Clear, out)?;
         }
         if let Some(member) = new_rank.and_then(|rank| self.monmap.members.get(rank.index()))
             && self.edition.starts_again(self.settings.protocols, member.protocols)
@@ -425,7 +425,7 @@ impl Monitor {
             self.settings.protocols = member.protocols;
             self.store.monmap = Arc::clone(&self.monmap);
             Self::persist(Write::Monmap(self.monmap.epoch), out);
-            return Self::end_by(Effect::StartAgain, out);
+            return Self::end_process(Effect::StartAgain, out);
         }
         if new_rank != self.rank {
             out.path.take2(Branch::Boot5c, self.rank, new_rank);
@@ -435,23 +435,23 @@ impl Monitor {
             }
             self.rank = new_rank;
             out.effects.push(Effect::SpeakAs(new_rank));
-            self.ping(now, &PingCall::RankChanged(new_rank), out)?;
+            self.dispatch_ping(now, &PingCall::RankChanged(new_rank), out)?;
         }
         out.path.take(Branch::Boot6);
         self.state = State::Probing;
         self.reset(now, out);
-        self.say_who_may_lead(now, false, out)?;
+        self.update_disallowed_leaders(now, false, out)?;
         if self.monmap.len() == 1 && self.rank == Some(Rank(0)) {
             out.path.take(Branch::Boot10);
             return self.win_standalone(now, out);
         }
         out.path.take(Branch::Boot11);
-        self.arm(now, Timer::Probe, self.options.mon_probe_timeout, out);
+        self.arm_timer(now, Timer::Probe, self.options.mon_probe_timeout, out);
         out.path.take(Branch::Boot12);
         if self.monmap.has_name(self.name) {
             self.outside_quorum.insert(self.name);
         }
-        self.probe_everybody(out);
+        self.probe_peers(out);
         Ok(())
     }
 
@@ -467,9 +467,9 @@ impl Monitor {
     /// MON-RESET: leaves the quorum and restarts Paxos.
     fn reset(&mut self, now: Time, out: &mut Outcome) {
         out.path.take(Branch::MonReset1);
-        self.cancel(Timer::Probe, out);
+        self.cancel_timer(Timer::Probe, out);
         out.path.take(Branch::MonReset3);
-        self.cancel(Timer::Recovery, out);
+        self.cancel_timer(Timer::Recovery, out);
         self.leader_since = Time::ZERO;
         out.path.take1(Branch::MonReset4, self.quorum);
         if !self.quorum.is_empty() {
@@ -483,12 +483,12 @@ impl Monitor {
         self.paxos_restart(out);
     }
 
-    fn arm(&mut self, now: Time, timer: Timer, length: Span, out: &mut Outcome) {
+    fn arm_timer(&mut self, now: Time, timer: Timer, length: Span, out: &mut Outcome) {
         self.timers[timer as usize] = Some(Armed { at: now + length, length });
         out.effects.push(Effect::Arm(timer, length));
     }
 
-    fn cancel(&mut self, timer: Timer, out: &mut Outcome) {
+    fn cancel_timer(&mut self, timer: Timer, out: &mut Outcome) {
         if self.timers[timer as usize].take().is_some() {
             out.effects.push(Effect::Cancel(timer));
         }
@@ -506,12 +506,12 @@ impl Monitor {
     }
 
     /// Models a Ceph assertion: aborts the simulated process unless `condition` holds.
-    fn assert_that(holds: bool, branch: Branch, out: &mut Outcome) -> Handled {
-        if holds { Ok(()) } else { Self::end_by(Effect::Abort(branch), out) }
+    fn assert_that(condition: bool, branch: Branch, out: &mut Outcome) -> MonitorResult {
+        if condition { Ok(()) } else { Self::end_process(Effect::Abort(branch), out) }
     }
 
-    fn end_by(end: Effect, out: &mut Outcome) -> Handled {
-        out.effects.push(end);
-        Err(Ended)
+    fn end_process(effect: Effect, out: &mut Outcome) -> MonitorResult {
+        out.effects.push(effect);
+        Err(ProcessEnded)
     }
 }

@@ -3,9 +3,9 @@
 
 use std::sync::Arc;
 
-use super::Handled;
+use super::MonitorResult;
 use crate::mon::effect::{Outcome, Write};
-use crate::mon::message::{Body, Message, Paxos as Word, PaxosOp};
+use crate::mon::message::{Body, Message, Paxos as PaxosMessage, PaxosOp};
 use crate::mon::paxos::{Phase, Share, Value};
 use crate::mon::{Branch, Monitor, Rank, RankSet, Span, State, Time, Timer};
 
@@ -19,14 +19,14 @@ impl Monitor {
     pub(super) fn paxos_restart(&mut self, out: &mut Outcome) {
         out.path.take(Branch::PaxosRestart);
         self.cancel_paxos_timers(out);
-        self.forget_round();
+        self.discard_proposals();
         self.paxos.phase = Phase::Recovering;
     }
 
-    pub(super) fn leader_init(&mut self, now: Time, out: &mut Outcome) -> Handled {
+    pub(super) fn leader_init(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         out.path.take(Branch::LeaderInit1);
         self.cancel_paxos_timers(out);
-        self.forget_round();
+        self.discard_proposals();
         if self.quorum.len() == 1 {
             out.path.take1(Branch::LeaderInit2, self.quorum);
             self.become_active(out);
@@ -41,22 +41,22 @@ impl Monitor {
     pub(super) fn peon_init(&mut self, now: Time, out: &mut Outcome) {
         out.path.take(Branch::PeonInit);
         self.cancel_paxos_timers(out);
-        self.forget_round();
+        self.discard_proposals();
         self.paxos.phase = Phase::Recovering;
         self.paxos.lease_expire = Time::ZERO;
-        self.arm(now, Timer::LeaseTimeout, self.lease_patience(), out);
+        self.arm_timer(now, Timer::LeaseTimeout, self.lease_timeout_span(), out);
     }
 
     /// Discards the in-flight value and the queued proposals. Requests from this monitor's own clients wait for the
     /// next quorum. Forwarded requests are dropped, because the peons resend them.
-    fn forget_round(&mut self) {
+    fn discard_proposals(&mut self) {
         self.paxos.new_value = None;
         self.paxos.proposals.clear();
-        self.waiting.extend(self.under_way.drain(..).filter(|one| one.by.is_none()).map(|one| one.request));
+        self.waiting.extend(self.under_way.drain(..).filter(|entry| entry.by.is_none()).map(|entry| entry.request));
     }
 
     /// MON-WAITWRITE: completes the commit that is being written, and any further write that this starts.
-    pub(super) fn wait_for_write(&mut self, now: Time, out: &mut Outcome) -> Handled {
+    pub(super) fn wait_for_write(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         while self.paxos.phase.is_writing() {
             out.path.take(Branch::MonWaitWrite);
             self.commit_finish(now, out)?;
@@ -65,35 +65,41 @@ impl Monitor {
     }
 
     /// PAXOS-GATE: checks a Paxos message's epoch and sender, then passes it to its handler.
-    pub(super) fn dispatch_paxos(&mut self, now: Time, m: &Message, word: &Word, out: &mut Outcome) -> Handled {
+    pub(super) fn dispatch_paxos(
+        &mut self,
+        now: Time,
+        envelope: &Message,
+        message: &PaxosMessage,
+        out: &mut Outcome,
+    ) -> MonitorResult {
         if self.state == State::Synchronizing {
             out.path.take(Branch::PaxosGate5);
             return Ok(());
         }
-        let mine = self.elector.epoch();
-        if word.epoch > mine {
-            out.path.take2(Branch::PaxosGate1, word.epoch, mine);
+        let own_epoch = self.elector.epoch();
+        if message.epoch > own_epoch {
+            out.path.take2(Branch::PaxosGate1, message.epoch, own_epoch);
             return self.bootstrap(now, out);
         }
-        if word.epoch < mine {
-            out.path.take2(Branch::PaxosGate2, word.epoch, mine);
+        if message.epoch < own_epoch {
+            out.path.take2(Branch::PaxosGate2, message.epoch, own_epoch);
             return Ok(());
         }
         if !self.state.in_quorum() {
             out.path.take(Branch::PaxosGate3);
             return Ok(());
         }
-        out.path.take2(Branch::PaxosGate4, m.source, self.leader);
-        Self::assert_that(self.state == State::Leader || m.source == self.leader, Branch::PaxosGate4, out)?;
+        out.path.take2(Branch::PaxosGate4, envelope.source, self.leader);
+        Self::assert_that(self.state == State::Leader || envelope.source == self.leader, Branch::PaxosGate4, out)?;
         // A sender in the quorum's epoch always has a rank.
-        let Some(from) = m.source else { return Ok(()) };
-        match &word.op {
-            PaxosOp::Collect => self.handle_collect(now, from, word, out)?,
-            PaxosOp::Last { .. } => self.handle_last(now, from, word, out)?,
-            PaxosOp::Begin { value } => self.handle_begin(from, word, value, out)?,
-            PaxosOp::Accept => self.handle_accept(from, word, out)?,
-            PaxosOp::Commit => self.handle_commit(now, word, out)?,
-            PaxosOp::Lease { until, clock } => self.handle_lease(now, from, word, (*until, *clock), out)?,
+        let Some(from) = envelope.source else { return Ok(()) };
+        match &message.op {
+            PaxosOp::Collect => self.handle_collect(now, from, message, out)?,
+            PaxosOp::Last { .. } => self.handle_last(now, from, message, out)?,
+            PaxosOp::Begin { value } => self.handle_begin(from, message, value, out)?,
+            PaxosOp::Accept => self.handle_accept(from, message, out)?,
+            PaxosOp::Commit => self.handle_commit(now, message, out)?,
+            PaxosOp::Lease { until, clock } => self.handle_lease(now, from, message, (*until, *clock), out)?,
             PaxosOp::LeaseAck => self.handle_lease_ack(from, out),
         }
         Ok(())
@@ -101,27 +107,27 @@ impl Monitor {
 
     // -- Timeouts
 
-    pub(super) fn collect_timeout(&mut self, now: Time, out: &mut Outcome) -> Handled {
+    pub(super) fn collect_timeout(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         out.path.take2(Branch::CollectTimeout, self.paxos.num_last, self.quorum);
         Self::assert_that(self.state == State::Leader, Branch::CollectTimeout, out)?;
         self.bootstrap(now, out)
     }
 
-    pub(super) fn accept_timeout(&mut self, now: Time, out: &mut Outcome) -> Handled {
+    pub(super) fn accept_timeout(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         out.path.take2(Branch::AcceptTimeout, self.paxos.accepted, self.quorum);
         let busy = self.paxos.phase.is_updating() || self.paxos.phase.is_writing();
         Self::assert_that(self.state == State::Leader && busy, Branch::AcceptTimeout, out)?;
         self.bootstrap(now, out)
     }
 
-    pub(super) fn lease_ack_timeout(&mut self, now: Time, out: &mut Outcome) -> Handled {
+    pub(super) fn lease_ack_timeout(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         out.path.take2(Branch::LeaseAckTimeout, self.paxos.acked_lease, self.quorum);
-        let grants = self.state == State::Leader && self.paxos.phase == Phase::Active;
-        Self::assert_that(grants, Branch::LeaseAckTimeout, out)?;
+        let is_active_leader = self.state == State::Leader && self.paxos.phase == Phase::Active;
+        Self::assert_that(is_active_leader, Branch::LeaseAckTimeout, out)?;
         self.bootstrap(now, out)
     }
 
-    pub(super) fn lease_timeout(&mut self, now: Time, out: &mut Outcome) -> Handled {
+    pub(super) fn lease_timeout(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         out.path.take1(Branch::LeaseTimeout, self.leader);
         Self::assert_that(self.state == State::Peon, Branch::LeaseTimeout, out)?;
         self.bootstrap(now, out)
@@ -132,7 +138,7 @@ impl Monitor {
     /// MON-MONMAP: adopts a newly committed monmap, if there is one, and bootstraps.
     ///
     /// Returns whether the monitor bootstrapped, in which case the caller must abandon the round.
-    pub(super) fn refresh(&mut self, now: Time, out: &mut Outcome) -> Handled<bool> {
+    pub(super) fn refresh(&mut self, now: Time, out: &mut Outcome) -> MonitorResult<bool> {
         let Some(latest) = self.store.paxos.latest_map() else {
             return Ok(false);
         };
@@ -140,13 +146,13 @@ impl Monitor {
             return Ok(false);
         }
         out.path.take2(Branch::MonMonmap, latest.epoch, self.monmap.epoch);
-        self.take_latest_map(now, out)?;
+        self.adopt_latest_map(now, out)?;
         self.bootstrap(now, out)?;
         Ok(true)
     }
 
     /// Adopts the latest committed monmap, if it is newer than the current one.
-    pub(super) fn take_latest_map(&mut self, now: Time, out: &mut Outcome) -> Handled {
+    pub(super) fn adopt_latest_map(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         if let Some(latest) = self.store.paxos.latest_map()
             && latest.epoch > self.monmap.epoch
         {
@@ -178,13 +184,13 @@ impl Monitor {
     }
 
     /// STORE: stores committed versions from a peer, and returns whether any were applied.
-    pub(super) fn store_share(&mut self, share: &Share, out: &mut Outcome) -> bool {
-        let last = self.store.paxos.last_committed;
+    pub(super) fn store_state(&mut self, share: &Share, out: &mut Outcome) -> bool {
+        let last_committed = self.store.paxos.last_committed;
         let changed = self.store.paxos.apply(share);
-        if share.from > last + 1 {
-            out.path.take2(Branch::StoreGap, share.from, last);
+        if share.from > last_committed + 1 {
+            out.path.take2(Branch::StoreGap, share.from, last_committed);
         } else if !changed {
-            out.path.take2(Branch::StoreOld, share.to, last);
+            out.path.take2(Branch::StoreOld, share.to, last_committed);
         }
         if changed {
             out.path.take2(Branch::StoreApply, share.from, share.to);
@@ -202,34 +208,41 @@ impl Monitor {
         members
     }
 
-    pub(super) fn lease_patience(&self) -> Span {
+    pub(super) fn lease_timeout_span(&self) -> Span {
         self.options.mon_lease.times_milli(self.options.mon_lease_ack_timeout_factor)
     }
 
-    pub(super) fn accept_patience(&self) -> Span {
+    pub(super) fn accept_timeout_span(&self) -> Span {
         self.options.mon_lease.times_milli(self.options.mon_accept_timeout_factor)
     }
 
-    pub(super) fn say(&self, to: Rank, op: PaxosOp, pn: u64, out: &mut Outcome) {
-        self.say_with(to, op, pn, None, out);
+    pub(super) fn send_paxos(&self, to: Rank, op: PaxosOp, pn: u64, out: &mut Outcome) {
+        self.send_paxos_with_versions(to, op, pn, None, out);
     }
 
-    pub(super) fn say_with(&self, to: Rank, op: PaxosOp, pn: u64, share: Option<Share>, out: &mut Outcome) {
-        let paxos = &self.store.paxos;
-        let word = Word {
+    pub(super) fn send_paxos_with_versions(
+        &self,
+        to: Rank,
+        op: PaxosOp,
+        pn: u64,
+        share: Option<Share>,
+        out: &mut Outcome,
+    ) {
+        let store = &self.store.paxos;
+        let message = PaxosMessage {
             op,
             epoch: self.elector.epoch(),
-            first_committed: paxos.first_committed,
-            last_committed: paxos.last_committed,
+            first_committed: store.first_committed,
+            last_committed: store.last_committed,
             pn,
             share: share.map(Box::new),
         };
-        self.send(to, Body::Paxos(word), out);
+        self.send(to, Body::Paxos(message), out);
     }
 
     pub(super) fn cancel_paxos_timers(&mut self, out: &mut Outcome) {
         for timer in PAXOS_TIMERS {
-            self.cancel(timer, out);
+            self.cancel_timer(timer, out);
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::{Effect, Handled};
+use super::{Effect, MonitorResult};
 use crate::mon::effect::Outcome;
 use crate::mon::elector::modern::PingCall;
 use crate::mon::message::{Body, Message, Probe, ProbeOp};
@@ -10,24 +10,24 @@ use crate::mon::paxos::sync::Extent;
 use crate::mon::{Addr, Branch, Monitor, Name, RankSet, Release, State, Time, Timer};
 
 /// An outgoing probe. As in Ceph, `first_committed` is left at 0.
-const ASK: ProbeOp = ProbeOp::Probe { first_committed: 0 };
+const PROBE_REQUEST: ProbeOp = ProbeOp::Probe { first_committed: 0 };
 
 impl Monitor {
     /// BOOT-13: probes every other monitor in the monmap, then the extra probe peers.
-    pub(super) fn probe_everybody(&self, out: &mut Outcome) {
+    pub(super) fn probe_peers(&self, out: &mut Outcome) {
         let others = self.monmap.others(self.rank);
         out.path.take1(Branch::Boot13, others);
         for to in others.iter() {
-            self.send(to, self.probe(ASK), out);
+            self.send(to, self.probe_message(PROBE_REQUEST), out);
         }
         for addr in self.extra_probe_peers.iter() {
             if addr != self.addr {
-                out.effects.push(Effect::Send { to: addr, body: self.probe(ASK) });
+                out.effects.push(Effect::Send { to: addr, body: self.probe_message(PROBE_REQUEST) });
             }
         }
     }
 
-    fn probe(&self, op: ProbeOp) -> Body {
+    fn probe_message(&self, op: ProbeOp) -> Body {
         Body::Probe(Probe {
             fsid: self.monmap.fsid,
             name: self.name,
@@ -38,14 +38,22 @@ impl Monitor {
     }
 
     /// HANDLE-PROBE: dispatches a probe message, regardless of the monitor's state.
-    pub(super) fn handle_probe(&mut self, now: Time, m: &Message, probe: &Probe, out: &mut Outcome) -> Handled {
+    pub(super) fn handle_probe(
+        &mut self,
+        now: Time,
+        message: &Message,
+        probe: &Probe,
+        out: &mut Outcome,
+    ) -> MonitorResult {
         if probe.fsid != self.monmap.fsid {
             out.path.take(Branch::ProbeFsid);
             return Ok(());
         }
         match &probe.op {
-            ProbeOp::Probe { first_committed } => self.handle_probe_probe(now, m, probe.release, *first_committed, out),
-            ProbeOp::Reply { .. } => self.handle_probe_reply(now, m.addr, probe, out),
+            ProbeOp::Probe { first_committed } => {
+                self.handle_probe_probe(now, message, probe.release, *first_committed, out)
+            }
+            ProbeOp::Reply { .. } => self.handle_probe_reply(now, message.addr, probe, out),
             ProbeOp::MissingFeatures => {
                 // Ceph only logs this reply, and keeps probing.
                 out.path.take(Branch::ProbeMissing);
@@ -59,21 +67,21 @@ impl Monitor {
     fn handle_probe_probe(
         &mut self,
         now: Time,
-        m: &Message,
+        message: &Message,
         release: Release,
-        their_first: u64,
+        peer_first: u64,
         out: &mut Outcome,
-    ) -> Handled {
-        let lacks_feature = self.required.con & !m.con_features != 0;
+    ) -> MonitorResult {
+        let lacks_feature = self.required.con & !message.con_features != 0;
         if lacks_feature || release < self.monmap.rules.min_release {
-            out.path.take3(Branch::Probe1, m.con_features, self.required.con, release.0);
-            out.effects.push(Effect::Send { to: m.addr, body: self.probe(ProbeOp::MissingFeatures) });
+            out.path.take3(Branch::Probe1, message.con_features, self.required.con, release.0);
+            out.effects.push(Effect::Send { to: message.addr, body: self.probe_message(ProbeOp::MissingFeatures) });
             return Ok(());
         }
         out.path.take(Branch::Probe2);
-        let last = self.store.paxos.last_committed;
-        if !self.state.is_searching() && last + 1 < their_first {
-            out.path.take2(Branch::Probe3, last, their_first);
+        let own_last = self.store.paxos.last_committed;
+        if !self.state.is_searching() && own_last + 1 < peer_first {
+            out.path.take2(Branch::Probe3, own_last, peer_first);
             return self.bootstrap(now, out);
         }
         out.path.take1(Branch::Probe4, self.quorum);
@@ -82,20 +90,20 @@ impl Monitor {
             leader: self.leader,
             monmap: Arc::clone(&self.monmap),
             first_committed: self.store.paxos.first_committed,
-            last_committed: last,
+            last_committed: own_last,
         };
-        out.effects.push(Effect::Send { to: m.addr, body: self.probe(reply) });
-        let Some(peer) = self.monmap.rank_of_addr(m.addr) else {
+        out.effects.push(Effect::Send { to: message.addr, body: self.probe_message(reply) });
+        let Some(peer) = self.monmap.rank_of_addr(message.addr) else {
             out.path.take(Branch::Probe5);
-            self.extra_probe_peers.insert(m.addr);
+            self.extra_probe_peers.insert(message.addr);
             return Ok(());
         };
-        self.ping(now, &PingCall::Begin(peer), out)
+        self.dispatch_ping(now, &PingCall::Begin(peer), out)
     }
 
     /// HANDLE-PROBE-REPLY: compares a peer's monmap, versions and quorum with this monitor's, and takes the next step
     /// toward a quorum.
-    fn handle_probe_reply(&mut self, now: Time, from: Addr, probe: &Probe, out: &mut Outcome) -> Handled {
+    fn handle_probe_reply(&mut self, now: Time, from: Addr, probe: &Probe, out: &mut Outcome) -> MonitorResult {
         let ProbeOp::Reply { quorum, leader, monmap, first_committed, last_committed } = &probe.op else {
             return Ok(());
         };
@@ -103,54 +111,54 @@ impl Monitor {
             out.path.take(Branch::Reply1);
             return Ok(());
         }
-        let newer = monmap.epoch > self.monmap.epoch || !self.has_ever_joined;
-        if probe.has_ever_joined && newer && **monmap != *self.monmap {
+        let is_newer = monmap.epoch > self.monmap.epoch || !self.has_ever_joined;
+        if probe.has_ever_joined && is_newer && **monmap != *self.monmap {
             out.path.take2(Branch::Reply2, monmap.epoch, self.monmap.epoch);
-            let next = monmap.epoch == self.monmap.epoch + 1 && self.has_ever_joined;
-            let removed = next.then_some(monmap.rules.removed);
+            let is_next_epoch = monmap.epoch == self.monmap.epoch + 1 && self.has_ever_joined;
+            let removed = is_next_epoch.then_some(monmap.rules.removed);
             self.adopt_map(now, Arc::clone(monmap), (removed, false), out)?;
             return self.bootstrap(now, out);
         }
-        if self.monmap.epoch == 0 && self.learn(from, probe, out) {
+        if self.monmap.epoch == 0 && self.learn_peer_identity(from, probe, out) {
             return self.bootstrap(now, out);
         }
         if self.state != State::Probing {
             out.path.take(Branch::Reply5);
             return Ok(());
         }
-        if let Some(extent) = self.lag_behind(*first_committed, *last_committed, out) {
-            self.cancel(Timer::Probe, out);
+        if let Some(extent) = self.required_sync(*first_committed, *last_committed, out) {
+            self.cancel_timer(Timer::Probe, out);
             return self.sync_start(now, from, extent, out);
         }
         if quorum.is_empty() {
-            return self.count_alive(now, probe.name, out);
+            return self.add_outside_quorum(now, probe.name, out);
         }
-        let seat = self.monmap.members.iter().find(|member| member.name == self.name);
-        if seat.is_some_and(|seat| seat.addr != Addr::BLANK) && self.stands_as_listed() {
+        let member = self.monmap.members.iter().find(|member| member.name == self.name);
+        if member.is_some_and(|member| member.addr != Addr::BLANK) && self.site_matches_monmap() {
             out.path.take1(Branch::Reply10a, *quorum);
             return self.start_election(now, out);
         }
         out.path.take1(Branch::Reply10b, *quorum);
         // The peer's ranks are valid here, because a monitor that has never joined adopts the peer's map (REPLY-2).
-        if let Some(addr) = self.edition.asked_to_join(*quorum, *leader).and_then(|asked| self.monmap.addr(asked)) {
+        if let Some(addr) = self.edition.asked_to_join(*quorum, *leader).and_then(|target| self.monmap.addr(target)) {
             self.ask_to_join(addr, out);
         }
         Ok(())
     }
 
     /// REPLY-3 and 4: fills in a peer's missing name or address in the seed monmap. Returns whether to bootstrap again.
-    fn learn(&mut self, from: Addr, probe: &Probe, out: &mut Outcome) -> bool {
+    fn learn_peer_identity(&mut self, from: Addr, probe: &Probe, out: &mut Outcome) -> bool {
         let mut map = (*self.monmap).clone();
-        if let Some(seat) = map.members.iter_mut().find(|m| m.addr == from && m.name.is_placeholder()) {
+        if let Some(member) = map.members.iter_mut().find(|m| m.addr == from && m.name.is_placeholder()) {
             out.path.take1(Branch::Reply3, probe.name.0);
-            seat.name = probe.name;
+            member.name = probe.name;
             map.sort(self.edition);
             self.monmap = Arc::new(map);
             return self.state == State::Electing;
         }
-        if let Some(seat) = map.members.iter_mut().find(|m| m.name == probe.name && m.addr == Addr::BLANK) {
+        if let Some(member) = map.members.iter_mut().find(|m| m.name == probe.name && m.addr == Addr::BLANK) {
             out.path.take1(Branch::Reply4, probe.name.0);
-            seat.addr = from;
+            member.addr = from;
             map.sort(self.edition);
             self.monmap = Arc::new(map);
             return true;
@@ -159,25 +167,25 @@ impl Monitor {
     }
 
     /// REPLY-6 to 8: returns the kind of sync needed to catch up with the peer before an election, if any.
-    fn lag_behind(&self, first: u64, last: u64, out: &mut Outcome) -> Option<Extent> {
-        if last < self.sync_floor {
-            out.path.take2(Branch::Reply6, last, self.sync_floor);
+    fn required_sync(&self, peer_first: u64, peer_last: u64, out: &mut Outcome) -> Option<Extent> {
+        if peer_last < self.sync_floor {
+            out.path.take2(Branch::Reply6, peer_last, self.sync_floor);
             return None;
         }
-        let (mine, drift) = (self.store.paxos.last_committed, self.options.paxos_max_join_drift);
-        if mine < first && first > 1 {
-            out.path.take2(Branch::Reply7, mine, first);
+        let (own_last, max_drift) = (self.store.paxos.last_committed, self.options.paxos_max_join_drift);
+        if own_last < peer_first && peer_first > 1 {
+            out.path.take2(Branch::Reply7, own_last, peer_first);
             return Some(Extent::Full);
         }
-        if mine + drift < last {
-            out.path.take3(Branch::Reply8, mine, last, drift);
+        if own_last + max_drift < peer_last {
+            out.path.take3(Branch::Reply8, own_last, peer_last, max_drift);
             return Some(Extent::Recent);
         }
         None
     }
 
     /// REPLY-11: counts a peer that is out of quorum, and calls an election once a majority is known to be alive.
-    fn count_alive(&mut self, now: Time, name: Name, out: &mut Outcome) -> Handled {
+    fn add_outside_quorum(&mut self, now: Time, name: Name, out: &mut Outcome) -> MonitorResult {
         if !self.monmap.has_name(name) {
             out.path.take(Branch::Reply11a);
             return Ok(());

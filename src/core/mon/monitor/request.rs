@@ -1,7 +1,7 @@
 //! Routing of client commands and join requests. The leader executes them, a peon forwards them, and a monitor that is
 //! out of quorum queues them.
 
-use super::{Effect, Forwarder, Handled, UnderWay};
+use super::{Effect, Forwarder, MonitorResult, UnderWay};
 use crate::mon::effect::Outcome;
 use crate::mon::message::{Body, Forward, Request};
 use crate::mon::paxos::Value;
@@ -9,9 +9,9 @@ use crate::mon::{Addr, Branch, Monitor, State, Time};
 
 impl Monitor {
     /// Handles a request from one of this monitor's clients, or from a joining monitor.
-    pub(super) fn handle_request(&mut self, now: Time, request: Request, out: &mut Outcome) -> Handled {
+    pub(super) fn handle_request(&mut self, now: Time, request: Request, out: &mut Outcome) -> MonitorResult {
         match (self.state, self.leader) {
-            (State::Leader, _) => self.carry_out_request(now, request, None, out),
+            (State::Leader, _) => self.execute_request(now, request, None, out),
             (State::Peon, _) if self.is_blocked_by_skew(now) && !matches!(request, Request::Join { .. }) => {
                 self.waiting.push(request);
                 Ok(())
@@ -38,26 +38,32 @@ impl Monitor {
     }
 
     /// Handles a command forwarded by a peon. A former leader drops it, and the peon resends it after the election.
-    pub(super) fn handle_forward(&mut self, now: Time, from: Addr, forward: Forward, out: &mut Outcome) -> Handled {
+    pub(super) fn handle_forward(
+        &mut self,
+        now: Time,
+        from: Addr,
+        forward: Forward,
+        out: &mut Outcome,
+    ) -> MonitorResult {
         if self.state != State::Leader {
             out.path.take(Branch::RequestStray);
             return Ok(());
         }
-        let by = (from, forward.tid);
-        if self.under_way.iter().any(|one| one.by == Some(by)) {
+        let forwarder = (from, forward.tid);
+        if self.under_way.iter().any(|entry| entry.by == Some(forwarder)) {
             return Ok(());
         }
-        self.carry_out_request(now, forward.request, Some(by), out)
+        self.execute_request(now, forward.request, Some(forwarder), out)
     }
 
     /// Handles the leader's reply that a forwarded command, or one of its commits, has completed.
     pub(super) fn handle_route(&mut self, tid: u64, out: &mut Outcome) {
         out.path.take1(Branch::RequestRoute, tid);
-        self.routed.retain_mut(|forward| forward.tid != tid || advance(&mut forward.request));
+        self.routed.retain_mut(|forward| forward.tid != tid || advance_request(&mut forward.request));
     }
 
     /// FINISH-ELECTION-5: resends unanswered commands to the new leader, or executes them if this monitor now leads.
-    pub(super) fn resend_routed(&mut self, now: Time, out: &mut Outcome) -> Handled {
+    pub(super) fn resend_routed(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         if self.routed.is_empty() {
             return Ok(());
         }
@@ -75,22 +81,22 @@ impl Monitor {
     }
 
     /// Replies to the request, if any, that was waiting for `value` to be committed.
-    pub(super) fn answer(&mut self, value: &Value, out: &mut Outcome) {
-        let Some(place) = self.under_way.iter().position(|one| one.value == *value) else {
+    pub(super) fn reply_on_commit(&mut self, value: &Value, out: &mut Outcome) {
+        let Some(index) = self.under_way.iter().position(|entry| entry.value == *value) else {
             return;
         };
-        let one = &mut self.under_way[place];
-        let by = one.by;
-        if !advance(&mut one.request) {
-            self.under_way.remove(place);
-        } else if let Request::Commit { first, .. } = one.request {
-            one.value = Value::Plain(first);
+        let entry = &mut self.under_way[index];
+        let forwarder = entry.by;
+        if !advance_request(&mut entry.request) {
+            self.under_way.remove(index);
+        } else if let Request::Commit { first, .. } = entry.request {
+            entry.value = Value::Plain(first);
         }
-        Self::route(by, out);
+        Self::send_reply(forwarder, out);
     }
 
-    fn route(by: Option<Forwarder>, out: &mut Outcome) {
-        if let Some((to, tid)) = by {
+    fn send_reply(forwarder: Option<Forwarder>, out: &mut Outcome) {
+        if let Some((to, tid)) = forwarder {
             out.effects.push(Effect::Send { to, body: Body::Route(tid) });
         }
     }
@@ -102,28 +108,34 @@ impl Monitor {
     }
 
     /// Executes a request on the leader. A request that needs no commit is answered immediately.
-    fn carry_out_request(&mut self, now: Time, request: Request, by: Option<Forwarder>, out: &mut Outcome) -> Handled {
+    fn execute_request(
+        &mut self,
+        now: Time,
+        request: Request,
+        forwarder: Option<Forwarder>,
+        out: &mut Outcome,
+    ) -> MonitorResult {
         let value = if let Request::Commit { first, count } = request {
             out.path.take1(Branch::RequestCommit, count);
             self.paxos.proposals.extend((0..count).map(|i| Value::Plain(first.wrapping_add(i))));
             Value::Plain(first)
         } else {
-            let Some(map) = self.changed_map(request, out) else {
-                Self::route(by, out);
+            let Some(map) = self.prepare_map(request, out) else {
+                Self::send_reply(forwarder, out);
                 return Ok(());
             };
             self.queue_map(map)
         };
         // A join needs no reply.
         if !matches!(request, Request::Join { .. }) {
-            self.under_way.push(UnderWay { request, value, by });
+            self.under_way.push(UnderWay { request, value, by: forwarder });
         }
         self.propose_next(now, out)
     }
 }
 
 /// Marks one of a request's commits as complete, and returns whether any remain.
-const fn advance(request: &mut Request) -> bool {
+const fn advance_request(request: &mut Request) -> bool {
     match request {
         Request::Commit { first, count } if *count > 1 => {
             *first = first.wrapping_add(1);

@@ -5,16 +5,16 @@
 //! site has recovered its data after `mon_stretch_recovery_min_wait`. The tiebreaker's site has no OSDs, so it is never
 //! marked down.
 
-use super::Handled;
+use super::MonitorResult;
 use crate::mon::effect::Outcome;
-use crate::mon::elector::Call;
+use crate::mon::elector::ElectorCall;
 use crate::mon::monmap::{DeadSites, NameSet};
 use crate::mon::{Branch, Monitor, State, Time, Timer};
 
 impl Monitor {
     /// C4: passes the monmap's disallowed leaders to the elector. If they changed and `may_elect` is set, the elector
     /// starts an election directly, bypassing START-ELECTION.
-    pub(super) fn say_who_may_lead(&mut self, now: Time, may_elect: bool, out: &mut Outcome) -> Handled {
+    pub(super) fn update_disallowed_leaders(&mut self, now: Time, may_elect: bool, out: &mut Outcome) -> MonitorResult {
         let disallowed = self.monmap.disallowed_leaders();
         let Some(owner) = self.elector.modern_mut() else {
             return Ok(());
@@ -23,29 +23,29 @@ impl Monitor {
         out.path.take2(Branch::C4, disallowed, changed);
         if changed && may_elect {
             out.path.take1(Branch::C4Start, disallowed);
-            return self.elect(now, &Call::Start, out);
+            return self.call_elector(now, &ElectorCall::Start, out);
         }
         Ok(())
     }
 
     /// C5: after an election, checks for failed or restored sites if this monitor leads a stretch cluster.
-    pub(super) fn stretch_work(&mut self, now: Time, out: &mut Outcome) -> Handled {
+    pub(super) fn check_stretch_sites(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         if self.monmap.rules.tiebreaker.is_none() || self.state != State::Leader {
             self.wants_degraded = false;
             return Ok(());
         }
         let dead = self.monmap.dead_sites(self.quorum);
-        let before = std::mem::replace(&mut self.dead_sites, dead);
+        let previous = std::mem::replace(&mut self.dead_sites, dead);
         out.path.take2(Branch::C5, self.quorum, self.monmap.ranks_of(dead.mons));
         // Retry if an election interrupted the switch to degraded mode, as Ceph's wait-for-writeable callback does.
-        self.wants_degraded |= dead != before && dead.len() >= before.len();
+        self.wants_degraded |= dead != previous && dead.len() >= previous.len();
         if self.wants_degraded {
             self.degrade_stretch(now, dead, out)?;
         }
         // With no dead sites, all OSDs are up, which exceeds any recovery ratio below 1.
-        let enough = self.options.mon_stretch_cluster_recovery_ratio < 1_000;
-        if dead.is_empty() && self.is_degraded() && enough {
-            self.arm(now, Timer::Recovery, self.options.mon_stretch_recovery_min_wait, out);
+        let enough_osds_up = self.options.mon_stretch_cluster_recovery_ratio < 1_000;
+        if dead.is_empty() && self.is_degraded() && enough_osds_up {
+            self.arm_timer(now, Timer::Recovery, self.options.mon_stretch_recovery_min_wait, out);
         }
         Ok(())
     }
@@ -55,27 +55,27 @@ impl Monitor {
     }
 
     /// Proposes marking the dead data sites' monitors down, unless the cluster is already degraded.
-    fn degrade_stretch(&mut self, now: Time, dead: DeadSites, out: &mut Outcome) -> Handled {
-        let lost = self.monmap.at_data_sites(dead.mons);
-        if self.is_degraded() || lost.is_empty() {
+    fn degrade_stretch(&mut self, now: Time, dead: DeadSites, out: &mut Outcome) -> MonitorResult {
+        let dead_mons = self.monmap.at_data_sites(dead.mons);
+        if self.is_degraded() || dead_mons.is_empty() {
             self.wants_degraded = false;
             return Ok(());
         }
-        out.path.take1(Branch::C5Degrade, self.monmap.ranks_of(lost));
-        self.mark_down(now, lost, out)
+        out.path.take1(Branch::C5Degrade, self.monmap.ranks_of(dead_mons));
+        self.propose_marked_down(now, dead_mons, out)
     }
 
     /// Proposes leaving degraded mode, once the restored sites are assumed to have recovered their data.
-    pub(super) fn recover_stretch(&mut self, now: Time, out: &mut Outcome) -> Handled {
-        let is_over = self.monmap.rules.tiebreaker.is_none();
-        if self.state != State::Leader || !self.dead_sites.is_empty() || is_over {
+    pub(super) fn recover_stretch(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
+        let is_stretch_disabled = self.monmap.rules.tiebreaker.is_none();
+        if self.state != State::Leader || !self.dead_sites.is_empty() || is_stretch_disabled {
             return Ok(());
         }
         out.path.take1(Branch::C5Recover, self.monmap.ranks_of(self.monmap.rules.marked_down));
-        self.mark_down(now, NameSet::EMPTY, out)
+        self.propose_marked_down(now, NameSet::EMPTY, out)
     }
 
-    fn mark_down(&mut self, now: Time, mons: NameSet, out: &mut Outcome) -> Handled {
+    fn propose_marked_down(&mut self, now: Time, mons: NameSet, out: &mut Outcome) -> MonitorResult {
         let mut map = self.next_map(&self.newest_map(), |_| false);
         map.rules.marked_down = mons;
         self.queue_map(map);

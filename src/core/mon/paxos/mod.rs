@@ -56,22 +56,22 @@ pub struct Share {
 
 impl Share {
     /// Appends the versions in `next`, which must directly follow these.
-    pub fn extend(&mut self, more: &Self) {
-        self.to = more.to;
-        self.first_committed = self.first_committed.max(more.first_committed);
-        self.maps.extend(more.maps.iter().cloned());
+    pub fn extend(&mut self, next: &Self) {
+        self.to = next.to;
+        self.first_committed = self.first_committed.max(next.first_committed);
+        self.maps.extend(next.maps.iter().cloned());
     }
 }
 
 impl PaxosStore {
     /// Returns the committed versions after `peer_last`, or `None` if there are none.
-    pub fn share_beyond(&self, last: u64) -> Option<Share> {
-        self.share_between(last, self.last_committed)
+    pub fn share_beyond(&self, peer_last: u64) -> Option<Share> {
+        self.share_between(peer_last, self.last_committed)
     }
 
-    pub fn share_between(&self, last: u64, to: u64) -> Option<Share> {
-        let maps = || self.maps.iter().filter(|(v, _)| *v > last && *v <= to).cloned().collect();
-        (last < to).then(|| Share { from: last + 1, to, maps: maps(), first_committed: self.first_committed })
+    pub fn share_between(&self, peer_last: u64, to: u64) -> Option<Share> {
+        let maps = || self.maps.iter().filter(|(version, _)| *version > peer_last && *version <= to).cloned().collect();
+        (peer_last < to).then(|| Share { from: peer_last + 1, to, maps: maps(), first_committed: self.first_committed })
     }
 
     /// STORE: appends the new versions in `share`, unless that would leave a gap. Returns whether the store changed.
@@ -84,7 +84,7 @@ impl PaxosStore {
         self.maps.extend(share.maps.iter().filter(|(version, _)| *version > self.last_committed).cloned());
         self.last_committed = share.to;
         self.first_committed = self.first_committed.max(share.first_committed).max(1);
-        self.drop_obsolete();
+        self.clear_stale_accepted();
         true
     }
 
@@ -96,7 +96,7 @@ impl PaxosStore {
             Value::Trim(first) => self.first_committed = self.first_committed.max(*first),
         }
         self.first_committed = self.first_committed.max(1);
-        self.drop_obsolete();
+        self.clear_stale_accepted();
     }
 
     pub fn latest_map(&self) -> Option<&Arc<MonMap>> {
@@ -108,7 +108,7 @@ impl PaxosStore {
         self.accepted.as_ref().filter(|accepted| accepted.version == self.last_committed + 1)
     }
 
-    fn drop_obsolete(&mut self) {
+    fn clear_stale_accepted(&mut self) {
         if self.accepted.as_ref().is_some_and(|accepted| accepted.version <= self.last_committed) {
             self.accepted = None;
         }

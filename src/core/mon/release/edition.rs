@@ -35,13 +35,13 @@ impl Edition {
         match self {
             Self::Luminous => AnyElector::Luminous(luminous::Elector::new(epoch)),
             Self::Modern => {
-                let fresh = ConnectionTracker::new(
+                let tracker = ConnectionTracker::new(
                     None,
                     Real::seconds(options.mon_con_tracker_score_halflife),
                     options.mon_con_tracker_persist_interval,
                 );
                 let margin = Real::parts(options.mon_elector_ignore_propose_margin, 1_000_000);
-                let logic = modern::ElectionLogic::new(map.rules.strategy, margin, Store { epoch, scores }, fresh);
+                let logic = modern::ElectionLogic::new(map.rules.strategy, margin, Store { epoch, scores }, tracker);
                 AnyElector::Modern(Box::new(Owner::new(logic, self.release())))
             }
         }
@@ -71,13 +71,13 @@ impl Edition {
 
     /// Returns whether a monitor running `release` can use a monmap with `min_release`. A modern monitor exits on
     /// bootstrap if that release is too old to upgrade from.
-    pub const fn can_use_map_of(self, release: Release, oldest: Release) -> bool {
-        matches!(self, Self::Luminous) || release.upgrades_from(oldest)
+    pub const fn can_use_map_of(self, release: Release, min_release: Release) -> bool {
+        matches!(self, Self::Luminous) || release.upgrades_from(min_release)
     }
 
     /// Returns whether a daemon respawns because the monmap lists different protocols than it is listening on.
-    pub fn starts_again(self, reached: Protocols, listed: Protocols) -> bool {
-        matches!(self, Self::Modern) && reached != listed
+    pub fn starts_again(self, listening: Protocols, in_monmap: Protocols) -> bool {
+        matches!(self, Self::Modern) && listening != in_monmap
     }
 
     /// Returns whether a monmap of this epoch is ranked by address. Modern monmaps keep their order after epoch 0.

@@ -89,15 +89,15 @@ impl Release {
     pub const TENTACLE: Self = Self(20);
 
     /// The maximum number of releases that one upgrade can advance.
-    const UPGRADES_ACROSS: u8 = 2;
+    const MAX_UPGRADE_DISTANCE: u8 = 2;
 
     /// Parses a release name or major version. Versions that are too new map to the newest known release.
-    pub fn find(word: &str) -> Option<Self> {
+    pub fn find(text: &str) -> Option<Self> {
         let first = Self::LUMINOUS.0;
-        let place = RELEASES.iter().position(|name| *name == word);
-        let number = || word.parse().ok().and_then(|n: u8| n.checked_sub(first));
-        let place = place.or_else(|| number().map(usize::from))?;
-        Some(Self(first + place.min(RELEASES.len() - 1) as u8))
+        let index = RELEASES.iter().position(|name| *name == text);
+        let number = || text.parse().ok().and_then(|n: u8| n.checked_sub(first));
+        let index = index.or_else(|| number().map(usize::from))?;
+        Some(Self(first + index.min(RELEASES.len() - 1) as u8))
     }
 
     pub fn name(self) -> &'static str {
@@ -105,8 +105,8 @@ impl Release {
     }
 
     /// Returns whether this release can start in a cluster whose `min_mon_release` is `min_release`.
-    pub const fn upgrades_from(self, oldest: Self) -> bool {
-        oldest.0 == 0 || oldest.0 + Self::UPGRADES_ACROSS >= self.0
+    pub const fn upgrades_from(self, min_release: Self) -> bool {
+        min_release.0 == 0 || min_release.0 + Self::MAX_UPGRADE_DISTANCE >= self.0
     }
 }
 
@@ -122,14 +122,14 @@ mod tests {
 
     #[test]
     fn releases_have_names_and_numbers() {
-        for (place, name) in RELEASES.iter().enumerate() {
-            let release = Release(12 + place as u8);
+        for (index, name) in RELEASES.iter().enumerate() {
+            let release = Release(12 + index as u8);
             assert_eq!(release.name(), *name);
             assert_eq!(Release::find(name), Some(release));
             assert_eq!(Release::find(&release.0.to_string()), Some(release));
         }
-        for word in ["", "jewel", "11", "-1", "pacifi", "1000"] {
-            assert_eq!(Release::find(word), None, "{word}");
+        for text in ["", "jewel", "11", "-1", "pacifi", "1000"] {
+            assert_eq!(Release::find(text), None, "{text}");
         }
         assert_eq!(Release::find("21").map(Release::name), Some("umbrella"));
         assert_eq!(Release::find("22"), Release::find(RELEASES[RELEASES.len() - 1]));

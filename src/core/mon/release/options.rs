@@ -5,11 +5,11 @@ use crate::mon::Span;
 use crate::mon::monmap::NameSet;
 
 macro_rules! options {
-    ($( $( #[$about:meta] )* $name:ident : $type:ty = $default:expr, $unit:ident $( $idle:ident )? ; )+) => {
+    ($( $( #[$attr:meta] )* $name:ident : $type:ty = $default:expr, $unit:ident $( $idle:ident )? ; )+) => {
         /// A monitor's Ceph options. Factors are stored in thousandths. Some options have no effect on the simulation:
         /// see [`OptionInfo::idle`].
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-        pub struct Options { $( $( #[$about] )* pub $name: $type, )+ }
+        pub struct Options { $( $( #[$attr] )* pub $name: $type, )+ }
 
         impl Default for Options {
             fn default() -> Self {
@@ -23,8 +23,8 @@ macro_rules! options {
                 name: stringify!($name),
                 unit: Unit::$unit,
                 idle: !stringify!($( $idle )?).is_empty(),
-                get: |options| options.$name.number(),
-                set: |options, value| options.$name = <$type>::of_number(value),
+                get: |options| options.$name.to_raw(),
+                set: |options, value| options.$name = <$type>::from_raw(value),
             },
         )+];
     };
@@ -138,20 +138,20 @@ impl OptionInfo {
 }
 
 /// Converts an option's value to and from its raw `u64` encoding.
-trait Stored {
-    fn number(self) -> u64;
-    fn of_number(number: u64) -> Self;
+trait RawValue {
+    fn to_raw(self) -> u64;
+    fn from_raw(number: u64) -> Self;
 }
 
 macro_rules! stored {
-    ($($of:ty: $value:ident => $to:expr, $number:ident => $from:expr;)*) => {
-        $(impl Stored for $of {
-            fn number(self) -> u64 {
+    ($($type:ty: $value:ident => $to:expr, $number:ident => $from:expr;)*) => {
+        $(impl RawValue for $type {
+            fn to_raw(self) -> u64 {
                 let $value = self;
                 $to
             }
 
-            fn of_number($number: u64) -> Self {
+            fn from_raw($number: u64) -> Self {
                 $from
             }
         })*

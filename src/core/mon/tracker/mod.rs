@@ -3,16 +3,16 @@
 //! Each monitor scores its own links, and relays the newest report that it has from every other monitor. The
 //! floating-point operations are in the same order as Ceph's, so that the scores match bit for bit.
 
-mod fixed_point;
 mod netsplit;
+mod real;
 mod report;
 
 use crate::mon::{Branch, Rank, RankSet};
 use std::ops::Deref;
 use std::sync::Arc;
 
-pub use fixed_point::Real;
 pub use netsplit::{Netsplits, Pair};
+pub use real::Real;
 pub use report::ConnectionReport;
 
 /// A tracker's reports, by rank. Trackers that hold the same report share its allocation.
@@ -46,9 +46,9 @@ impl PeerReports {
     }
 
     /// Removes a rank's report, and shifts higher ranks down by one.
-    fn remove_rank(&mut self, gone: Rank) {
-        if gone.index() < self.slots.len() {
-            self.slots.remove(gone.index());
+    fn remove_rank(&mut self, removed: Rank) {
+        if removed.index() < self.slots.len() {
+            self.slots.remove(removed.index());
             self.trim();
         }
     }
@@ -102,8 +102,8 @@ impl Deref for ConnectionTracker {
 }
 
 impl From<Held> for ConnectionTracker {
-    fn from(held: Held) -> Self {
-        Self(Arc::new(held))
+    fn from(state: Held) -> Self {
+        Self(Arc::new(state))
     }
 }
 
@@ -128,13 +128,13 @@ impl ConnectionTracker {
         let Some(rank) = self.rank.filter(|_| epoch > self.epoch) else {
             return false;
         };
-        let held = Arc::make_mut(&mut self.0);
-        held.epoch = epoch;
-        held.version = 0;
-        let mine = held.own_report();
-        mine.epoch = epoch;
-        mine.version = 0;
-        held.publish(rank);
+        let state = Arc::make_mut(&mut self.0);
+        state.epoch = epoch;
+        state.version = 0;
+        let report = state.own_report_mut();
+        report.epoch = epoch;
+        report.version = 0;
+        state.publish(rank);
         true
     }
 
@@ -144,60 +144,62 @@ impl ConnectionTracker {
     }
 
     /// Records that the link to `peer` was alive for `duration`. Returns whether the scores should be persisted.
-    pub fn report_live(&mut self, peer: Option<Rank>, units: Real) -> bool {
-        self.report(peer, units, true)
+    pub fn report_live(&mut self, peer: Option<Rank>, duration: Real) -> bool {
+        self.report_connection(peer, duration, true)
     }
 
     /// Records that the link to `peer` was dead for `duration`. Returns whether the scores should be persisted.
-    pub fn report_dead(&mut self, peer: Option<Rank>, units: Real) -> bool {
-        self.report(peer, units, false)
+    pub fn report_dead(&mut self, peer: Option<Rank>, duration: Real) -> bool {
+        self.report_connection(peer, duration, false)
     }
 
-    fn report(&mut self, peer: Option<Rank>, units: Real, alive: bool) -> bool {
+    fn report_connection(&mut self, peer: Option<Rank>, duration: Real, alive: bool) -> bool {
         // Ignore this monitor's own rank, and ranks that do not fit in a `RankSet`.
         let Some(peer) = peer.filter(|peer| Some(*peer) != self.rank && peer.index() < 64) else {
             return false;
         };
-        let held = Arc::make_mut(&mut self.0);
-        let share = units.get() / (2.0 * held.half_life.get());
-        let mine = held.own_report();
-        let score = mine.score(peer).unwrap_or(Real::ONE).get();
-        let faded = score * (1.0 - share);
-        let score = if alive { (faded + share).min(1.0) } else { (faded - share).max(0.0) };
-        mine.set_score(peer, Real::of(score));
-        mine.set_alive(peer, alive);
-        held.increase_version()
+        let state = Arc::make_mut(&mut self.0);
+        let weight = duration.get() / (2.0 * state.half_life.get());
+        let report = state.own_report_mut();
+        let score = report.score(peer).unwrap_or(Real::ONE).get();
+        let decayed = score * (1.0 - weight);
+        let score = if alive { (decayed + weight).min(1.0) } else { (decayed - weight).max(0.0) };
+        report.set_score(peer, Real::of(score));
+        report.set_alive(peer, alive);
+        state.increase_version()
     }
 
     // -- Peers' reports
 
     /// D3: adopts each report in `other` that is newer than the local copy.
     pub fn receive_peer_report(&mut self, other: &Self) -> Merge {
-        let merge = self.news_in(other);
-        let RankSet(new) = RankSet(merge.replaced.0 | merge.created.0);
-        if new != 0 {
-            let held = Arc::make_mut(&mut self.0);
-            for rank in RankSet(new).iter() {
+        let merge = self.plan_merge(other);
+        let RankSet(changed) = RankSet(merge.replaced.0 | merge.created.0);
+        if changed != 0 {
+            let state = Arc::make_mut(&mut self.0);
+            for rank in RankSet(changed).iter() {
                 let report = other.peer_reports.get(rank).filter(|_| merge.replaced.contains(rank));
-                held.peer_reports.insert(rank, report.cloned().unwrap_or_default());
+                state.peer_reports.insert(rank, report.cloned().unwrap_or_default());
             }
         }
         merge
     }
 
-    fn news_in(&self, other: &Self) -> Merge {
+    fn plan_merge(&self, other: &Self) -> Merge {
         let mut merge = Merge::default();
-        for (rank, theirs) in other.peer_reports.iter() {
+        for (rank, incoming) in other.peer_reports.iter() {
             if self.rank == Some(rank) {
                 continue;
             }
-            let mine = self.peer_reports.get(rank);
-            if mine.is_some_and(|mine| Arc::ptr_eq(mine, theirs)) {
+            let existing = self.peer_reports.get(rank);
+            if existing.is_some_and(|existing| Arc::ptr_eq(existing, incoming)) {
                 continue;
             }
-            if (theirs.epoch, theirs.version) > mine.map_or((0, 0), |mine| (mine.epoch, mine.version)) {
+            if (incoming.epoch, incoming.version)
+                > existing.map_or((0, 0), |existing| (existing.epoch, existing.version))
+            {
                 merge.replaced.insert(rank);
-            } else if mine.is_none() {
+            } else if existing.is_none() {
                 merge.created.insert(rank);
             }
         }
@@ -209,17 +211,17 @@ impl ConnectionTracker {
         let Some(peer) = peer else {
             return (Real::ZERO, 0);
         };
-        let (mut total, mut live) = (0.0, 0);
+        let (mut total, mut live_count) = (0.0, 0);
         for (rank, report) in self.peer_reports.iter() {
             if rank == peer {
                 continue;
             }
             if let Some(score) = report.share(peer) {
                 total += score.get();
-                live += 1;
+                live_count += 1;
             }
         }
-        (Real::of(total), live)
+        (Real::of(total), live_count)
     }
 
     // -- Rank changes
@@ -233,35 +235,35 @@ impl ConnectionTracker {
         if rank == self.rank {
             return false;
         }
-        let held = Arc::make_mut(&mut self.0);
-        for stale in [held.rank, rank].into_iter().flatten() {
-            held.peer_reports.erase(stale);
+        let state = Arc::make_mut(&mut self.0);
+        for stale_rank in [state.rank, rank].into_iter().flatten() {
+            state.peer_reports.erase(stale_rank);
         }
-        held.set_rank(rank);
-        held.increase_version()
+        state.set_rank(rank);
+        state.increase_version()
     }
 
     /// C3: removes a rank, and shifts higher ranks down. Returns whether the scores should be persisted.
     ///
     /// # Errors
     /// Returns the id of Ceph's failed assertion if this monitor's resulting rank is not `new_rank`.
-    pub fn notify_rank_removed(&mut self, gone: Rank, now: Option<Rank>) -> Result<bool, Branch> {
-        let held = Arc::make_mut(&mut self.0);
-        held.own_report().remove_rank(gone);
-        held.peer_reports.remove_rank(gone);
-        if let Some(rank) = held.rank.filter(|rank| gone < *rank) {
-            held.set_rank(Some(Rank(rank.0 - 1)));
+    pub fn notify_rank_removed(&mut self, removed: Rank, new_rank: Option<Rank>) -> Result<bool, Branch> {
+        let state = Arc::make_mut(&mut self.0);
+        state.own_report_mut().remove_rank(removed);
+        state.peer_reports.remove_rank(removed);
+        if let Some(rank) = state.rank.filter(|rank| removed < *rank) {
+            state.set_rank(Some(Rank(rank.0 - 1)));
         }
-        if held.rank == now { Ok(held.increase_version()) } else { Err(Branch::C3) }
+        if state.rank == new_rank { Ok(state.increase_version()) } else { Err(Branch::C3) }
     }
 
     /// Like [`Self::notify_rank_removed`] since Ceph 20.2.4, which takes the rank from the monmap and asserts nothing.
-    pub(crate) fn adopt_rank_after_removal(&mut self, gone: Rank, now: Rank) -> bool {
-        let held = Arc::make_mut(&mut self.0);
-        held.own_report().remove_rank(gone);
-        held.peer_reports.remove_rank(gone);
-        held.set_rank(Some(now));
-        held.increase_version()
+    pub(crate) fn adopt_rank_after_removal(&mut self, removed: Rank, new_rank: Rank) -> bool {
+        let state = Arc::make_mut(&mut self.0);
+        state.own_report_mut().remove_rank(removed);
+        state.peer_reports.remove_rank(removed);
+        state.set_rank(Some(new_rank));
+        state.increase_version()
     }
 
     // -- Encoding and persistence
@@ -269,17 +271,17 @@ impl ConnectionTracker {
     /// Returns the tracker as it would be after Ceph encodes and decodes it: `my_report` is replaced by this rank's
     /// entry in `peer_reports`, or by an empty report if there is none.
     pub fn decoded(&self) -> Self {
-        let own = self.rank.and_then(|rank| self.peer_reports.get(rank));
-        if own.is_some_and(|own| Arc::ptr_eq(own, &self.my_report)) {
+        let own_report = self.rank.and_then(|rank| self.peer_reports.get(rank));
+        if own_report.is_some_and(|own_report| Arc::ptr_eq(own_report, &self.my_report)) {
             return self.clone();
         }
-        let own = own.cloned().unwrap_or_default();
-        let mut held = (*self.0).clone();
-        if let Some(rank) = held.rank {
-            held.peer_reports.insert(rank, Arc::clone(&own));
+        let own_report = own_report.cloned().unwrap_or_default();
+        let mut state = (*self.0).clone();
+        if let Some(rank) = state.rank {
+            state.peer_reports.insert(rank, Arc::clone(&own_report));
         }
-        held.my_report = own;
-        Self::from(held)
+        state.my_report = own_report;
+        Self::from(state)
     }
 
     /// Returns the tracker as a new process would load it from the store, with that process's `persist_interval`.
@@ -298,20 +300,20 @@ impl ConnectionTracker {
 
     /// Discards all reports, but keeps the rank, epoch and version.
     pub fn notify_reset(&mut self) {
-        let held = Arc::make_mut(&mut self.0);
-        held.peer_reports = PeerReports::default();
-        held.my_report = Arc::new(ConnectionReport::of_rank(held.rank));
+        let state = Arc::make_mut(&mut self.0);
+        state.peer_reports = PeerReports::default();
+        state.my_report = Arc::new(ConnectionReport::of_rank(state.rank));
     }
 }
 
 impl Held {
     /// Returns this monitor's report for modification. The caller must publish it again: the published reference is
     /// dropped first, so that an otherwise unshared report is not cloned.
-    fn own_report(&mut self) -> &mut ConnectionReport {
+    fn own_report_mut(&mut self) -> &mut ConnectionReport {
         if let Some(rank) = self.rank
-            && let Some(own) = self.peer_reports.slots.get_mut(rank.index())
+            && let Some(own_report) = self.peer_reports.slots.get_mut(rank.index())
         {
-            *own = None;
+            *own_report = None;
         }
         Arc::make_mut(&mut self.my_report)
     }
@@ -326,7 +328,7 @@ impl Held {
         };
         self.version += 1;
         let version = self.version;
-        self.own_report().version = version;
+        self.own_report_mut().version = version;
         self.publish(rank);
         version.is_multiple_of(self.persist_interval)
     }
@@ -346,7 +348,7 @@ mod tests {
     }
 
     #[test]
-    fn a_clone_keeps_what_it_knew() {
+    fn a_clone_is_unaffected_by_later_updates() {
         let mut live = tracker(0);
         assert!(!live.report_live(Some(Rank(1)), Real::ONE));
         let frozen = live.clone();
@@ -359,36 +361,36 @@ mod tests {
     }
 
     #[test]
-    fn reports_that_travel_are_shared() {
-        let (mut here, mut there) = (tracker(0), tracker(1));
-        assert!(!here.report_live(Some(Rank(1)), Real::ONE));
-        let sent = here.decoded();
-        there.receive_peer_report(&sent);
-        let kept = there.peer_reports.get(Rank(0));
-        assert!(kept.is_some_and(|kept| Arc::ptr_eq(kept, &here.my_report)));
-        assert_eq!(there.receive_peer_report(&sent), Merge::default());
+    fn merged_reports_share_their_allocation() {
+        let (mut sender, mut receiver) = (tracker(0), tracker(1));
+        assert!(!sender.report_live(Some(Rank(1)), Real::ONE));
+        let sent = sender.decoded();
+        receiver.receive_peer_report(&sent);
+        let report = receiver.peer_reports.get(Rank(0));
+        assert!(report.is_some_and(|report| Arc::ptr_eq(report, &sender.my_report)));
+        assert_eq!(receiver.receive_peer_report(&sent), Merge::default());
     }
 
     #[test]
     fn a_fresh_tracker_decodes_to_an_empty_report_of_its_own() {
-        let image = tracker(1).decoded();
-        assert_eq!(*image.my_report, ConnectionReport::default());
-        assert_eq!(image.restored(7).persist_interval, 7);
+        let decoded = tracker(1).decoded();
+        assert_eq!(*decoded.my_report, ConnectionReport::default());
+        assert_eq!(decoded.restored(7).persist_interval, 7);
         let mut other = tracker(0);
-        let merge = other.receive_peer_report(&image);
+        let merge = other.receive_peer_report(&decoded);
         assert_eq!((merge.replaced, merge.created), (RankSet::EMPTY, RankSet::one(Rank(1))));
         assert_eq!(ConnectionTracker::new(None, Real::of(5.0), 2).decoded().peer_reports, PeerReports::default());
     }
 
     #[test]
-    fn an_interval_of_0_never_stores() {
+    fn a_zero_interval_never_persists() {
         let mut live = ConnectionTracker::new(Some(Rank(0)), Real::of(5.0), 0);
         assert!(!live.increase_version());
         assert_eq!(live.version, 1);
     }
 
     #[test]
-    fn ranks_beyond_any_set_are_ignored() {
+    fn out_of_range_ranks_are_ignored() {
         let mut live = tracker(0);
         let before = live.clone();
         assert!(!live.report_live(Some(Rank(64)), Real::ONE));

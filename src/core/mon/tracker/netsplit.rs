@@ -12,21 +12,21 @@ impl ConnectionTracker {
     /// monitor can reach the other, but each is reachable from some other monitor.
     pub fn splits(&self, up: RankSet) -> Vec<Pair> {
         // The peers that each rank can reach, and the mask of ranks that any peer can reach.
-        let mut reaches = [RankSet::EMPTY; 64];
-        let mut reached = 0;
+        let mut live_peers = [RankSet::EMPTY; 64];
+        let mut reachable = 0;
         for (from, report) in self.peer_reports.iter() {
-            if up.contains(from) && from.index() < reaches.len() {
+            if up.contains(from) && from.index() < live_peers.len() {
                 let alive = RankSet(report.alive.0 & up.0);
-                reaches[from.index()] = alive;
-                reached |= alive.0 & !RankSet::one(from).0;
+                live_peers[from.index()] = alive;
+                reachable |= alive.0 & !RankSet::one(from).0;
             }
         }
         let mut splits = Vec::new();
-        for one in RankSet(up.0 & reached).iter() {
-            for other in RankSet(up.0 & reached).iter().filter(|other| *other > one) {
-                let linked = reaches[one.index()].contains(other) || reaches[other.index()].contains(one);
+        for low in RankSet(up.0 & reachable).iter() {
+            for high in RankSet(up.0 & reachable).iter().filter(|high| *high > low) {
+                let linked = live_peers[low.index()].contains(high) || live_peers[high.index()].contains(low);
                 if !linked {
-                    splits.push((one, other));
+                    splits.push((low, high));
                 }
             }
         }
@@ -37,23 +37,23 @@ impl ConnectionTracker {
 /// The current netsplits and their start times.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Netsplits {
-    since: Vec<(Pair, Time)>,
+    start_times: Vec<(Pair, Time)>,
 }
 
 impl Netsplits {
     /// Replaces the current splits. Pairs that were already split keep their start times.
     pub fn look(&mut self, now: Time, splits: &[Pair]) {
-        self.since.retain(|(pair, _)| splits.contains(pair));
+        self.start_times.retain(|(pair, _)| splits.contains(pair));
         for pair in splits {
-            if !self.since.iter().any(|(known, _)| known == pair) {
-                self.since.push((*pair, now));
+            if !self.start_times.iter().any(|(known, _)| known == pair) {
+                self.start_times.push((*pair, now));
             }
         }
     }
 
     /// Returns the pairs that have been split for at least `grace`.
     pub fn reported(&self, now: Time, grace: Span) -> impl Iterator<Item = Pair> {
-        self.since.iter().filter(move |(_, since)| now.since(*since) >= grace).map(|(pair, _)| *pair)
+        self.start_times.iter().filter(move |(_, since)| now.since(*since) >= grace).map(|(pair, _)| *pair)
     }
 }
 
@@ -66,49 +66,52 @@ mod tests {
     /// Builds a tracker from each rank's list of live peers.
     fn tracker(links: &[(u8, &[u8])]) -> ConnectionTracker {
         let mut tracker = ConnectionTracker::new(None, Real::of(5.0), 0);
-        let held = Arc::make_mut(&mut tracker.0);
+        let state = Arc::make_mut(&mut tracker.0);
         for (from, alive) in links {
             let mut report = ConnectionReport::of_rank(Some(Rank(*from)));
             for peer in 0..5 {
                 report.set_alive(Rank(peer), alive.contains(&peer));
             }
-            held.peer_reports.insert(Rank(*from), Arc::new(report));
+            state.peer_reports.insert(Rank(*from), Arc::new(report));
         }
         tracker
     }
 
-    const ALL: RankSet = RankSet::below(4);
+    const ALL_RANKS: RankSet = RankSet::below(4);
 
-    fn split(links: &[(u8, &[u8])], up: RankSet) -> Vec<(u8, u8)> {
+    fn find_splits(links: &[(u8, &[u8])], up: RankSet) -> Vec<(u8, u8)> {
         tracker(links).splits(up).into_iter().map(|(a, b)| (a.0, b.0)).collect()
     }
 
     #[test]
-    fn neither_reaches_the_other_and_both_are_reached() {
-        assert_eq!(split(&[(0, &[1, 2, 3]), (1, &[0, 2, 3]), (2, &[0, 1, 3]), (3, &[0, 1, 2])], ALL), []);
+    fn a_split_needs_two_reachable_monitors_with_no_link() {
+        assert_eq!(find_splits(&[(0, &[1, 2, 3]), (1, &[0, 2, 3]), (2, &[0, 1, 3]), (3, &[0, 1, 2])], ALL_RANKS), []);
         let cut: [(u8, &[u8]); 4] = [(0, &[2, 3]), (1, &[2, 3]), (2, &[0, 1, 3]), (3, &[0, 1, 2])];
-        assert_eq!(split(&cut, ALL), [(0, 1)]);
-        assert_eq!(split(&[(0, &[1, 2, 3]), (1, &[2, 3]), (2, &[0, 1, 3]), (3, &[0, 1, 2])], ALL), []);
-        assert_eq!(split(&[(0, &[1]), (1, &[0]), (2, &[3]), (3, &[2])], ALL), [(0, 2), (0, 3), (1, 2), (1, 3)]);
+        assert_eq!(find_splits(&cut, ALL_RANKS), [(0, 1)]);
+        assert_eq!(find_splits(&[(0, &[1, 2, 3]), (1, &[2, 3]), (2, &[0, 1, 3]), (3, &[0, 1, 2])], ALL_RANKS), []);
+        assert_eq!(
+            find_splits(&[(0, &[1]), (1, &[0]), (2, &[3]), (3, &[2])], ALL_RANKS),
+            [(0, 2), (0, 3), (1, 2), (1, 3)]
+        );
         // No monitor can reach rank 1, so it is isolated or down rather than split.
-        assert_eq!(split(&[(0, &[2, 3]), (1, &[]), (2, &[0, 3]), (3, &[0, 2])], ALL), []);
+        assert_eq!(find_splits(&[(0, &[2, 3]), (1, &[]), (2, &[0, 3]), (3, &[0, 2])], ALL_RANKS), []);
         // A monitor that is not up is never part of a split.
-        assert_eq!(split(&cut, [Rank(0), Rank(2), Rank(3)].into_iter().collect()), []);
+        assert_eq!(find_splits(&cut, [Rank(0), Rank(2), Rank(3)].into_iter().collect()), []);
     }
 
     #[test]
-    fn a_split_is_reported_when_it_lasts() {
-        let (one, two) = ((Rank(0), Rank(1)), (Rank(2), Rank(3)));
+    fn a_split_is_reported_after_the_grace_period() {
+        let (first, second) = ((Rank(0), Rank(1)), (Rank(2), Rank(3)));
         let grace = Span::from_secs(9);
-        let at = |s: u64| Time::from_ms(s * 1_000);
+        let at = |secs: u64| Time::from_ms(secs * 1_000);
         let mut splits = Netsplits::default();
-        splits.look(at(1), &[one]);
-        splits.look(at(5), &[one, two]);
+        splits.look(at(1), &[first]);
+        splits.look(at(5), &[first, second]);
         assert_eq!(splits.reported(at(9), grace).count(), 0);
-        assert!(splits.reported(at(10), grace).eq([one]));
-        assert!(splits.reported(at(14), grace).eq([one, two]));
-        splits.look(at(15), &[two]);
-        splits.look(at(16), &[one, two]);
-        assert!(splits.reported(at(17), grace).eq([two]), "it begins anew");
+        assert!(splits.reported(at(10), grace).eq([first]));
+        assert!(splits.reported(at(14), grace).eq([first, second]));
+        splits.look(at(15), &[second]);
+        splits.look(at(16), &[first, second]);
+        assert!(splits.reported(at(17), grace).eq([second]), "it begins anew");
     }
 }

@@ -64,12 +64,12 @@ impl ConnectionReport {
     }
 
     /// Removes a rank's entry, and shifts higher ranks down by one.
-    pub fn remove_rank(&mut self, gone: Rank) {
-        self.current = self.current.closed_up(gone);
-        self.alive = self.alive.closed_up(gone);
-        self.history = self.history.closed_up(gone);
-        if gone.index() < self.scores.len() {
-            self.scores.remove(gone.index());
+    pub fn remove_rank(&mut self, removed: Rank) {
+        self.current = self.current.closed_up(removed);
+        self.alive = self.alive.closed_up(removed);
+        self.history = self.history.closed_up(removed);
+        if removed.index() < self.scores.len() {
+            self.scores.remove(removed.index());
         }
         let last = self.history.iter().last();
         self.scores.truncate(last.map_or(0, |last| last.index() + 1));

@@ -38,9 +38,9 @@ pub struct EventRange {
 pub type Stretch = (u32, u32);
 
 /// The batch size at which a call stops returning further events.
-const GIVEN: usize = 10_000;
+const MAX_EVENTS_PER_CALL: usize = 10_000;
 
-const CALLS: &[&str] = &["step", "runUntil", "apply", "seek", "events", "snapshot", "scenario"];
+const CALL_NAMES: &[&str] = &["step", "runUntil", "apply", "seek", "events", "snapshot", "scenario"];
 
 impl Call {
     /// Parses a call from its name and its argument object.
@@ -49,27 +49,27 @@ impl Call {
     /// Fails if the name is unknown or the argument is invalid. The error includes the path of the invalid field.
     pub fn read(name: &str, argument: &Value, scenario: &Scenario) -> Result<Self, DocError> {
         let node = Node::root(argument);
-        let instant = |name| -> Result<Time, DocError> {
-            Ok(Time(node.need(name)?.micros(Phrase::CallInstant, limits::TIME_MAX)?))
+        let parse_time = |name| -> Result<Time, DocError> {
+            Ok(Time(node.require(name)?.micros(Phrase::CallInstant, limits::TIME_MAX)?))
         };
         let call = match name {
             "step" => Self::Step,
-            "runUntil" => Self::RunUntil(instant("at_ms")?),
+            "runUntil" => Self::RunUntil(parse_time("at_ms")?),
             "apply" => Self::Apply(read_action(argument, scenario)?),
-            "seek" => Self::Seek(instant("at_ms")?),
+            "seek" => Self::Seek(parse_time("at_ms")?),
             "events" => {
-                node.only(Phrase::CallEventsOption, &["from_ms", "to_ms", "after"])?;
-                let or = |name, or| if node.get(name).is_some() { instant(name) } else { Ok(or) };
-                let after = node.get("after").map(|node| node.whole(Phrase::CallEvent, 0, u32::MAX.into()));
+                node.check_fields(Phrase::CallEventsOption, &["from_ms", "to_ms", "after"])?;
+                let time_or = |name, default| if node.get(name).is_some() { parse_time(name) } else { Ok(default) };
+                let after = node.get("after").map(|node| node.integer(Phrase::CallEvent, 0, u32::MAX.into()));
                 Self::Events(EventRange {
-                    from: or("from_ms", Time::ZERO)?,
-                    to: or("to_ms", Time(u64::MAX))?,
+                    from: time_or("from_ms", Time::ZERO)?,
+                    to: time_or("to_ms", Time(u64::MAX))?,
                     after: after.transpose()?.unwrap_or_default() as u32,
                 })
             }
             "snapshot" => Self::Snapshot,
             "scenario" => Self::Scenario,
-            _ => return Err(DocError::unknown(Place::NOWHERE, Phrase::CallUnknown, name, CALLS)),
+            _ => return Err(DocError::unknown(Place::NOWHERE, Phrase::CallUnknown, name, CALL_NAMES)),
         };
         Ok(call)
     }
@@ -104,12 +104,12 @@ pub struct Problem {
 
 impl Problem {
     pub fn new(error: &DocError, lang: Lang) -> Self {
-        let place = |number: u32| (number > 0).then_some(number);
+        let nonzero = |number: u32| (number > 0).then_some(number);
         Self {
             message: error.text(lang),
             path: error.path.clone(),
-            line: place(error.line),
-            column: place(error.column),
+            line: nonzero(error.line),
+            column: nonzero(error.column),
         }
     }
 }
@@ -158,33 +158,36 @@ impl Player {
                 Answer::Event(event.map(|event| self.event_view(event)))
             }
             Call::RunUntil(at) => {
-                let before = self.world().last_event();
-                let most = before.saturating_add(GIVEN as u32);
-                while self.next_at().is_some_and(|next| next <= at) && self.world().last_event() < most {
+                let previous_event = self.world().last_event();
+                let event_limit = previous_event.saturating_add(MAX_EVENTS_PER_CALL as u32);
+                while self.next_at().is_some_and(|next| next <= at) && self.world().last_event() < event_limit {
                     self.go_on();
                 }
-                let more = self.next_at().is_some_and(|next| next <= at);
-                if !more {
+                let has_more = self.next_at().is_some_and(|next| next <= at);
+                if !has_more {
                     self.advance_to(at);
                 }
-                Answer::Events(self.views(self.known_between(before, self.world().last_event())), more)
+                Answer::Events(
+                    self.event_views(self.known_between(previous_event, self.world().last_event())),
+                    has_more,
+                )
             }
             Call::Apply(action) => {
-                let id = self.apply(action).map_err(|bad| DocError::new(Place::NOWHERE, bad))?;
+                let id = self.apply(action).map_err(|error| DocError::new(Place::NOWHERE, error))?;
                 Answer::Event(self.event(id).map(|event| self.event_view(event)))
             }
             Call::Seek(at) => {
                 // Seek until the position stops changing, so that the call returns only at the target.
-                let mut last = u32::MAX;
-                while last != self.world().last_event() {
-                    last = self.world().last_event();
+                let mut last_event = u32::MAX;
+                while last_event != self.world().last_event() {
+                    last_event = self.world().last_event();
                     self.seek(at);
                 }
                 Answer::Nothing
             }
-            Call::Events(wanted) => {
-                let (events, more) = self.log(wanted);
-                Answer::Events(self.views(&events), more)
+            Call::Events(range) => {
+                let (events, has_more) = self.events_in_range(range);
+                Answer::Events(self.event_views(&events), has_more)
             }
             Call::Snapshot => Answer::Snapshot(Box::new(self.snapshot())),
             Call::Scenario => Answer::Scenario(self.document().to_value()),
@@ -192,42 +195,42 @@ impl Player {
     }
 
     /// Returns a batch of past events in `range`, and whether there are more. Evicted events are recovered by replay.
-    pub(in crate::player) fn log(&self, wanted: EventRange) -> (Vec<Event>, bool) {
-        let now = self.world().last_event();
-        let too_early = |event: &Event| event.at < wanted.from || event.id.get() <= wanted.after;
-        let take = |found: &mut Vec<Event>, events: &[Event]| {
-            let events = events.iter().skip_while(|event| too_early(event));
-            for event in events.take_while(|event| event.at <= wanted.to && event.id.get() <= now) {
-                if found.len() == GIVEN {
+    pub(in crate::player) fn events_in_range(&self, range: EventRange) -> (Vec<Event>, bool) {
+        let current_event = self.world().last_event();
+        let is_too_early = |event: &Event| event.at < range.from || event.id.get() <= range.after;
+        let fill_batch = |batch: &mut Vec<Event>, events: &[Event]| {
+            let events = events.iter().skip_while(|event| is_too_early(event));
+            for event in events.take_while(|event| event.at <= range.to && event.id.get() <= current_event) {
+                if batch.len() == MAX_EVENTS_PER_CALL {
                     return true;
                 }
-                found.push(*event);
+                batch.push(*event);
             }
             false
         };
-        let mut found = Vec::new();
-        let kept = self.events();
-        if self.trace.before == 0 || kept.first().is_some_and(too_early) {
-            let more = take(&mut found, kept);
-            return (found, more);
+        let mut batch = Vec::new();
+        let retained = self.events();
+        if self.trace.window_offset == 0 || retained.first().is_some_and(is_too_early) {
+            let has_more = fill_batch(&mut batch, retained);
+            return (batch, has_more);
         }
         let frame =
-            self.history.latest(|frame| frame.world.last_event() <= wanted.after || frame.world.now() < wanted.from);
-        let mut past = self.replay(frame, Trace::default());
-        while past.world.last_event() < now && past.now() <= wanted.to {
-            let before = past.world.last_event();
-            let is_over = past.go_on().is_none();
-            if take(&mut found, past.trace.between(before, past.world.last_event())) {
-                return (found, true);
+            self.history.latest(|frame| frame.world.last_event() <= range.after || frame.world.now() < range.from);
+        let mut replay = self.replay(frame, Trace::default());
+        while replay.world.last_event() < current_event && replay.now() <= range.to {
+            let previous_event = replay.world.last_event();
+            let is_over = replay.go_on().is_none();
+            if fill_batch(&mut batch, replay.trace.between(previous_event, replay.world.last_event())) {
+                return (batch, true);
             }
             if is_over {
                 break;
             }
         }
-        (found, false)
+        (batch, false)
     }
 
-    fn views(&self, events: &[Event]) -> Vec<EventView> {
+    fn event_views(&self, events: &[Event]) -> Vec<EventView> {
         events.iter().map(|event| self.event_view(event)).collect()
     }
 
@@ -238,8 +241,8 @@ impl Player {
         if events.is_empty() {
             return Vec::new();
         }
-        let views = self.views(events);
-        let own = |(event, view): (&Event, &EventView)| match event.kind {
+        let views = self.event_views(events);
+        let to_notification = |(event, view): (&Event, &EventView)| match event.kind {
             EventKind::Victory => Some(News::Victory {
                 at_ms: view.at_ms,
                 epoch: view.epoch,
@@ -252,8 +255,8 @@ impl Player {
             }
             _ => None,
         };
-        let alone: Vec<News> = events.iter().zip(&views).filter_map(own).collect();
-        std::iter::once(News::Events { events: views }).chain(alone).collect()
+        let notifications: Vec<News> = events.iter().zip(&views).filter_map(to_notification).collect();
+        std::iter::once(News::Events { events: views }).chain(notifications).collect()
     }
 }
 
@@ -265,71 +268,71 @@ mod tests {
     use crate::scenario::syntax::json;
     use crate::sim::EventId;
 
-    fn ask(player: &mut Player, name: &str, argument: &str) -> Result<String, String> {
+    fn invoke(player: &mut Player, name: &str, argument: &str) -> Result<String, String> {
         let call = Call::read(name, &json::parse(argument).expect("JSON"), player.scenario());
         let answer = call.and_then(|call| player.answer(call));
         answer.map(|answer| line(&answer).trim_end().to_owned()).map_err(|error| line(&Problem::new(&error, Lang::En)))
     }
 
-    fn object(text: &str) -> Result<Scenario, DocError> {
+    fn parse_object(text: &str) -> Result<Scenario, DocError> {
         read_object(&json::parse(text).expect("JSON"))
     }
 
     #[test]
-    fn a_run_is_steered_by_calls() {
+    fn calls_control_the_run() {
         let mut player = Player::new(gallery::first());
-        let first = ask(&mut player, "step", "{}").expect("something happens");
+        let first = invoke(&mut player, "step", "{}").expect("something happens");
         assert!(first.starts_with(r#"{"id":1,"at_ms":0.0,"kind":"user""#), "{first}");
         let before = player.events().len();
-        let ran = ask(&mut player, "runUntil", r#"{"at_ms": 12000.5}"#).expect("it runs");
-        assert!(ran.starts_with(&format!(r#"[[{{"id":{},"#, before + 1)), "{ran}");
-        assert!(ran.ends_with("],false]"), "{ran}");
-        let killed = ask(&mut player, "apply", r#"{"do": "kill", "mon": "b"}"#).expect("mon.b dies");
-        assert!(killed.contains(r#""do":"kill","action":"kill 1""#), "{killed}");
-        let seen = ask(&mut player, "snapshot", "{}").expect("it is seen");
-        assert_eq!(ask(&mut player, "seek", r#"{"at_ms": 3}"#).as_deref(), Ok("null"));
-        ask(&mut player, "seek", r#"{"at_ms": 12000.5}"#).expect("back again");
-        assert_eq!(ask(&mut player, "snapshot", "{}"), Ok(seen.clone()));
+        let run_result = invoke(&mut player, "runUntil", r#"{"at_ms": 12000.5}"#).expect("it runs");
+        assert!(run_result.starts_with(&format!(r#"[[{{"id":{},"#, before + 1)), "{run_result}");
+        assert!(run_result.ends_with("],false]"), "{run_result}");
+        let kill_result = invoke(&mut player, "apply", r#"{"do": "kill", "mon": "b"}"#).expect("mon.b dies");
+        assert!(kill_result.contains(r#""do":"kill","action":"kill 1""#), "{kill_result}");
+        let snapshot = invoke(&mut player, "snapshot", "{}").expect("it is seen");
+        assert_eq!(invoke(&mut player, "seek", r#"{"at_ms": 3}"#).as_deref(), Ok("null"));
+        invoke(&mut player, "seek", r#"{"at_ms": 12000.5}"#).expect("back again");
+        assert_eq!(invoke(&mut player, "snapshot", "{}"), Ok(snapshot.clone()));
 
-        let document = ask(&mut player, "scenario", "{}").expect("it has a document");
+        let document = invoke(&mut player, "scenario", "{}").expect("it has a document");
         assert!(document.contains(r#""mon":1,"by":"user"}"#), "{document}");
-        let mut again = Player::new(object(&document).expect("which can be read"));
-        again.advance_to(player.now());
-        assert_eq!(ask(&mut again, "snapshot", "{}"), Ok(seen));
+        let mut restored = Player::new(parse_object(&document).expect("which can be read"));
+        restored.advance_to(player.now());
+        assert_eq!(invoke(&mut restored, "snapshot", "{}"), Ok(snapshot));
     }
 
     #[test]
-    fn the_log_is_complete_however_long_the_run() {
+    fn the_event_log_includes_evicted_events() {
         let scenario = "monitors 5\nevery 10s from 1s to 30000s kill 0 then restart 0 after 4s";
         let mut player = Player::new(crate::scenario::read(scenario).expect("a scenario"));
         player.advance_to(Time::from_ms(30_000_000));
-        let now = player.world().last_event();
-        assert!(player.events().len() < now as usize, "not all are kept");
-        let wanted =
+        let current_event = player.world().last_event();
+        assert!(player.events().len() < current_event as usize, "not all are kept");
+        let range =
             |from_ms, to_ms, after| EventRange { from: Time::from_ms(from_ms), to: Time::from_ms(to_ms), after };
-        let (mut ids, mut more) = (Vec::new(), true);
-        while more {
+        let (mut ids, mut has_more) = (Vec::new(), true);
+        while has_more {
             let after = ids.last().copied().unwrap_or_default();
-            let (events, goes_on) = player.log(wanted(0, u64::MAX / 1_000, after));
+            let (events, is_partial) = player.events_in_range(range(0, u64::MAX / 1_000, after));
             ids.extend(events.iter().map(|event| event.id.get()));
-            more = goes_on;
+            has_more = is_partial;
         }
-        assert!(ids.iter().copied().eq(1..=now));
-        let (some, more) = player.log(wanted(11_000, 11_000, 0));
-        assert!(!more && some.iter().any(|event| event.kind == EventKind::User));
-        assert!(some.iter().all(|event| event.at == Time::from_ms(11_000)));
-        let (latest, _) = player.log(wanted(29_990_000, 40_000_000, 0));
+        assert!(ids.iter().copied().eq(1..=current_event));
+        let (events, has_more) = player.events_in_range(range(11_000, 11_000, 0));
+        assert!(!has_more && events.iter().any(|event| event.kind == EventKind::User));
+        assert!(events.iter().all(|event| event.at == Time::from_ms(11_000)));
+        let (latest, _) = player.events_in_range(range(29_990_000, 40_000_000, 0));
         assert_eq!(latest.last(), player.events().last());
         player.seek(Time::from_ms(12_000));
-        let (past, _) = player.log(wanted(0, 40_000_000, 0));
-        assert_eq!(past.len(), player.world().last_event() as usize);
+        let (events, _) = player.events_in_range(range(0, 40_000_000, 0));
+        assert_eq!(events.len(), player.world().last_event() as usize);
     }
 
     #[test]
-    fn a_wrong_argument_is_named_and_changes_nothing() {
+    fn an_invalid_argument_is_reported_and_changes_nothing() {
         let mut player = Player::new(gallery::first());
         player.advance_to(Time::from_ms(12_000));
-        let before = ask(&mut player, "snapshot", "{}");
+        let before = invoke(&mut player, "snapshot", "{}");
         for (name, argument, path) in [
             ("runUntil", r#"{"at_ms": "soon"}"#, "at_ms"),
             ("runUntil", "{}", "at_ms"),
@@ -347,15 +350,15 @@ mod tests {
             ("events", r#"{"after": 1.5}"#, "after"),
             ("dance", "{}", ""),
         ] {
-            let error = ask(&mut player, name, argument).expect_err(argument);
+            let error = invoke(&mut player, name, argument).expect_err(argument);
             assert!(error.contains(&format!(r#""path":"{path}""#)), "{name} {argument}: {error}");
-            assert_eq!(ask(&mut player, "snapshot", "{}"), before);
+            assert_eq!(invoke(&mut player, "snapshot", "{}"), before);
         }
     }
 
     #[test]
-    fn a_document_without_lines_has_paths_only() {
-        let error = object("{\n\"monscope\": 1, \"monitors\": 5, \"script\": [{\"at_ms\": 0, \"do\": \"kil\"}]}");
+    fn errors_in_an_object_have_a_path_but_no_line() {
+        let error = parse_object("{\n\"monscope\": 1, \"monitors\": 5, \"script\": [{\"at_ms\": 0, \"do\": \"kil\"}]}");
         let error = line(&Problem::new(&error.expect_err("`kil` is nothing"), Lang::En));
         let expected = concat!(
             r#"{"message":"script[0].do: `kil` is not an action; did you mean `kill`?","#,
@@ -365,29 +368,29 @@ mod tests {
     }
 
     #[test]
-    fn victories_are_news() {
+    fn victories_are_announced() {
         let mut player = Player::new(gallery::first());
         player.advance_to(Time::from_ms(11_000));
-        let news = player.news((0, player.events().len() as u32));
-        assert_eq!(news[0].name(), "monscope-events");
-        let detail = line(news.iter().find(|one| one.name() == "monscope-victory").expect("somebody wins"));
+        let notifications = player.news((0, player.events().len() as u32));
+        assert_eq!(notifications[0].name(), "monscope-events");
+        let detail = line(notifications.iter().find(|item| item.name() == "monscope-victory").expect("somebody wins"));
         assert!(detail.contains(r#""leader":0,"leader_mon":0,"quorum":[0,1,2,3,4]"#), "{detail}");
         assert!(player.news((7, 7)).is_empty());
     }
 
     #[test]
-    fn a_broken_property_is_news() {
+    fn violations_are_announced() {
         let mut player = Player::new(gallery::first());
         player.advance_to(Time::from_ms(11_000));
         // No scenario causes a violation, so insert one into the trace.
-        let last = *player.events().last().expect("something has happened");
-        let id = EventId(last.id.0.saturating_add(1));
-        player.trace.record(Event { id, kind: EventKind::Violation, index: 0, ..last });
-        let news = player.news((last.id.get(), id.get()));
-        assert_eq!(news.iter().map(News::name).collect::<Vec<_>>(), ["monscope-events", "monscope-violation"]);
+        let last_event = *player.events().last().expect("something has happened");
+        let id = EventId(last_event.id.0.saturating_add(1));
+        player.trace.record(Event { id, kind: EventKind::Violation, index: 0, ..last_event });
+        let notifications = player.news((last_event.id.get(), id.get()));
+        assert_eq!(notifications.iter().map(News::name).collect::<Vec<_>>(), ["monscope-events", "monscope-violation"]);
         let (property, event) = (Property::ALL[0].id(), id.get());
-        let begins = format!(r#"{{"property":"{property}","event":{event},"text":"#);
-        let detail = line(&news[1]);
-        assert!(detail.starts_with(&begins), "{detail}");
+        let prefix = format!(r#"{{"property":"{property}","event":{event},"text":"#);
+        let detail = line(&notifications[1]);
+        assert!(detail.starts_with(&prefix), "{detail}");
     }
 }

@@ -6,29 +6,29 @@ use crate::player::Player;
 use crate::sim::Trace;
 
 /// The target number of events per chunk. The last step of a chunk can add a few more.
-const PIECE: u32 = 1_000;
+const EVENTS_PER_CHUNK: u32 = 1_000;
 
 /// An iterator over chunks of JSON Lines. It replays its own copy of the run, so the player can continue independently.
 #[derive(Debug)]
 pub struct Lines {
-    past: Player,
-    until: u32,
+    replay: Player,
+    last_event: u32,
 }
 
 #[doc(hidden)]
 impl Player {
     /// Returns all events up to the current position, one per line, in chunks to limit memory use.
     pub fn lines(&self) -> Lines {
-        let begins = self.history.latest(|frame| frame.world.last_event() == 0);
-        let past = Self { scenario: self.scenario.clone(), ..self.replay(begins, Trace::default()) };
-        Lines { past, until: self.world.last_event() }
+        let first_keyframe = self.history.latest(|frame| frame.world.last_event() == 0);
+        let replay = Self { scenario: self.scenario.clone(), ..self.replay(first_keyframe, Trace::default()) };
+        Lines { replay, last_event: self.world.last_event() }
     }
 }
 
 impl Lines {
     pub fn percent(&self) -> u8 {
-        let given = u64::from(self.past.world.last_event()) * 100;
-        (given / u64::from(self.until.max(1))).min(100) as u8
+        let progress = u64::from(self.replay.world.last_event()) * 100;
+        (progress / u64::from(self.last_event.max(1))).min(100) as u8
     }
 }
 
@@ -36,16 +36,16 @@ impl Iterator for Lines {
     type Item = String;
 
     fn next(&mut self) -> Option<String> {
-        let past = &mut self.past;
-        let from = past.world.last_event();
-        let until = self.until.min(from.saturating_add(PIECE));
-        while past.world.last_event() < until {
-            past.go_on()?;
+        let replay = &mut self.replay;
+        let from = replay.world.last_event();
+        let until = self.last_event.min(from.saturating_add(EVENTS_PER_CHUNK));
+        while replay.world.last_event() < until {
+            replay.go_on()?;
         }
-        let events = past.trace.between(from, self.until);
-        let piece = (!events.is_empty()).then(|| events.iter().map(|event| line(&past.event_view(event))).collect());
-        past.trace.begin_after(past.world.last_event());
-        piece
+        let events = replay.trace.between(from, self.last_event);
+        let chunk = (!events.is_empty()).then(|| events.iter().map(|event| line(&replay.event_view(event))).collect());
+        replay.trace.begin_after(replay.world.last_event());
+        chunk
     }
 }
 
@@ -64,7 +64,7 @@ mod tests {
     use crate::scenario::{Action, gallery};
 
     #[test]
-    fn a_run_has_a_line_an_event() {
+    fn each_event_is_one_line() {
         for entry in gallery::GALLERY {
             let mut player = Player::new(crate::scenario::read(entry.text).expect(entry.slug));
             player.advance_to(Time::from_ms(60_000));
@@ -81,20 +81,20 @@ mod tests {
     }
 
     #[test]
-    fn a_long_run_is_told_from_its_beginning_to_the_present() {
+    fn a_long_run_is_exported_up_to_the_current_position() {
         let scenario = "monitors 5\nevery 10s from 1s to 30000s kill 0 then restart 0 after 4s";
         let mut player = Player::new(crate::scenario::read(scenario).expect("a scenario"));
         player.advance_to(Time::from_ms(30_000_000));
         player.seek(Time::from_ms(29_000_000));
-        let now = player.world().last_event();
-        assert!(player.events().len() < now as usize, "not all are kept");
+        let current_event = player.world().last_event();
+        assert!(player.events().len() < current_event as usize, "not all are kept");
         let mut id = 0;
-        for piece in player.lines() {
-            for told in piece.lines() {
+        for chunk in player.lines() {
+            for line in chunk.lines() {
                 id += 1;
-                assert!(told.starts_with(&format!("{{\"id\":{id},")), "{told}");
+                assert!(line.starts_with(&format!("{{\"id\":{id},")), "{line}");
             }
         }
-        assert_eq!(id, now);
+        assert_eq!(id, current_event);
     }
 }

@@ -195,15 +195,15 @@ pub struct EventView {
     pub missing: Option<u32>,
 }
 
-fn ms(at: Time) -> f64 {
+fn to_millis(at: Time) -> f64 {
     at.0 as f64 / 1_000.0
 }
 
-fn list(ranks: RankSet) -> Vec<u8> {
+fn rank_numbers(ranks: RankSet) -> Vec<u8> {
     ranks.iter().map(|rank| rank.0).collect()
 }
 
-fn plain(rank: Option<Rank>) -> Option<u8> {
+fn rank_number(rank: Option<Rank>) -> Option<u8> {
     rank.map(|rank| rank.0)
 }
 
@@ -211,62 +211,67 @@ impl Player {
     /// Returns the current state of the cluster.
     pub fn snapshot(&self) -> Snapshot {
         let (world, monitors) = (self.world(), self.world().monitors());
-        let leading = world.leader().map(|leader| world.monitor(leader));
+        let leader = world.leader().map(|leader| world.monitor(leader));
         Snapshot {
-            at_ms: ms(self.now()),
-            leader: leading.and_then(|m| plain(m.rank)),
-            leader_mon: leading.map(|m| self.number(m.id)),
-            leaders: monitors.iter().filter(|m| m.state == State::Leader).filter_map(|m| plain(m.rank)).collect(),
-            quorum: leading.map_or_else(Vec::new, |m| list(m.quorum)),
-            quorum_mons: list(quorum(world)),
+            at_ms: to_millis(self.now()),
+            leader: leader.and_then(|m| rank_number(m.rank)),
+            leader_mon: leader.map(|m| self.api_id(m.id)),
+            leaders: monitors.iter().filter(|m| m.state == State::Leader).filter_map(|m| rank_number(m.rank)).collect(),
+            quorum: leader.map_or_else(Vec::new, |m| rank_numbers(m.quorum)),
+            quorum_mons: rank_numbers(quorum(world)),
             epoch: monitors.iter().map(|m| m.elector.epoch()).max().unwrap_or(0),
             monitors: monitors.iter().map(|m| self.monitor_view(m.id)).collect(),
             messages: self.message_views(),
             links: self.link_views(),
-            violations: world.violations().iter().map(|(event, broken)| self.violation_view(*event, *broken)).collect(),
+            violations: world
+                .violations()
+                .iter()
+                .map(|(event, property)| self.violation_view(*event, *property))
+                .collect(),
         }
     }
 
     /// Describes the violation that event `id` records.
     pub(in crate::player) fn violation_view(&self, id: EventId, property: Property) -> ViolationView {
         let event = self.event(id);
-        let both = event.map(|event| [event.missing, event.cause]);
+        let related_events = event.map(|event| [event.missing, event.cause]);
         ViolationView {
             property: property.id(),
             event: id.get(),
             text: Lang::En.broken(property),
-            mon: event.and_then(|event| event.mon).map(|mon| self.number(mon)),
-            events: both.into_iter().flatten().flatten().map(EventId::get).collect(),
+            mon: event.and_then(|event| event.mon).map(|mon| self.api_id(mon)),
+            events: related_events.into_iter().flatten().flatten().map(EventId::get).collect(),
         }
     }
 
     /// Returns the id that the API uses for a monitor, which is its starting rank.
-    fn number(&self, mon: MonId) -> u8 {
+    fn api_id(&self, mon: MonId) -> u8 {
         self.starting_rank(mon).0
     }
 
     fn monitor_view(&self, mon: MonId) -> MonitorView {
-        let (m, process) = (self.world().monitor(mon), self.world().process(mon));
-        let names = &self.scenario().monitors;
-        let timer = |timer: &Timer| Some(TimerView { timer: timer.name(), at_ms: ms(m.armed(*timer)?.at) });
-        let outside = m.outside_quorum.iter().filter_map(|name| names.get(usize::from(name.0)));
+        let (monitor, process) = (self.world().monitor(mon), self.world().process(mon));
+        let specs = &self.scenario().monitors;
+        let timer =
+            |timer: &Timer| Some(TimerView { timer: timer.name(), at_ms: to_millis(monitor.armed(*timer)?.at) });
+        let out_of_quorum = monitor.outside_quorum.iter().filter_map(|name| specs.get(usize::from(name.0)));
         MonitorView {
-            mon: self.number(mon),
+            mon: self.api_id(mon),
             // A monitor that is down has no rank of its own, so use the newest monmap's.
-            rank: plain(if process.up { m.rank } else { self.world().seat_of(mon) }),
-            name: names[mon.index()].name.clone(),
-            state: m.state.name(),
-            epoch: m.elector.epoch(),
-            leader: plain(m.leader),
-            quorum: list(m.quorum),
-            electing_me: m.elector.electing_me(),
-            leader_acked: plain(m.elector.leader_acked()),
-            acked_me: m.elector.acked_me().iter().map(|rank| rank.0).collect(),
-            participating: m.elector.participating(),
-            has_ever_joined: m.has_ever_joined,
-            monmap_epoch: m.monmap.epoch,
-            last_committed: m.store.paxos.last_committed,
-            outside_quorum: outside.map(|spec| spec.name.clone()).collect(),
+            rank: rank_number(if process.up { monitor.rank } else { self.world().seat_of(mon) }),
+            name: specs[mon.index()].name.clone(),
+            state: monitor.state.name(),
+            epoch: monitor.elector.epoch(),
+            leader: rank_number(monitor.leader),
+            quorum: rank_numbers(monitor.quorum),
+            electing_me: monitor.elector.electing_me(),
+            leader_acked: rank_number(monitor.elector.leader_acked()),
+            acked_me: monitor.elector.acked_me().iter().map(|rank| rank.0).collect(),
+            participating: monitor.elector.participating(),
+            has_ever_joined: monitor.has_ever_joined,
+            monmap_epoch: monitor.monmap.epoch,
+            last_committed: monitor.store.paxos.last_committed,
+            outside_quorum: out_of_quorum.map(|spec| spec.name.clone()).collect(),
             timers: Timer::ALL.iter().filter_map(timer).collect(),
             up: process.up,
             paused: process.paused_by.is_some(),
@@ -275,7 +280,7 @@ impl Player {
 
     fn link_views(&self) -> Vec<LinkView> {
         let (world, now) = (self.world(), self.now());
-        let up = |mon: &MonId| world.process(*mon).up;
+        let is_up = |mon: &MonId| world.process(*mon).up;
         let mut views = Vec::new();
         for (from, to) in all_links(world.monitors().len()) {
             let link = world.wire().link(from, to);
@@ -285,15 +290,15 @@ impl Player {
                 LinkState::Broken { at: Some(at) } => ("connects", Some(at)),
                 LinkState::Broken { at: None } => ("closed", None),
             };
-            let waits = state != "passes" && from != to && [from, to].iter().all(up);
-            if link.cut_by.is_some() || waits {
+            let is_stalled = state != "passes" && from != to && [from, to].iter().all(is_up);
+            if link.cut_by.is_some() || is_stalled {
                 views.push(LinkView {
-                    from: self.number(from),
-                    to: self.number(to),
+                    from: self.api_id(from),
+                    to: self.api_id(to),
                     cut: link.cut_by.is_some(),
                     how: link.cut_by.map(|_| link.how.name()),
                     state,
-                    retry_ms: retry.map(ms),
+                    retry_ms: retry.map(to_millis),
                 });
             }
         }
@@ -304,11 +309,11 @@ impl Player {
         let view = |flight: &Flight| MessageView {
             id: flight.sent_by.get(),
             kind: flight.message.body.kind().name(),
-            from: self.number(flight.message.from),
-            to: self.number(flight.to),
+            from: self.api_id(flight.message.from),
+            to: self.api_id(flight.to),
             ordinal: flight.ordinal,
             epoch: flight.message.body.epoch(),
-            due_ms: flight.due.map(ms),
+            due_ms: flight.due.map(to_millis),
         };
         let mut messages: Vec<MessageView> = self.world().wire().flights().map(view).collect();
         messages.sort_by_cached_key(|message| u64::from(message.id));
@@ -317,14 +322,14 @@ impl Player {
 
     #[doc(hidden)]
     pub fn event_view(&self, event: &Event) -> EventView {
-        let about_epoch = matches!(event.kind, EventKind::Epoch | EventKind::Victory | EventKind::State);
-        let handled = event.kind.is_handled() || about_epoch;
+        let is_transition = matches!(event.kind, EventKind::Epoch | EventKind::Victory | EventKind::State);
+        let has_state = event.kind.is_handled() || is_transition;
         EventView {
             id: event.id.get(),
-            at_ms: ms(event.at),
+            at_ms: to_millis(event.at),
             kind: event.kind.name(),
-            mon: event.mon.map(|mon| self.number(mon)),
-            peer: event.peer.map(|mon| self.number(mon)),
+            mon: event.mon.map(|mon| self.api_id(mon)),
+            peer: event.peer.map(|mon| self.api_id(mon)),
             message: event.message.map(crate::mon::Kind::name),
             message_epoch: (event.message_epoch > 0).then_some(event.message_epoch),
             timer: event.timer.map(Timer::name),
@@ -334,10 +339,10 @@ impl Player {
             property: (event.kind == EventKind::Violation)
                 .then(|| Property::ALL.get(event.index as usize).map(|property| property.id()))
                 .flatten(),
-            state: handled.then(|| event.state.name()),
-            epoch: handled.then_some(event.epoch),
-            quorum: list(event.quorum),
-            skewed: (event.kind == EventKind::Timecheck).then(|| event.skewed().map(|mon| self.number(mon)).collect()),
+            state: has_state.then(|| event.state.name()),
+            epoch: has_state.then_some(event.epoch),
+            quorum: rank_numbers(event.quorum),
+            skewed: (event.kind == EventKind::Timecheck).then(|| event.skewed().map(|mon| self.api_id(mon)).collect()),
             branch: event.branch().map(crate::mon::Branch::id),
             path: event.branches().map(crate::mon::Branch::id).collect(),
             cause: event.cause.map(EventId::get),

@@ -5,61 +5,63 @@ use crate::player::Player;
 use crate::scenario::{By, Scripted};
 
 #[derive(Clone, Debug)]
-pub(in crate::player) struct Left {
+pub(in crate::player) struct AbandonedRun {
     script: Vec<Scripted>,
-    common: u32,
-    until: Time,
+    last_shared_event: u32,
+    known_until: Time,
 }
 
 #[doc(hidden)]
 impl Player {
     /// Discards the known future and the user's actions in it, saving them as the abandoned run.
     pub(in crate::player) fn fork(&mut self) {
-        let last = self.world.last_event();
-        let by_user = |entry: &Scripted| entry.by == By::User;
-        if self.timeline.entries[self.timeline.done..].iter().any(by_user) || self.trace.last > last {
-            self.left = Some(self.leaving(last));
+        let last_event = self.world.last_event();
+        let is_user_action = |entry: &Scripted| entry.by == By::User;
+        if self.timeline.entries[self.timeline.applied_count..].iter().any(is_user_action)
+            || self.trace.last_id > last_event
+        {
+            self.abandoned_run = Some(self.to_abandoned_run(last_event));
         }
-        self.forget_after(last);
-        self.timeline.drop_later_by_users();
+        self.truncate_history(last_event);
+        self.timeline.remove_pending_user_actions();
     }
 
     /// Discards the events, leader changes and keyframes after `last_event`.
-    fn forget_after(&mut self, last: u32) {
-        if self.trace.last > last {
-            self.trace.truncate(last);
+    fn truncate_history(&mut self, last_event: u32) {
+        if self.trace.last_id > last_event {
+            self.trace.truncate(last_event);
             self.forks += 1;
         }
-        self.reached = Time::ZERO;
-        self.reigns.forget_after(last);
-        self.history.forget_after(last);
+        self.furthest_time = Time::ZERO;
+        self.leader_history.truncate(last_event);
+        self.history.truncate(last_event);
     }
 
-    fn leaving(&self, common: u32) -> Left {
-        Left { script: self.timeline.entries.to_vec(), common, until: self.known_until() }
+    fn to_abandoned_run(&self, last_shared_event: u32) -> AbandonedRun {
+        AbandonedRun { script: self.timeline.entries.to_vec(), last_shared_event, known_until: self.known_until() }
     }
 
     pub const fn has_left(&self) -> bool {
-        self.left.is_some()
+        self.abandoned_run.is_some()
     }
 
     /// Swaps the current run with the abandoned one, and seeks to its furthest known time. Returns `false` if there is
     /// no abandoned run.
     pub fn back_to_left(&mut self) -> bool {
-        let until = self.turn_to_left();
-        until.inspect(|until| self.seek(*until)).is_some()
+        let known_until = self.turn_to_left();
+        known_until.inspect(|known_until| self.seek(*known_until)).is_some()
     }
 
     /// Like [`Self::back_to_left`], but stops at a keyframe before the runs diverge, and returns the time to seek to.
     pub fn turn_to_left(&mut self) -> Option<Time> {
-        let left = self.left.take()?;
-        let leaving = self.leaving(left.common);
-        self.travel(|world, _| world.last_event() <= left.common);
-        self.forget_after(left.common);
-        self.timeline.entries = left.script;
+        let abandoned = self.abandoned_run.take()?;
+        let current = self.to_abandoned_run(abandoned.last_shared_event);
+        self.restore_keyframe(|world, _| world.last_event() <= abandoned.last_shared_event);
+        self.truncate_history(abandoned.last_shared_event);
+        self.timeline.entries = abandoned.script;
         self.timeline.revision += 1;
-        self.left = Some(leaving);
-        self.settle();
-        Some(left.until)
+        self.abandoned_run = Some(current);
+        self.finish_seek();
+        Some(abandoned.known_until)
     }
 }

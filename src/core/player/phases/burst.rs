@@ -40,7 +40,7 @@ pub(super) struct Victory {
     pub winner: MonId,
     pub epoch: u32,
     /// The arrival of the last victory message.
-    pub announced: Option<Step>,
+    pub announced_at: Option<Step>,
 }
 
 /// The milestones of a burst, up to and including its victory.
@@ -67,7 +67,7 @@ impl Burst {
     }
 
     /// Records that a message of this kind is in flight.
-    pub fn note_message(&mut self, kind: Kind, step: Step) {
+    pub fn record_message(&mut self, kind: Kind, step: Step) {
         let first = match kind {
             Kind::Probe | Kind::ProbeReply | Kind::Sync => &mut self.first_probe,
             Kind::Propose | Kind::Nak => &mut self.first_proposal,
@@ -78,9 +78,10 @@ impl Burst {
     }
 
     /// Records a proposal by `monitor`, or an ack that `voter` sent to it.
-    pub fn note_candidate(&mut self, monitor: MonId, rank: u8, epoch: u32, voter: Option<MonId>, step: Step) {
-        let known = self.candidacies.iter().rposition(|it| (it.monitor, it.epoch) == (monitor, epoch));
-        let index = known.unwrap_or_else(|| {
+    pub fn record_candidate(&mut self, monitor: MonId, rank: u8, epoch: u32, voter: Option<MonId>, step: Step) {
+        let existing =
+            self.candidacies.iter().rposition(|candidacy| (candidacy.monitor, candidacy.epoch) == (monitor, epoch));
+        let index = existing.unwrap_or_else(|| {
             self.candidacies.push(Candidacy { monitor, rank, epoch, voters: RankSet::EMPTY, first_ack: None });
             self.candidacies.len() - 1
         });
@@ -94,39 +95,45 @@ impl Burst {
     /// Returns the winner if it was acked in this burst, or else the candidate with the most acks in the highest acked
     /// epoch.
     fn top_candidate(&self) -> Option<&Candidacy> {
-        self.candidacies.iter().max_by_key(|it| {
-            let is_acked = it.first_ack.is_some();
-            let wins = self.victory.is_some_and(|victory| victory.winner == it.monitor);
-            (is_acked && wins, is_acked, it.epoch, it.voters.0.count_ones(), std::cmp::Reverse(it.rank))
+        self.candidacies.iter().max_by_key(|candidacy| {
+            let is_acked = candidacy.first_ack.is_some();
+            let is_winner = self.victory.is_some_and(|victory| victory.winner == candidacy.monitor);
+            (
+                is_acked && is_winner,
+                is_acked,
+                candidacy.epoch,
+                candidacy.voters.0.count_ones(),
+                std::cmp::Reverse(candidacy.rank),
+            )
         })
     }
 
     /// The phases of the burst, in order. There are none if it only delivered leftover messages.
     pub fn phases(&self) -> Vec<Phase> {
         let top = self.top_candidate();
-        let vote = top.and_then(|it| it.first_ack);
+        let vote = top.and_then(|candidacy| candidacy.first_ack);
         let propose = self.first_proposal.filter(|step| vote.is_none_or(|vote| *step < vote));
         let probe = self.first_probe.filter(|step| propose.or(vote).is_none_or(|next| *step < next));
         let election = probe.or(propose).or(vote).or(self.victory.map(|victory| victory.step));
         let commit = self.first_update.filter(|step| election.is_none_or(|next| *step < next));
-        let contested = |step: Option<Step>, kind| {
+        let candidate_phase = |step: Option<Step>, kind| {
             Some(Phase {
-                candidate: top.map(|it| it.monitor),
-                epoch: top.map_or(0, |it| it.epoch),
+                candidate: top.map(|candidacy| candidacy.monitor),
+                epoch: top.map_or(0, |candidacy| candidacy.epoch),
                 ..step?.phase(kind)
             })
         };
-        let decided = |step: Option<Step>, kind| {
+        let winner_phase = |step: Option<Step>, kind| {
             let victory = self.victory?;
             Some(Phase { candidate: Some(victory.winner), epoch: victory.epoch, ..step?.phase(kind) })
         };
         let phases = [
             commit.map(|step| step.phase(PhaseKind::Commit)),
             probe.map(|step| step.phase(PhaseKind::Probe)),
-            contested(propose, PhaseKind::Propose),
-            contested(vote, PhaseKind::Vote),
-            decided(self.victory.map(|victory| victory.step), PhaseKind::Victory),
-            decided(self.victory.and_then(|victory| victory.announced), PhaseKind::Recover),
+            candidate_phase(propose, PhaseKind::Propose),
+            candidate_phase(vote, PhaseKind::Vote),
+            winner_phase(self.victory.map(|victory| victory.step), PhaseKind::Victory),
+            winner_phase(self.victory.and_then(|victory| victory.announced_at), PhaseKind::Recover),
         ];
         phases.into_iter().flatten().collect()
     }

@@ -9,20 +9,20 @@ use crate::sim::EventId;
 const MAX_STEPS: usize = 20_000;
 
 /// The minimum screen time of a wait. Short waits get less than the default time, but must stay visible.
-const SHORTEST_WAIT_US: u64 = 400_000;
+const MIN_WAIT_US: u64 = 400_000;
 
 /// After this many rounds without a new action, further rounds play [`STORM_SPEEDUP`] times faster.
 const STORM_ROUNDS: usize = 3;
 const STORM_SPEEDUP: u64 = 4;
 
 /// Updates that are at most this far apart form a series.
-const SERIES_GAP: Span = Span::from_secs(1);
+const MAX_SERIES_GAP: Span = Span::from_secs(1);
 
 /// How much faster steady phases pass while the reader of a story waits for its next note.
-const HURRY: u64 = 5;
+const FAST_FORWARD_FACTOR: u64 = 5;
 
 /// The interval between frames with reduced motion.
-const STEP_US: u64 = 1_000_000;
+const FRAME_DURATION_US: u64 = 1_000_000;
 
 impl PhaseKind {
     /// The usual time on screen, in microseconds. Steady phases have none: they play in real time.
@@ -57,7 +57,7 @@ fn scale(value: u64, numerator: u64, denominator: u64) -> u64 {
 
 /// Whether a Commit phase closely follows another one. Only the first of a series is slowed down.
 fn is_in_series(commit: &Phase, earlier: &[Phase]) -> bool {
-    let mut recent = earlier.iter().rev().take_while(|phase| commit.start.since(phase.start) <= SERIES_GAP);
+    let mut recent = earlier.iter().rev().take_while(|phase| commit.start.since(phase.start) <= MAX_SERIES_GAP);
     recent.any(|phase| phase.kind == PhaseKind::Commit)
 }
 
@@ -65,21 +65,21 @@ impl Phases {
     /// How long the phase at `index` plays, in microseconds. `None` if it plays in real time.
     pub fn screen_us(&self, index: usize) -> Option<u64> {
         let phase = self.all().get(index)?;
-        let (usual, length) = (phase.kind.screen_us()?, phase.end?.since(phase.start));
+        let (default_us, length) = (phase.kind.screen_us()?, phase.end?.since(phase.start));
         let round = self.round_at(index);
         let (earlier, round) = (&self.all()[..round.start], &self.all()[round]);
         let has_failed = round.iter().all(|phase| phase.kind != PhaseKind::Victory);
         let time = match phase.kind {
             PhaseKind::Commit if is_in_series(phase, earlier) => return None,
-            PhaseKind::Detect | PhaseKind::Commit => usual,
-            _ if self.is_storm(index) => usual / STORM_SPEEDUP,
-            _ if has_failed => usual / 2,
-            _ => usual,
+            PhaseKind::Detect | PhaseKind::Commit => default_us,
+            _ if self.is_storm(index) => default_us / STORM_SPEEDUP,
+            _ if has_failed => default_us / 2,
+            _ => default_us,
         };
         match phase.kind {
-            PhaseKind::Detect | PhaseKind::Wait => Some(time.min(length.0.max(SHORTEST_WAIT_US))),
+            PhaseKind::Detect | PhaseKind::Wait => Some(time.min(length.0.max(MIN_WAIT_US))),
             // Only waits are fast-forwarded. Messages that take this long anyway would be too fast to see.
-            _ => (length.0 <= usual).then_some(time),
+            _ => (length.0 <= default_us).then_some(time),
         }
     }
 
@@ -87,11 +87,11 @@ impl Phases {
     pub(crate) fn is_storm(&self, index: usize) -> bool {
         let first = self.round_at(index).start;
         let (start, earlier) = (self.all()[first].start, &self.all()[..first]);
-        let script = self.scout.script();
+        let script = self.lookahead.script();
         let last_action = script[..script.partition_point(|entry| entry.at <= start)].last();
         let since = last_action.map_or(Time::ZERO, |entry| entry.at);
         let recent = &earlier[earlier.partition_point(|phase| phase.start < since)..];
-        let rounds = recent.chunk_by(|one, other| one.round == other.round);
+        let rounds = recent.chunk_by(|a, b| a.round == b.round);
         rounds.filter(|round| !round[0].kind.is_steady()).nth(STORM_ROUNDS - 1).is_some()
     }
 
@@ -108,7 +108,7 @@ impl Phases {
                         // An unanswered question blocks the run, so this stops at the question.
                         player.advance_to(phase.start);
                     }
-                    player.settle();
+                    player.finish_seek();
                 }
             }
         }
@@ -134,11 +134,11 @@ pub type PhasedRun<'a> = (&'a mut Player, &'a mut Phases);
 #[derive(Clone, Debug, Default)]
 pub struct PhaseClock {
     /// Whether steady phases are fast-forwarded too.
-    pub hurries: bool,
+    pub fast_forward: bool,
     /// Screen time that has not yet moved the simulation, and the first event of the phase that it belongs to.
-    unspent: (u64, u32),
+    carryover: (u64, u32),
     /// How long the current frame has been shown, with reduced motion.
-    shown_us: u64,
+    frame_elapsed_us: u64,
 }
 
 impl PhaseClock {
@@ -159,19 +159,25 @@ impl PhaseClock {
         first: PhasedRun<'_>,
         second: Option<PhasedRun<'_>>,
     ) -> bool {
-        self.shown_us += real_us;
-        let is_due = real_us == 0 || self.shown_us >= STEP_US;
+        self.frame_elapsed_us += real_us;
+        let is_due = real_us == 0 || self.frame_elapsed_us >= FRAME_DURATION_US;
         if is_due {
-            self.shown_us = 0;
+            self.frame_elapsed_us = 0;
             let phases = speed_milli.div_ceil(1_000) as usize;
-            self.play_phases(STEP_US * u64::from(speed_milli) / 1_000, phases, first, second);
+            self.play_phases(FRAME_DURATION_US * u64::from(speed_milli) / 1_000, phases, first, second);
         }
         is_due
     }
 
-    fn play_phases(&mut self, screen_us: u64, most: usize, first: PhasedRun<'_>, mut second: Option<PhasedRun<'_>>) {
-        let ((player, phases), mut left_us, mut steps) = (first, screen_us, MAX_STEPS);
-        for _ in 0..most {
+    fn play_phases(
+        &mut self,
+        screen_us: u64,
+        max_phases: usize,
+        first: PhasedRun<'_>,
+        mut second: Option<PhasedRun<'_>>,
+    ) {
+        let ((player, phases), mut remaining_us, mut step_budget) = (first, screen_us, MAX_STEPS);
+        for _ in 0..max_phases {
             phases.update(player);
             let index = phases.current(player);
             let (phase, next) = (phases.all()[index], phases.all().get(index + 1).copied());
@@ -185,24 +191,24 @@ impl PhaseClock {
                     limit = limit.into_iter().chain(phases.all()[index].end).min();
                 }
             }
-            if self.unspent.1 == phase.first_event {
-                left_us += self.unspent.0;
+            if self.carryover.1 == phase.first_event {
+                remaining_us += self.carryover.0;
             }
             let needed_us = limit.map_or(u64::MAX, |limit| match rate.simulated_us {
                 0 => rate.screen_us,
                 _ => scale(limit.since(player.now()).0, rate.screen_us, rate.simulated_us),
             });
-            let goes_on = match limit.filter(|_| left_us >= needed_us) {
+            let should_continue = match limit.filter(|_| remaining_us >= needed_us) {
                 Some(limit) => {
-                    (left_us, self.unspent.0) = (left_us - needed_us, 0);
-                    play_to(player, limit, next.filter(|next| next.start == limit), &mut steps)
+                    (remaining_us, self.carryover.0) = (remaining_us - needed_us, 0);
+                    play_to(player, limit, next.filter(|next| next.start == limit), &mut step_budget)
                 }
                 None => {
-                    let span = scale(left_us, rate.simulated_us, rate.screen_us);
+                    let span = scale(remaining_us, rate.simulated_us, rate.screen_us);
                     let spent_us = scale(span, rate.screen_us, rate.simulated_us);
-                    self.unspent = (left_us - spent_us, phase.first_event);
+                    self.carryover = (remaining_us - spent_us, phase.first_event);
                     if span > 0 {
-                        play_to(player, player.now() + Span(span), None, &mut steps);
+                        play_to(player, player.now() + Span(span), None, &mut step_budget);
                     }
                     false
                 }
@@ -210,7 +216,7 @@ impl PhaseClock {
             if let Some((second, _)) = &mut second {
                 second.advance_to(player.now());
             }
-            if !goes_on {
+            if !should_continue {
                 return;
             }
         }
@@ -220,22 +226,22 @@ impl PhaseClock {
         let phase = phases.all()[index];
         match (phase.end, phases.screen_us(index)) {
             (Some(end), Some(screen_us)) => Rate { simulated_us: end.since(phase.start).0, screen_us },
-            _ => Rate { simulated_us: if self.hurries { HURRY } else { 1 }, screen_us: 1 },
+            _ => Rate { simulated_us: if self.fast_forward { FAST_FORWARD_FACTOR } else { 1 }, screen_us: 1 },
         }
     }
 }
 
 /// Plays up to `until`, or only up to the first event of `next`. Returns false if it had to stop before that.
-fn play_to(player: &mut Player, until: Time, next: Option<Phase>, steps: &mut usize) -> bool {
-    while *steps > 0 {
-        *steps -= 1;
+fn play_to(player: &mut Player, until: Time, next: Option<Phase>, step_budget: &mut usize) -> bool {
+    while *step_budget > 0 {
+        *step_budget -= 1;
         // A note is reached only after all the events of its instant.
-        let is_at_note = player.stops.note.is_some_and(|note| note <= player.now());
+        let is_at_note = player.stops.note_at.is_some_and(|note| note <= player.now());
         if !is_at_note && next.is_some_and(|next| player.world.last_event() >= next.first_event) {
             return true;
         }
         let at = player.next_at().filter(|at| *at <= until);
-        if player.stop_by(at.unwrap_or(until)) {
+        if player.advance_to_stop(at.unwrap_or(until)) {
             return false;
         }
         if at.is_none() {

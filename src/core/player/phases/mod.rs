@@ -17,12 +17,12 @@ pub(crate) use burst::is_notable;
 use reader::Reader;
 
 /// How far the lookahead simulation runs ahead of the player, unless it reaches its event or phase limit first.
-const LOOKAHEAD: Span = Span::from_secs(120);
-const LOOKAHEAD_EVENTS: u32 = 60_000;
-const LOOKAHEAD_PHASES: usize = 24;
+const MAX_LOOKAHEAD: Span = Span::from_secs(120);
+const MAX_LOOKAHEAD_EVENTS: u32 = 60_000;
+const MAX_LOOKAHEAD_PHASES: usize = 24;
 
 /// After a long seek or an action, phases are derived from at least this many earlier events.
-const HISTORY_EVENTS: u32 = 40_000;
+const MIN_HISTORY_EVENTS: u32 = 40_000;
 
 /// The kind of a phase. Election phases are ordered as they occur within a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -84,30 +84,31 @@ pub struct Focus {
 #[derive(Clone, Debug)]
 pub struct Phases {
     /// A copy of the simulation that runs ahead of the player.
-    scout: Player,
+    lookahead: Player,
     reader: Reader,
     phases: Vec<Phase>,
     /// The phases must be rebuilt if the player moves before this event.
     valid_from: u32,
-    followed: Option<MonId>,
+    followed_mon: Option<MonId>,
 }
 
 impl Phases {
-    pub fn of(player: &Player) -> Self {
-        Self::following(player, None)
+    pub fn new(player: &Player) -> Self {
+        Self::with_followed_mon(player, None)
     }
 
-    fn following(player: &Player, followed: Option<MonId>) -> Self {
-        let now = player.world.last_event();
-        let keyframe = player.history.latest(|frame| frame.world.last_event().saturating_add(HISTORY_EVENTS) <= now);
-        let scout = player.replay(keyframe, Trace::default());
-        let first = scout.world.last_event();
+    fn with_followed_mon(player: &Player, followed_mon: Option<MonId>) -> Self {
+        let current_event = player.world.last_event();
+        let keyframe =
+            player.history.latest(|frame| frame.world.last_event().saturating_add(MIN_HISTORY_EVENTS) <= current_event);
+        let lookahead = player.replay(keyframe, Trace::default());
+        let first_event = lookahead.world.last_event();
         let mut phases = Self {
-            reader: Reader::new(&scout.world, followed),
-            scout,
+            reader: Reader::new(&lookahead.world, followed_mon),
+            lookahead,
             phases: Vec::new(),
-            valid_from: if first == 0 { 0 } else { first + HISTORY_EVENTS / 2 },
-            followed,
+            valid_from: if first_event == 0 { 0 } else { first_event + MIN_HISTORY_EVENTS / 2 },
+            followed_mon,
         };
         phases.read_ahead(player);
         phases.phases = phases.reader.phases();
@@ -120,17 +121,17 @@ impl Phases {
             // Reset the selected side when the partition ends.
             self.follow(None);
         }
-        let now = player.world.last_event();
-        let is_same_run = self.scout.timeline.revision == player.timeline.revision;
-        let in_reach = self.valid_from..=self.scout.world.last_event().saturating_add(HISTORY_EVENTS);
-        if !is_same_run || !in_reach.contains(&now) {
-            *self = Self::following(player, self.followed);
+        let current_event = player.world.last_event();
+        let is_same_run = self.lookahead.timeline.revision == player.timeline.revision;
+        let valid_events = self.valid_from..=self.lookahead.world.last_event().saturating_add(MIN_HISTORY_EVENTS);
+        if !is_same_run || !valid_events.contains(&current_event) {
+            *self = Self::with_followed_mon(player, self.followed_mon);
             return true;
         }
         if !self.read_ahead(player) {
             return false;
         }
-        if let Some(first_kept) = self.reader.forget_old_phases() {
+        if let Some(first_kept) = self.reader.evict_old_phases() {
             self.valid_from = first_kept;
         }
         let phases = self.reader.phases();
@@ -139,24 +140,26 @@ impl Phases {
 
     /// In a partition, describes the side of `monitor` instead of the largest one, from the next update on.
     pub fn follow(&mut self, monitor: Option<MonId>) {
-        if std::mem::replace(&mut self.followed, monitor) != monitor {
+        if std::mem::replace(&mut self.followed_mon, monitor) != monitor {
             self.valid_from = u32::MAX;
         }
     }
 
     /// Advances the lookahead simulation, and returns whether it took any step.
     fn read_ahead(&mut self, player: &Player) -> bool {
-        let (now, horizon) = (player.world.last_event(), player.now() + LOOKAHEAD);
+        let (current_event, horizon) = (player.world.last_event(), player.now() + MAX_LOOKAHEAD);
         let mut has_moved = false;
-        while self.scout.next_at().is_some_and(|at| at <= horizon) {
-            let before = self.scout.world.last_event();
-            if before >= now.saturating_add(LOOKAHEAD_EVENTS) || self.reader.has_phases_after(now, LOOKAHEAD_PHASES) {
+        while self.lookahead.next_at().is_some_and(|at| at <= horizon) {
+            let before = self.lookahead.world.last_event();
+            if before >= current_event.saturating_add(MAX_LOOKAHEAD_EVENTS)
+                || self.reader.has_phases_after(current_event, MAX_LOOKAHEAD_PHASES)
+            {
                 break;
             }
-            self.scout.go_on();
-            let after = self.scout.world.last_event();
-            self.reader.read(self.scout.trace.between(before, after), &self.scout.world);
-            self.scout.trace = Trace::default();
+            self.lookahead.go_on();
+            let after = self.lookahead.world.last_event();
+            self.reader.read(self.lookahead.trace.between(before, after), &self.lookahead.world);
+            self.lookahead.trace = Trace::default();
             has_moved = true;
         }
         has_moved
@@ -169,8 +172,8 @@ impl Phases {
 
     /// The index of the phase that `player` is in.
     pub fn current(&self, player: &Player) -> usize {
-        let now = player.world.last_event();
-        self.phases.partition_point(|phase| phase.first_event <= now).saturating_sub(1)
+        let current_event = player.world.last_event();
+        self.phases.partition_point(|phase| phase.first_event <= current_event).saturating_sub(1)
     }
 
     /// The indices of the round that contains the phase at `index`.
@@ -181,27 +184,27 @@ impl Phases {
     }
 
     /// The side of a partition that the phases describe. Empty without a partition.
-    pub(crate) fn side_in<'a>(&self, world: &'a World) -> &'a [MonId] {
-        followed_side(world, self.followed)
+    pub(crate) fn followed_side<'a>(&self, world: &'a World) -> &'a [MonId] {
+        followed_side(world, self.followed_mon)
     }
 
     pub fn focus(&self, player: &Player) -> Focus {
         let Phase { kind, candidate, epoch, .. } = self.phases[self.current(player)];
-        let side = followed_side(&player.world, self.followed).to_vec();
+        let side = followed_side(&player.world, self.followed_mon).to_vec();
         Focus { phase: Some(kind), candidate, epoch, side, findings: Vec::new() }
     }
 }
 
 /// The side of the partition that holds `followed`, or else the most running monitors. Empty without a partition.
-fn followed_side(world: &World, followed: Option<MonId>) -> &[MonId] {
+fn followed_side(world: &World, followed_mon: Option<MonId>) -> &[MonId] {
     let sides = world.partition();
-    let is_placed = |mon| sides.iter().any(|side| side.contains(&mon));
-    let running = |side: &[MonId]| side.iter().filter(|mon| world.process(**mon).up).count();
-    let is_followed = |side: &[MonId]| followed.is_some_and(|mon| side.contains(&mon));
+    let is_on_a_side = |mon| sides.iter().any(|side| side.contains(&mon));
+    let running_count = |side: &[MonId]| side.iter().filter(|mon| world.process(**mon).up).count();
+    let is_followed = |side: &[MonId]| followed_mon.is_some_and(|mon| side.contains(&mon));
     // A monitor that is on no side can reach them all, so they hold their elections together.
-    if world.monitors().iter().any(|it| world.process(it.id).up && !is_placed(it.id)) {
+    if world.monitors().iter().any(|monitor| world.process(monitor.id).up && !is_on_a_side(monitor.id)) {
         return &[];
     }
     // Reversed so that the first side wins ties: `max_by_key` returns the last maximum.
-    sides.iter().rev().max_by_key(|side| (is_followed(side), running(side))).map_or(&[], Vec::as_slice)
+    sides.iter().rev().max_by_key(|side| (is_followed(side), running_count(side))).map_or(&[], Vec::as_slice)
 }

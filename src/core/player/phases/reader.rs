@@ -7,10 +7,10 @@ use crate::sim::network::Flight;
 use crate::sim::{Event, EventKind, World};
 
 /// Longer bursts are split, so that they cannot grow without limit.
-const LONGEST_BURST: Span = Span::from_secs(30);
+const MAX_BURST_DURATION: Span = Span::from_secs(30);
 
 /// An action that did not block map updates is not blamed for a timeout that fires later than this.
-const LONGEST_DETECTION: Span = Span::from_secs(20);
+const MAX_DETECTION_DELAY: Span = Span::from_secs(20);
 
 /// When there are this many phases, the older half is dropped.
 const MAX_PHASES: usize = 2_048;
@@ -23,35 +23,36 @@ struct Side<'a> {
 }
 
 impl<'a> Side<'a> {
-    fn of(world: &'a World, followed: Option<MonId>) -> Self {
-        Self { world, members: followed_side(world, followed) }
+    fn new(world: &'a World, followed_mon: Option<MonId>) -> Self {
+        Self { world, members: followed_side(world, followed_mon) }
     }
 
-    fn has(self, monitor: MonId) -> bool {
+    fn contains(self, monitor: MonId) -> bool {
         self.members.is_empty() || self.members.contains(&monitor)
     }
 
     /// Returns the notable messages that this side has in flight, excluding those held by a cut.
     fn flights(self) -> impl Iterator<Item = &'a Flight> {
-        let counts = move |flight: &&Flight| is_notable(flight.message.body.kind()) && self.has(flight.message.from);
-        self.world.wire().flying().filter(|flight| flight.due.is_some()).filter(counts)
+        let is_relevant =
+            move |flight: &&Flight| is_notable(flight.message.body.kind()) && self.contains(flight.message.from);
+        self.world.wire().flying().filter(|flight| flight.due.is_some()).filter(is_relevant)
     }
 
     /// Returns whether notable messages are in flight, or the leader is writing an update to disk.
     fn is_busy(self) -> bool {
-        let leader = self.world.serving().filter(|leader| self.has(*leader));
-        self.flights().next().is_some() || leader.is_some_and(|it| self.world.monitor(it).paxos.phase.is_writing())
+        let leader = self.world.serving().filter(|leader| self.contains(*leader));
+        self.flights().next().is_some() || leader.is_some_and(|mon| self.world.monitor(mon).paxos.phase.is_writing())
     }
 
     fn is_serving(self) -> bool {
-        self.world.serving().is_some_and(|leader| self.has(leader))
+        self.world.serving().is_some_and(|leader| self.contains(leader))
     }
 
     /// Whether a running monitor is waiting for a timer before it tries again to join a quorum.
     fn is_waiting(self) -> bool {
         self.world.monitors().iter().any(|monitor| {
             matches!(monitor.state, State::Probing | State::Synchronizing | State::Electing)
-                && self.has(monitor.id)
+                && self.contains(monitor.id)
                 && monitor.elector.participating()
                 && self.world.process(monitor.id).paused_by.is_none()
         })
@@ -69,14 +70,14 @@ pub(super) struct Reader {
     burst: Option<Burst>,
     /// The latest action since the last burst.
     last_action: Option<Step>,
-    followed: Option<MonId>,
+    followed_mon: Option<MonId>,
 }
 
 impl Reader {
-    pub fn new(world: &World, followed: Option<MonId>) -> Self {
+    pub fn new(world: &World, followed_mon: Option<MonId>) -> Self {
         let start = Step { event: world.last_event(), at: world.now() };
-        let first = start.phase(Side::of(world, followed).steady_kind());
-        Self { phases: vec![first], burst: None, last_action: None, followed }
+        let first = start.phase(Side::new(world, followed_mon).steady_kind());
+        Self { phases: vec![first], burst: None, last_action: None, followed_mon }
     }
 
     /// The phases so far. Those of an open burst can still change.
@@ -91,7 +92,7 @@ impl Reader {
     }
 
     /// Drops the older half of the phases at the limit, and returns the first event that still has enough history.
-    pub fn forget_old_phases(&mut self) -> Option<u32> {
+    pub fn evict_old_phases(&mut self) -> Option<u32> {
         (self.phases.len() >= MAX_PHASES).then(|| {
             self.phases.drain(..MAX_PHASES / 2);
             self.phases[MAX_PHASES / 16].first_event
@@ -102,30 +103,32 @@ impl Reader {
     pub fn read(&mut self, events: &[Event], world: &World) {
         let Some(first) = events.first() else { return };
         let step = Step { event: first.id.get(), at: first.at };
-        let side = Side::of(world, self.followed);
-        if self.burst.as_ref().is_some_and(|burst| step.at.since(burst.start.at) > LONGEST_BURST) {
+        let side = Side::new(world, self.followed_mon);
+        if self.burst.as_ref().is_some_and(|burst| step.at.since(burst.start.at) > MAX_BURST_DURATION) {
             self.close_burst();
         }
         let is_busy = side.is_busy();
-        let own = || events.iter().filter(|event| event.mon.is_some_and(|monitor| side.has(monitor)));
+        let side_events = || events.iter().filter(|event| event.mon.is_some_and(|monitor| side.contains(monitor)));
         if self.burst.is_none() {
             // An isolated monitor retries forever. Its probes reach no other monitor, so they start no round.
             let is_retry =
-                first.timer == Some(Timer::Probe) && self.phases.last().is_some_and(|it| it.kind.is_steady());
-            if !is_busy && !own().any(|event| event.kind == EventKind::Victory || starts_round(event) && !is_retry) {
-                return self.read_calm(first, step, side);
+                first.timer == Some(Timer::Probe) && self.phases.last().is_some_and(|phase| phase.kind.is_steady());
+            if !is_busy
+                && !side_events().any(|event| event.kind == EventKind::Victory || starts_round(event) && !is_retry)
+            {
+                return self.read_idle_step(first, step, side);
             }
             self.open_burst(first, step, side);
         }
-        own().for_each(|event| self.read_event(event, step, world));
+        side_events().for_each(|event| self.read_event(event, step, world));
         if !is_busy {
             self.close_burst();
-            self.rest(step, side);
+            self.start_idle_phase(step, side);
         } else if let Some(victory) = self.burst.as_mut().and_then(|burst| burst.victory.as_mut())
-            && victory.announced.is_none()
+            && victory.announced_at.is_none()
             && side.flights().all(|flight| flight.message.body.kind() != Kind::Victory)
         {
-            victory.announced = Some(step).filter(|step| *step > victory.step);
+            victory.announced_at = Some(step).filter(|step| *step > victory.step);
         }
     }
 
@@ -139,15 +142,15 @@ impl Reader {
         let rank = |monitor| world.monitor(monitor).rank.map_or(u8::MAX, |rank| rank.0);
         match (event.kind, event.message, event.peer) {
             (EventKind::Victory, ..) => {
-                burst.victory = Some(Victory { step, winner: monitor, epoch: event.epoch, announced: None });
+                burst.victory = Some(Victory { step, winner: monitor, epoch: event.epoch, announced_at: None });
             }
             (EventKind::Send, Some(Kind::Ack), Some(candidate)) => {
-                burst.note_candidate(candidate, rank(candidate), event.message_epoch, Some(monitor), step);
+                burst.record_candidate(candidate, rank(candidate), event.message_epoch, Some(monitor), step);
             }
             (EventKind::Send, Some(kind), _) if burst.victory.is_none() => {
-                burst.note_message(kind, step);
+                burst.record_message(kind, step);
                 if kind == Kind::Propose {
-                    burst.note_candidate(monitor, rank(monitor), event.message_epoch, None, step);
+                    burst.record_candidate(monitor, rank(monitor), event.message_epoch, None, step);
                 }
             }
             _ => {}
@@ -164,7 +167,7 @@ impl Reader {
         self.last_action = None;
         let burst = self.burst.insert(Burst::new(step));
         // A heal releases queued messages, which have no send event in this step.
-        side.flights().for_each(|flight| burst.note_message(flight.message.body.kind(), step));
+        side.flights().for_each(|flight| burst.record_message(flight.message.body.kind(), step));
     }
 
     /// Records the time between a fault and its timeout as a Detect phase.
@@ -173,7 +176,7 @@ impl Reader {
             Some(last) if last.kind == PhaseKind::Blocked => Some(Step { event: last.first_event, at: last.start }),
             // Some faults, such as packet loss, do not block map updates by themselves.
             Some(last) if last.kind == PhaseKind::Quorum => {
-                self.last_action.filter(|action| timeout.at.since(action.at) <= LONGEST_DETECTION)
+                self.last_action.filter(|action| timeout.at.since(action.at) <= MAX_DETECTION_DELAY)
             }
             _ => None,
         };
@@ -188,15 +191,15 @@ impl Reader {
     }
 
     /// Handles a step without notable messages.
-    fn read_calm(&mut self, trigger: &Event, step: Step, side: Side<'_>) {
+    fn read_idle_step(&mut self, trigger: &Event, step: Step, side: Side<'_>) {
         if trigger.kind == EventKind::User {
             self.last_action = Some(step);
         }
-        self.rest(step, side);
+        self.start_idle_phase(step, side);
     }
 
     /// Starts a Wait or steady phase, unless it is already current.
-    fn rest(&mut self, step: Step, side: Side<'_>) {
+    fn start_idle_phase(&mut self, step: Step, side: Side<'_>) {
         let Some(&last) = self.phases.last() else { return };
         let is_contested = matches!(last.kind, PhaseKind::Propose | PhaseKind::Vote | PhaseKind::Wait);
         // A monitor that was left out, or that only probes, does not keep a working quorum waiting.
@@ -224,8 +227,8 @@ fn append(phases: &mut Vec<Phase>, mut phase: Phase) {
         phases.pop();
     }
     if let Some(last) = phases.last_mut() {
-        let is_alone = |kind: PhaseKind| kind.is_steady() || kind == PhaseKind::Commit;
-        let starts_round = phase.kind <= last.kind || is_alone(phase.kind) || is_alone(last.kind);
+        let is_standalone = |kind: PhaseKind| kind.is_steady() || kind == PhaseKind::Commit;
+        let starts_round = phase.kind <= last.kind || is_standalone(phase.kind) || is_standalone(last.kind);
         phase.round = last.round + u32::from(starts_round);
         last.end = Some(phase.start);
     }

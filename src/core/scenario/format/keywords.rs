@@ -12,7 +12,7 @@ pub const VERSION: u64 = 1;
 pub const NAMING_ACTIONS: &[&str] = &["add", "boot"];
 
 /// Words that end a list in an action.
-pub const STOPS: &[&str] = &["by", "how", "then", "after"];
+pub const STOP_WORDS: &[&str] = &["by", "how", "then", "after"];
 
 pub const MODERN_ACTIONS: &[&str] =
     &["set_strategy", "disallow", "allow", "set_new_tiebreaker", "set_location", "disable_stretch_mode"];
@@ -20,7 +20,7 @@ pub const MODERN_ACTIONS: &[&str] =
 pub const MESSAGE_ACTIONS: &[&str] = &["drop", "delay", "duplicate", "deliver"];
 
 /// Conditions that were added after the first release. Older documents may use these words as monitor names.
-pub const LATER_CONDITIONS: &[&str] =
+pub const NEWER_CONDITIONS: &[&str] =
     &["all_up", "clock_warning", "lease", "left_out", "messages", "serving", "unwritable"];
 
 pub const MON_FIELDS: &[&str] = &[
@@ -46,7 +46,7 @@ pub const MON_FIELDS: &[&str] = &[
 
 /// The number of leading `MON_FIELDS` that end a `seed_map` or feature list. Older documents may use the later ones as
 /// names.
-pub const OLD_FIELDS: usize = 13;
+pub const LEGACY_FIELD_COUNT: usize = 13;
 
 pub const NO_FEATURES: &str = "none";
 
@@ -57,14 +57,14 @@ pub const COMMANDS: &[&str] = &[
     "ceph tell mon.X mon_status",
     "ceph mon stat",
     "ceph status",
-    MAPS[0],
+    STORED_MAP_COMMANDS[0],
     "rook-ceph-operator",
-    MAPS[1],
+    STORED_MAP_COMMANDS[1],
     OTHER_TOOLS,
 ];
 
 /// The commands that print a stored monmap, regardless of which monitors are running.
-pub const MAPS: [&str; 2] = ["monmaptool --print", "rook-ceph-mon-endpoints"];
+pub const STORED_MAP_COMMANDS: [&str; 2] = ["monmaptool --print", "rook-ceph-mon-endpoints"];
 
 /// The origin recorded for any other command that lists monitors.
 pub const OTHER_TOOLS: &str = "Ceph's tools";
@@ -74,16 +74,16 @@ pub const OTHER_TOOLS: &str = "Ceph's tools";
 pub(super) fn implies_quorum(command: &str, lists_outside: bool) -> bool {
     match command {
         "ceph mon dump" => lists_outside,
-        _ => command != OTHER_TOOLS && !MAPS.contains(&command),
+        _ => command != OTHER_TOOLS && !STORED_MAP_COMMANDS.contains(&command),
     }
 }
 
 /// Returns the keywords of the text format.
 pub fn words() -> Vec<&'static str> {
-    const LINKING: &[&str] = &["after", "all", "at", "by", "every", "from", "how", "never", "none", "then", "to"];
+    const CONNECTIVES: &[&str] = &["after", "all", "at", "by", "every", "from", "how", "never", "none", "then", "to"];
     let mut words = statements();
     words.extend(actions::names().into_iter().flat_map(|name| name.split('_')));
-    words.extend([LINKING, CONDITIONS, MON_FIELDS].into_iter().flatten());
+    words.extend([CONNECTIVES, CONDITIONS, MON_FIELDS].into_iter().flatten());
     words
 }
 
@@ -91,18 +91,18 @@ pub fn words() -> Vec<&'static str> {
 fn is_bare_name(name: &str) -> bool {
     const KEYWORDS: &[&str] =
         &["all", "after", "at", "by", "from", "how", "mon", "never", "none", "then", "to", "user"];
-    let number = Number::parse(name).is_some() || name.bytes().all(|b| b.is_ascii_digit());
-    !number && ![KEYWORDS, CONDITIONS, MON_FIELDS].iter().any(|words| words.contains(&name))
+    let is_number = Number::parse(name).is_some() || name.bytes().all(|b| b.is_ascii_digit());
+    !is_number && ![KEYWORDS, CONDITIONS, MON_FIELDS].iter().any(|words| words.contains(&name))
 }
 
 /// Adds the `mon.` prefix to a name that would otherwise parse as a number or keyword.
-pub fn bare(name: &str) -> String {
+pub fn disambiguate(name: &str) -> String {
     let prefix = if is_bare_name(name) { "" } else { "mon." };
     [prefix, name].concat()
 }
 
 /// Doubles the prefix of a name that itself begins with `mon.`, because the reader strips one prefix.
-pub fn whole(name: &str) -> String {
+pub fn escape_name(name: &str) -> String {
     let prefix = if name.starts_with("mon.") { "mon." } else { "" };
     [prefix, name].concat()
 }

@@ -15,11 +15,11 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select, subsequence};
 
-fn micros(highest: u64) -> impl Strategy<Value = u64> {
+fn micros(max: u64) -> impl Strategy<Value = u64> {
     prop_oneof![
-        (0..=highest / 1_000_000).prop_map(|s| s * 1_000_000),
-        (0..=highest.min(100_000_000) / 1_000).prop_map(|ms| ms * 1_000),
-        0..=highest,
+        (0..=max / 1_000_000).prop_map(|s| s * 1_000_000),
+        (0..=max.min(100_000_000) / 1_000).prop_map(|ms| ms * 1_000),
+        0..=max,
     ]
 }
 
@@ -27,15 +27,15 @@ fn time() -> impl Strategy<Value = Time> {
     micros(limits::TIME_MAX).prop_map(Time)
 }
 
-fn span(highest: u64) -> impl Strategy<Value = Span> {
-    micros(highest).prop_map(Span)
+fn span(max: u64) -> impl Strategy<Value = Span> {
+    micros(max).prop_map(Span)
 }
 
 fn latency() -> impl Strategy<Value = (Span, Span)> {
     (span(limits::LATENCY_MAX), span(limits::LATENCY_MAX)).prop_map(|(a, b)| (a.min(b), a.max(b)))
 }
 
-fn told() -> impl Strategy<Value = String> {
+fn free_text() -> impl Strategy<Value = String> {
     prop_oneof![
         "[a-z]{1,8}( [a-z']{1,8}){0,3}",
         "\\PC{0,30}",
@@ -45,29 +45,29 @@ fn told() -> impl Strategy<Value = String> {
 }
 
 fn names(count: usize) -> impl Strategy<Value = Vec<String>> {
-    let odd = "none leader by 2 07 1.5 1e3 user then never state all node-1.example.com how A+b";
-    let odd = select(odd.split(' ').collect::<Vec<_>>());
+    let tricky = "none leader by 2 07 1.5 1e3 user then never state all node-1.example.com how A+b";
+    let tricky = select(tricky.split(' ').collect::<Vec<_>>());
     let name = prop_oneof![
         4 => "[a-z][a-z0-9._-]{0,9}".prop_map(|name| keywords::strip_mon(&name).to_owned()),
-        1 => odd.prop_map(str::to_owned),
+        1 => tricky.prop_map(str::to_owned),
     ];
-    let named = vec(name, count).prop_filter("names are unique", |names| {
+    let custom = vec(name, count).prop_filter("names are unique", |names| {
         (1..names.len()).all(|i| !names[..i].contains(&names[i])) && !names.iter().any(String::is_empty)
     });
-    prop_oneof![Just((0..count).map(default_name).collect()), named]
+    prop_oneof![Just((0..count).map(default_name).collect()), custom]
 }
 
-fn addr(place: usize) -> impl Strategy<Value = String> {
+fn addr(index: usize) -> impl Strategy<Value = String> {
     prop_oneof![
-        3 => Just(default_addr(place)),
-        1 => any::<u8>().prop_map(move |x| format!("10.{x}.1.{place}:3300")),
-        1 => any::<u16>().prop_map(move |x| format!("[fd00::{x:x}:{place:x}]:6789")),
+        3 => Just(default_addr(index)),
+        1 => any::<u8>().prop_map(move |x| format!("10.{x}.1.{index}:3300")),
+        1 => any::<u16>().prop_map(move |x| format!("[fd00::{x:x}:{index:x}]:6789")),
     ]
 }
 
 fn features() -> impl Strategy<Value = Option<Features>> {
-    let some = (0..=Features::ALL.con, 0..=Features::ALL.mon);
-    proptest::option::weighted(0.1, some.prop_map(|(con, mon)| Features { con, mon }))
+    let bits = (0..=Features::ALL.con, 0..=Features::ALL.mon);
+    proptest::option::weighted(0.1, bits.prop_map(|(con, mon)| Features { con, mon }))
 }
 
 fn release() -> impl Strategy<Value = Release> {
@@ -76,23 +76,23 @@ fn release() -> impl Strategy<Value = Release> {
 
 /// Generates the initial monmap members, followed by up to two non-members.
 fn monitors() -> impl Strategy<Value = Vec<MonSpec>> {
-    let all = (1..=limits::MONS_MAX as usize, 0..=2_usize)
+    let names_and_counts = (1..=limits::MONS_MAX as usize, 0..=2_usize)
         .prop_flat_map(|(count, others)| (names(count), Just(count.saturating_sub(others).max(1))));
-    all.prop_flat_map(|(names, seats)| {
+    names_and_counts.prop_flat_map(|(names, member_count)| {
         let count = names.len();
-        let each = |(place, name): (usize, String)| monitor(place, name, place < seats, count);
-        names.into_iter().enumerate().map(each).collect::<Vec<_>>()
+        let to_monitor = |(index, name): (usize, String)| monitor(index, name, index < member_count, count);
+        names.into_iter().enumerate().map(to_monitor).collect::<Vec<_>>()
     })
 }
 
-fn monitor(place: usize, name: String, seat: bool, count: usize) -> impl Strategy<Value = MonSpec> {
-    let rarely = |strategy| proptest::option::weighted(0.1, strategy);
+fn monitor(index: usize, name: String, is_member: bool, count: usize) -> impl Strategy<Value = MonSpec> {
+    let rarely_some = |strategy| proptest::option::weighted(0.1, strategy);
     let starts = prop_oneof![4 => Just(Starts::Up), 1 => Just(Starts::Down)];
-    let usual =
-        (addr(place), proptest::option::weighted(0.2, 0..=limits::EPOCH_MAX as u32), prop::bool::weighted(0.9), starts);
+    let basics =
+        (addr(index), proptest::option::weighted(0.2, 0..=limits::EPOCH_MAX as u32), prop::bool::weighted(0.9), starts);
     let disk = (
         proptest::option::weighted(0.1, any::<bool>()),
-        rarely(0..=limits::VERSION_MAX),
+        rarely_some(0..=limits::VERSION_MAX),
         prop_oneof![9 => Just(Vec::new()), 1 => mons(count)],
         proptest::option::weighted(
             0.1,
@@ -100,24 +100,24 @@ fn monitor(place: usize, name: String, seat: bool, count: usize) -> impl Strateg
         ),
         proptest::option::weighted(0.5, Just("10.9.9.9:6789".to_owned())),
     );
-    let places = select(vec!["dc1", "dc2", "a", "b", "by", "node-1.example.com"]);
-    let seat_in_map = (
-        proptest::option::weighted(0.3, places.prop_map(str::to_owned)),
+    let locations = select(vec!["dc1", "dc2", "a", "b", "by", "node-1.example.com"]);
+    let map_entry = (
+        proptest::option::weighted(0.3, locations.prop_map(str::to_owned)),
         prop_oneof![9 => Just(0), 1 => any::<u16>()],
         prop_oneof![9 => Just(0), 1 => any::<u16>()],
         proptest::option::weighted(0.1, release()),
     );
-    (usual, disk, seat_in_map, features(), features()).prop_map(
+    (basics, disk, map_entry, features(), features()).prop_map(
         move |((addr, epoch, capable, starts), disk, map, features, required_features)| MonSpec {
-            monmap_epoch: disk.3.as_ref().map(|own| own.0),
-            state: disk.3.as_ref().map(|own| own.1),
-            fsid: disk.3.as_ref().map(|own| own.2.clone()),
+            monmap_epoch: disk.3.as_ref().map(|stored| stored.0),
+            state: disk.3.as_ref().map(|stored| stored.1),
+            fsid: disk.3.as_ref().map(|stored| stored.2.clone()),
             name: name.clone(),
             addr,
             epoch,
             capable,
             starts,
-            seat,
+            seat: is_member,
             joined: disk.0,
             last_committed: disk.1,
             location: map.0,
@@ -140,11 +140,11 @@ fn mons(count: usize) -> impl Strategy<Value = Vec<MonId>> {
     subsequence((0..count as u8).map(MonId).collect::<Vec<_>>(), 1..=count)
 }
 
-fn two(count: usize) -> impl Strategy<Value = (MonId, MonId)> {
+fn mon_pair(count: usize) -> impl Strategy<Value = (MonId, MonId)> {
     (0..count as u8, 1..count as u8).prop_map(move |(a, step)| (MonId(a), MonId((a + step) % count as u8)))
 }
 
-fn how() -> impl Strategy<Value = How> {
+fn cut_mode() -> impl Strategy<Value = How> {
     select(vec![How::Drop, How::Reset])
 }
 
@@ -163,27 +163,30 @@ fn network() -> impl Strategy<Value = Network> {
     })
 }
 
-fn on_message(count: usize) -> impl Strategy<Value = Action> {
-    let deed = prop_oneof![
+fn message_action(count: usize) -> impl Strategy<Value = Action> {
+    let operation = prop_oneof![
         Just(Deed::Drop),
         Just(Deed::Duplicate),
         Just(Deed::Deliver),
         span(limits::LATENCY_MAX).prop_map(Deed::Delay),
     ];
     let ordinal = 1..=limits::ORDINAL_MAX as u32;
-    (two(count), select(Kind::ALL.as_slice()), ordinal, deed).prop_map(|((from, to), kind, ordinal, deed)| {
-        Action::Message { message: Address { kind, from, to, ordinal }, deed }
-    })
+    (mon_pair(count), select(Kind::ALL.as_slice()), ordinal, operation).prop_map(
+        |((from, to), kind, ordinal, operation)| Action::Message {
+            message: Address { kind, from, to, ordinal },
+            deed: operation,
+        },
+    )
 }
 
-fn losing_nothing(action: &mut Action) {
+fn clear_loss(action: &mut Action) {
     if let Action::Loss { share, .. } = action {
         *share = Share::NONE;
     }
 }
 
 pub(crate) fn action(count: usize) -> BoxedStrategy<Action> {
-    let alone = prop_oneof![
+    let without_link = prop_oneof![
         Just(Action::Boot(Vec::new())),
         mons(count).prop_map(Action::Boot),
         mons(count).prop_map(Action::Kill),
@@ -211,24 +214,25 @@ pub(crate) fn action(count: usize) -> BoxedStrategy<Action> {
         share().prop_map(|share| Action::Loss { link: None, share }),
     ];
     if count < 2 {
-        return alone.boxed();
+        return without_link.boxed();
     }
-    let groups = (mons(count), any::<Index>(), how()).prop_filter_map("two groups", |(all, cut, how)| {
-        let cut = 1 + cut.index(all.len().max(2) - 1);
-        (cut < all.len()).then(|| Action::Partition { groups: vec![all[..cut].to_vec(), all[cut..].to_vec()], how })
+    let groups = (mons(count), any::<Index>(), cut_mode()).prop_filter_map("two groups", |(ids, split, how)| {
+        let split = 1 + split.index(ids.len().max(2) - 1);
+        (split < ids.len())
+            .then(|| Action::Partition { groups: vec![ids[..split].to_vec(), ids[split..].to_vec()], how })
     });
-    let link = (two(count), any::<bool>(), how());
+    let link = (mon_pair(count), any::<bool>(), cut_mode());
     prop_oneof![
-        alone,
-        on_message(count),
+        without_link,
+        message_action(count),
         (mon(count), prop_oneof![Just(0), -999..999, -4_000_000..4_000_000])
             .prop_map(|(mon, ms)| Action::Clock { mon, offset: ClockOffset::from_ms(ms) }),
-        (two(count), share()).prop_map(|(link, share)| Action::Loss { link: Some(link), share }),
+        (mon_pair(count), share()).prop_map(|(link, share)| Action::Loss { link: Some(link), share }),
         link.prop_map(|((from, to), both, how)| Action::Cut { from, to, both, how }),
-        (two(count), any::<bool>(), subsequence(Kind::ALL.to_vec(), 1..4))
+        (mon_pair(count), any::<bool>(), subsequence(Kind::ALL.to_vec(), 1..4))
             .prop_map(|((from, to), both, kinds)| Action::Filter { from, to, both, kinds }),
-        (two(count), any::<bool>()).prop_map(|((from, to), both)| Action::Heal(Some(HealLink { from, to, both }))),
-        (two(count), latency()).prop_map(|(link, range)| Action::Latency { link: Some(link), range }),
+        (mon_pair(count), any::<bool>()).prop_map(|((from, to), both)| Action::Heal(Some(HealLink { from, to, both }))),
+        (mon_pair(count), latency()).prop_map(|(link, range)| Action::Latency { link: Some(link), range }),
         groups,
     ]
     .boxed()
@@ -244,55 +248,60 @@ fn every(count: usize) -> impl Strategy<Value = Every> {
     })
 }
 
-fn stretch() -> impl Strategy<Value = (Time, Time)> {
+fn time_range() -> impl Strategy<Value = (Time, Time)> {
     (time(), time()).prop_map(|(a, b)| (a.min(b), a.max(b)))
 }
 
 /// Generates conditions in table order, which is the order that the reader returns.
 fn conditions(count: usize) -> impl Strategy<Value = Vec<Condition>> {
-    fn few<T: std::fmt::Debug + 'static>(
-        most: usize,
+    fn up_to<T: std::fmt::Debug + 'static>(
+        max_count: usize,
         values: impl Strategy<Value = T> + 'static,
         condition: fn(T) -> Condition,
     ) -> BoxedStrategy<Vec<Condition>> {
-        vec(values.prop_map(condition), 0..=most).boxed()
+        vec(values.prop_map(condition), 0..=max_count).boxed()
     }
     use proptest::option::of;
     let ranks = mons(count).prop_map(|ids| ids.into_iter().map(|id| Rank(id.0)).collect());
     let violation = select(vec![None, Some("SAFE-3"), Some("SAFE-6a"), Some("SAFE-11")]);
-    let sent = (select(&Kind::ALL[..]), 0..100_u32, stretch());
+    let message_limits = (select(&Kind::ALL[..]), 0..100_u32, time_range());
     let epochs = || 0..=limits::EPOCH_MAX as u32;
-    let all = vec![
-        few(1, of(mon(count)), Condition::Leader),
-        few(1, ranks, Condition::Quorum),
-        few(2, (mon(count), select(&StateName::ALL[..])), |(id, state)| Condition::State(id, state)),
-        few(1, 0..1_000_u32, Condition::Epoch),
-        few(1, 0..1_000_u32, Condition::Victories),
-        few(2, (select(BRANCHES), of(mon(count))), |(branch, id)| Condition::BranchTaken(branch, id)),
-        few(1, Just(()), |()| Condition::TwoLeaders),
-        few(1, 0..31_u32, Condition::Leaders),
-        few(1, span(limits::TIME_MAX), Condition::Outage),
-        few(1, span(limits::TIME_MAX), Condition::Unwritable),
-        few(1, Just(()), |()| Condition::Serving),
-        few(2, (0..100_u32, stretch()), |(count, (from, to))| Condition::Elections { count, from, to }),
-        few(2, sent, |(kind, most, (from, to))| Condition::Messages { kind, most, from, to }),
-        few(2, violation, |id| Condition::Violation(id.map(str::to_owned))),
-        few(1, (mon(count), epochs()), |(id, epoch)| Condition::MonmapEpoch(id, epoch)),
-        few(1, (mon(count), 0..=limits::VERSION_MAX), |(id, v)| Condition::LastCommitted(id, v)),
-        few(2, (mon(count), select(&LeaseState::ALL[..])), |(id, state)| Condition::Lease(id, state)),
-        few(2, of(mon(count)), Condition::ClockWarning),
-        few(1, Just(()), |()| Condition::AllUp),
-        few(1, Just(()), |()| Condition::LeftOut),
-        few(2, (0..100_u32, stretch()), |(count, (from, to))| Condition::ElectionsAtLeast { count, from, to }),
+    let lists = vec![
+        up_to(1, of(mon(count)), Condition::Leader),
+        up_to(1, ranks, Condition::Quorum),
+        up_to(2, (mon(count), select(&StateName::ALL[..])), |(id, state)| Condition::State(id, state)),
+        up_to(1, 0..1_000_u32, Condition::Epoch),
+        up_to(1, 0..1_000_u32, Condition::Victories),
+        up_to(2, (select(BRANCHES), of(mon(count))), |(branch, id)| Condition::BranchTaken(branch, id)),
+        up_to(1, Just(()), |()| Condition::TwoLeaders),
+        up_to(1, 0..31_u32, Condition::Leaders),
+        up_to(1, span(limits::TIME_MAX), Condition::Outage),
+        up_to(1, span(limits::TIME_MAX), Condition::Unwritable),
+        up_to(1, Just(()), |()| Condition::Serving),
+        up_to(2, (0..100_u32, time_range()), |(count, (from, to))| Condition::Elections { count, from, to }),
+        up_to(2, message_limits, |(kind, max_count, (from, to))| Condition::Messages {
+            kind,
+            most: max_count,
+            from,
+            to,
+        }),
+        up_to(2, violation, |id| Condition::Violation(id.map(str::to_owned))),
+        up_to(1, (mon(count), epochs()), |(id, epoch)| Condition::MonmapEpoch(id, epoch)),
+        up_to(1, (mon(count), 0..=limits::VERSION_MAX), |(id, v)| Condition::LastCommitted(id, v)),
+        up_to(2, (mon(count), select(&LeaseState::ALL[..])), |(id, state)| Condition::Lease(id, state)),
+        up_to(2, of(mon(count)), Condition::ClockWarning),
+        up_to(1, Just(()), |()| Condition::AllUp),
+        up_to(1, Just(()), |()| Condition::LeftOut),
+        up_to(2, (0..100_u32, time_range()), |(count, (from, to))| Condition::ElectionsAtLeast { count, from, to }),
     ];
-    all.prop_map(|all| all.concat()).prop_filter("something is expected", |all| !all.is_empty())
+    lists.prop_map(|lists| lists.concat()).prop_filter("something is expected", |lists| !lists.is_empty())
 }
 
 fn expect(count: usize) -> impl Strategy<Value = Expect> {
-    (time(), any::<bool>(), any::<bool>(), conditions(count)).prop_map(|(at, by, never, what)| Expect {
-        when: if by { When::By(at) } else { When::At(at) },
+    (time(), any::<bool>(), any::<bool>(), conditions(count)).prop_map(|(at, is_deadline, never, conditions)| Expect {
+        when: if is_deadline { When::By(at) } else { When::At(at) },
         never,
-        what,
+        what: conditions,
     })
 }
 
@@ -300,25 +309,26 @@ fn options(count: usize) -> impl Strategy<Value = Options> {
     vec((select(OPTIONS), any::<u64>()), 0..3).prop_map(move |changes| {
         let mut options = Options::default();
         for (option, value) in changes {
-            let (lowest, highest) = match option.unit {
+            let (min, max) = match option.unit {
                 Unit::Names => (0, (1 << count) - 1),
-                unit => limits::of_option(unit).1,
+                unit => limits::option_scale_and_range(unit).1,
             };
-            option.set(&mut options, lowest + value % (highest - lowest + 1));
+            option.set(&mut options, min + value % (max - min + 1));
         }
         options
     })
 }
 
 fn origin(count: usize) -> impl Strategy<Value = Origin> {
-    let led = prop_oneof![Just(Led::Unsaid), Just(Led::Unnamed), Just(Led::Nobody), mon(count).prop_map(Led::Mon)];
-    let ceph = (select(keywords::COMMANDS), mons(count), any::<bool>(), led);
+    let leadership =
+        prop_oneof![Just(Led::Unsaid), Just(Led::Unnamed), Just(Led::Nobody), mon(count).prop_map(Led::Mon)];
+    let ceph = (select(keywords::COMMANDS), mons(count), any::<bool>(), leadership);
     prop_oneof![
         4 => Just(Origin::Written),
-        1 => ceph.prop_map(|(command, down, some, led)| Origin::Ceph {
+        1 => ceph.prop_map(|(command, down, has_down, leadership)| Origin::Ceph {
             command,
-            down: if some { down } else { Vec::new() },
-            led,
+            down: if has_down { down } else { Vec::new() },
+            led: leadership,
         }),
     ]
 }
@@ -329,22 +339,22 @@ pub(in crate::scenario) fn scenario() -> impl Strategy<Value = Scenario> {
         let order = prop_oneof![Just(RankOrder::ByAddress), Just(RankOrder::AsListed)];
         let by = prop_oneof![Just(By::Author), Just(By::User)];
         let scripted = (time(), action(count), by).prop_map(|(at, action, by)| Scripted { at, action, by });
-        let note = (time(), told()).prop_map(|(at, text)| Note { at, text });
-        let answer = (told(), any::<bool>(), proptest::option::of(told()));
+        let note = (time(), free_text()).prop_map(|(at, text)| Note { at, text });
+        let answer = (free_text(), any::<bool>(), proptest::option::of(free_text()));
         let answer = answer.prop_map(|(text, right, because)| Answer { text, right, because });
-        let ask = (time(), told(), vec(answer, 1..4)).prop_map(|(at, question, mut answers)| {
+        let ask = (time(), free_text(), vec(answer, 1..4)).prop_map(|(at, question, mut answers)| {
             // A `because` line attaches to the first of several identical answers.
-            for place in 1..answers.len() {
-                let (before, rest) = answers.split_at_mut(place);
+            for index in 1..answers.len() {
+                let (before, rest) = answers.split_at_mut(index);
                 if before.iter().any(|other| other.text == rest[0].text) {
                     rest[0].because = None;
                 }
             }
             Ask { at, question, answers }
         });
-        let loops = stretch().prop_map(|(from, to)| Loop { from, to });
+        let loops = time_range().prop_map(|(from, to)| Loop { from, to });
         let head = (
-            told(),
+            free_text(),
             order,
             prop_oneof![Just(0), 1..=limits::EPOCH_MAX as u32],
             proptest::option::of("[0-9a-f-]{36}"),
@@ -361,9 +371,9 @@ pub(in crate::scenario) fn scenario() -> impl Strategy<Value = Scenario> {
         let overlays = subsequence(Overlay::ALL.to_vec(), 0..=Overlay::ALL.len());
         let setting = (any::<u64>(), network(), options(count), origin(count), engine, overlays);
         let script = (vec(scripted, 0..6), vec(every(count), 0..3));
-        let told = (vec(note, 0..4), vec(expect(count), 0..4), vec(ask, 0..3), vec(loops, 0..3));
-        (Just(monitors), head, setting, script, told).prop_map(|(monitors, head, setting, script, told)| {
-            let mut all = Scenario {
+        let story = (vec(note, 0..4), vec(expect(count), 0..4), vec(ask, 0..3), vec(loops, 0..3));
+        (Just(monitors), head, setting, script, story).prop_map(|(monitors, head, setting, script, story)| {
+            let mut generated = Scenario {
                 title: head.0,
                 monitors,
                 rank_order: head.1,
@@ -380,11 +390,11 @@ pub(in crate::scenario) fn scenario() -> impl Strategy<Value = Scenario> {
                 options: setting.2,
                 script: script.0,
                 every: script.1,
-                notes: told.0,
-                expects: told.1,
-                asks: told.2,
+                notes: story.0,
+                expects: story.1,
+                asks: story.2,
                 lesson: LessonSpec::default(),
-                loops: told.3,
+                loops: story.3,
                 overlays: setting.5.into_iter().collect(),
                 compare: Vec::new(),
                 origin: setting.3,
@@ -392,33 +402,33 @@ pub(in crate::scenario) fn scenario() -> impl Strategy<Value = Scenario> {
                 engine: setting.4,
             };
             if head.6.3 {
-                as_luminous(&mut all);
+                downgrade_to_luminous(&mut generated);
             }
-            if !all.network.session.may_lose() {
-                let script = all.script.iter_mut().map(|scripted| &mut scripted.action);
-                let every = all.every.iter_mut().flat_map(|every| {
+            if !generated.network.session.may_lose() {
+                let script = generated.script.iter_mut().map(|scripted| &mut scripted.action);
+                let every = generated.every.iter_mut().flat_map(|every| {
                     std::iter::once(&mut every.action).chain(every.then.iter_mut().map(|then| &mut then.action))
                 });
-                script.chain(every).for_each(losing_nothing);
+                script.chain(every).for_each(clear_loss);
             }
             // A non-member exists only if the document refers to it, so boot each one.
-            let names = all.monitors.iter().enumerate().filter(|(_, mon)| !mon.seat).map(|(place, _)| Scripted {
+            let boots = generated.monitors.iter().enumerate().filter(|(_, mon)| !mon.seat).map(|(index, _)| Scripted {
                 at: Time::ZERO,
-                action: Action::Boot(vec![MonId(place as u8)]),
+                action: Action::Boot(vec![MonId(index as u8)]),
                 by: By::Author,
             });
-            all.script.splice(0..0, names.collect::<Vec<_>>());
-            all.script.sort_by_key(|scripted| scripted.at);
-            all.notes.sort_by_key(|note| note.at);
-            all.expects.sort_by_key(|expect| expect.when.time());
-            all.asks.sort_by_key(|ask| ask.at);
-            all
+            generated.script.splice(0..0, boots.collect::<Vec<_>>());
+            generated.script.sort_by_key(|scripted| scripted.at);
+            generated.notes.sort_by_key(|note| note.at);
+            generated.expects.sort_by_key(|expect| expect.when.time());
+            generated.asks.sort_by_key(|ask| ask.at);
+            generated
         })
     })
 }
 
 /// Switches to the Luminous edition, and removes the settings and actions that it does not support.
-fn as_luminous(scenario: &mut Scenario) {
+fn downgrade_to_luminous(scenario: &mut Scenario) {
     scenario.edition = Edition::Luminous;
     scenario.strategy = crate::scenario::Strategy::Classic;
     scenario.disallowed.clear();
@@ -428,9 +438,11 @@ fn as_luminous(scenario: &mut Scenario) {
     for mon in &mut scenario.monitors {
         mon.release = None;
     }
-    let known = |action: &Action| !keywords::MODERN_ACTIONS.contains(&action.name());
-    scenario.script.retain(|scripted| known(&scripted.action));
-    scenario.every.retain(|every| known(&every.action) && every.then.iter().all(|then| known(&then.action)));
+    let is_supported = |action: &Action| !keywords::MODERN_ACTIONS.contains(&action.name());
+    scenario.script.retain(|scripted| is_supported(&scripted.action));
+    scenario
+        .every
+        .retain(|every| is_supported(&every.action) && every.then.iter().all(|then| is_supported(&then.action)));
 }
 
 fn fail(error: &DocError, document: &str) -> TestCaseError {
@@ -441,30 +453,30 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn the_text_form_reads_as_it_was(scenario in scenario()) {
+    fn text_format_round_trips(scenario in scenario()) {
         let text = scenario.to_text();
         prop_assert_eq!(read(&text).map_err(|error| fail(&error, &text))?, scenario);
     }
 
     #[test]
-    fn the_json_form_reads_as_it_was(scenario in scenario()) {
+    fn json_format_round_trips(scenario in scenario()) {
         let json = scenario.to_json();
         prop_assert_eq!(read(&json).map_err(|error| fail(&error, &json))?, scenario.clone());
         prop_assert_eq!(read_value(&scenario.to_value()).map_err(|error| fail(&error, ""))?, scenario);
     }
 
     #[test]
-    fn no_text_makes_the_reader_panic(text in "\\PC{0,200}") {
+    fn arbitrary_text_does_not_panic(text in "\\PC{0,200}") {
         let _ = read(&text);
     }
 
     #[test]
-    fn no_damaged_document_makes_the_reader_panic(
-        scenario in scenario(), json in any::<bool>(), at in any::<Index>(), junk in "\\PC{0,3}", lost in 0..9_usize,
+    fn corrupted_document_does_not_panic(
+        scenario in scenario(), json in any::<bool>(), at in any::<Index>(), junk in "\\PC{0,3}", removed_len in 0..9_usize,
     ) {
         let mut chars: Vec<char> = if json { scenario.to_json() } else { scenario.to_text() }.chars().collect();
         let at = at.index(chars.len());
-        chars.splice(at..(at + lost).min(chars.len()), junk.chars());
+        chars.splice(at..(at + removed_len).min(chars.len()), junk.chars());
         if let Err(error) = read(&String::from_iter(chars)) {
             prop_assert!(!error.to_string().is_empty());
         }
@@ -473,12 +485,12 @@ proptest! {
 
 /// A document written before a condition was added may use its keyword as a monitor name.
 #[test]
-fn a_monitor_may_be_named_like_a_later_condition() {
-    for name in keywords::LATER_CONDITIONS {
+fn newer_condition_keywords_are_valid_monitor_names() {
+    for name in keywords::NEWER_CONDITIONS {
         let old = format!("monitors a {name} c\nexpect by 60s leader a quorum a {name} epoch 8\n");
         let scenario = read(&old).expect("a document without mistakes");
-        let wanted = [Condition::Leader(Some(MonId(0))), Condition::Quorum(RankSet(0b11)), Condition::Epoch(8)];
-        assert_eq!(scenario.expects[0].what, wanted, "{name}");
+        let expected = [Condition::Leader(Some(MonId(0))), Condition::Quorum(RankSet(0b11)), Condition::Epoch(8)];
+        assert_eq!(scenario.expects[0].what, expected, "{name}");
         assert_eq!(read(&scenario.to_text()), Ok(scenario));
     }
     let new = "monitors a mon.serving c\nexpect by 60s quorum a mon.serving serving\n";

@@ -14,7 +14,7 @@ const SAMPLES: &str = include_str!("../../../../tests/types/samples.json");
 const MANUAL: &str = include_str!("../../../../docs/scenarios.md");
 
 /// Fields that belong to an action's context. One sample of each is enough for all actions.
-const AROUND: &[&str] = &["at_ms", "by", "every_ms", "from_ms", "to_ms", "then", "after_ms", "without_ms"];
+const OUTER_FIELDS: &[&str] = &["at_ms", "by", "every_ms", "from_ms", "to_ms", "then", "after_ms", "without_ms"];
 
 #[derive(Default)]
 struct Table {
@@ -26,7 +26,7 @@ thread_local! {
     static TABLES: RefCell<BTreeMap<String, Table>> = RefCell::default();
 }
 
-fn note<'a>(kind: &Said, known: &[&str], used: impl Iterator<Item = &'a str>) {
+fn record<'a>(kind: &Said, known: &[&str], used: impl Iterator<Item = &'a str>) {
     TABLES.with_borrow_mut(|tables| {
         let table = tables.entry(kind.text(Lang::En)).or_default();
         table.known.extend(known.iter().map(|name| (*name).to_owned()));
@@ -34,16 +34,16 @@ fn note<'a>(kind: &Said, known: &[&str], used: impl Iterator<Item = &'a str>) {
     });
 }
 
-pub(in crate::scenario) fn note_fields(kind: &Said, known: &[&str], fields: &[Field]) {
-    note(kind, known, fields.iter().map(|field| field.name.as_str()));
+pub(in crate::scenario) fn record_fields(kind: &Said, known: &[&str], fields: &[Field]) {
+    record(kind, known, fields.iter().map(|field| field.name.as_str()));
 }
 
-pub(in crate::scenario) fn note_word(kind: &Said, known: &[&str], word: &str) {
-    note(kind, known, std::iter::once(word));
+pub(in crate::scenario) fn record_word(kind: &Said, known: &[&str], word: &str) {
+    record(kind, known, std::iter::once(word));
 }
 
 #[test]
-fn the_samples_have_every_field_and_every_word() {
+fn samples_and_manual_cover_every_field_and_keyword() {
     let samples = json::parse(SAMPLES).expect("samples are JSON");
     let Data::List(samples) = &samples.data else {
         panic!("samples are a list");
@@ -52,11 +52,11 @@ fn the_samples_have_every_field_and_every_word() {
         read_value(sample).unwrap_or_else(|error| panic!("{error}"));
     }
     let tables = TABLES.take();
-    let anywhere: BTreeSet<&String> = tables.values().flat_map(|table| &table.used).collect();
+    let all_used: BTreeSet<&String> = tables.values().flat_map(|table| &table.used).collect();
     let mut missing = Vec::new();
     for (kind, table) in &tables {
         for name in table.known.difference(&table.used) {
-            if !AROUND.contains(&name.as_str()) || !anywhere.contains(name) {
+            if !OUTER_FIELDS.contains(&name.as_str()) || !all_used.contains(name) {
                 missing.push(format!("{kind}: {name}"));
             }
         }
@@ -67,11 +67,11 @@ fn the_samples_have_every_field_and_every_word() {
         }
     }
     let code = MANUAL.split('`').skip(1).step_by(2);
-    let in_manual: BTreeSet<&str> =
+    let manual_words: BTreeSet<&str> =
         code.flat_map(|code| code.split(|c: char| !c.is_alphanumeric() && !"_-".contains(c))).collect();
     for name in tables.values().flat_map(|table| &table.known).map(String::as_str).chain(statements()) {
         // Ceph commands contain spaces, so they are not among the split words.
-        if !in_manual.contains(name) && !MANUAL.contains(&format!("`{name}`")) {
+        if !manual_words.contains(name) && !MANUAL.contains(&format!("`{name}`")) {
             missing.push(format!("docs/scenarios.md: {name}"));
         }
     }

@@ -4,7 +4,7 @@ use super::grammar::{actions, conditions};
 
 /// Returns a usage line for each action, such as `kill MON [how HOW]`.
 pub fn action_usages() -> Vec<String> {
-    let mut usages: Vec<String> = actions::forms().map(|(name, form)| usage(&actions::spoken(name), form)).collect();
+    let mut usages: Vec<String> = actions::forms().map(|(name, form)| usage(&actions::text_name(name), form)).collect();
     usages.dedup();
     usages
 }

@@ -5,7 +5,7 @@ mod search;
 mod translation;
 
 pub(crate) use search::matches_query;
-pub(crate) use translation::correct_title;
+pub(crate) use translation::display_title;
 
 use super::Scenario;
 use crate::mon::{Time, named};
@@ -30,7 +30,7 @@ pub struct Entry {
 impl Entry {
     /// Returns the title to display.
     pub fn headline(&self) -> &'static str {
-        correct_title(self.title())
+        display_title(self.title())
     }
 
     /// Returns the scenario's notes, in order.

@@ -73,10 +73,10 @@ const TOPICS: &[(&str, &[&str])] = &[
 impl Entry {
     /// Whether every word of the query occurs in the entry's name, title, summary, notes or search terms, ignoring
     /// case.
-    pub fn speaks_of(&self, words: &str, lang: Lang) -> bool {
+    pub fn speaks_of(&self, query: &str, lang: Lang) -> bool {
         let texts = self.notes().chain([self.headline(), self.title(), self.line]).map(|text| lang.told(text));
         let terms = TOPICS.iter().filter(|(_, slugs)| slugs.contains(&self.slug)).map(|(terms, _)| *terms);
-        matches_query(&texts.chain(terms).chain([self.slug]).collect::<Vec<_>>().join(" "), words)
+        matches_query(&texts.chain(terms).chain([self.slug]).collect::<Vec<_>>().join(" "), query)
     }
 }
 
@@ -100,7 +100,7 @@ fn split_query(query: &str) -> Vec<String> {
 /// anywhere.
 fn has_word_starting_with(text: &str, prefix: &str) -> bool {
     let is_letter = |c: char| c.is_ascii_alphabetic();
-    text.match_indices(prefix).any(|(at, _)| !prefix.starts_with(is_letter) || !text[..at].ends_with(is_letter))
+    text.match_indices(prefix).any(|(offset, _)| !prefix.starts_with(is_letter) || !text[..offset].ends_with(is_letter))
 }
 
 #[cfg(test)]

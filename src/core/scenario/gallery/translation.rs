@@ -24,7 +24,7 @@ impl Entry {
 impl Lang {
     /// Translates a title, summary or note of a built-in scenario. Any other text is returned unchanged.
     pub fn told(self, text: &str) -> &str {
-        let text = correct_title(text);
+        let text = display_title(text);
         self.translate(IDS.get(text).map_or("", String::as_str), text)
     }
 }
@@ -52,6 +52,6 @@ const DISPLAYED_TITLES: &[(&str, &str)] = &[
     ("A timer outlives its election", "A leftover timer triggers an election"),
 ];
 
-pub(crate) fn correct_title(title: &str) -> &str {
+pub(crate) fn display_title(title: &str) -> &str {
     DISPLAYED_TITLES.iter().find(|(released, _)| *released == title).map_or(title, |&(_, displayed)| displayed)
 }

@@ -14,12 +14,12 @@ pub enum Host {
 
 /// Returns the embed code for `host`. `folder` is the URL of monscope's files, with a trailing `/`. `link` is the URL
 /// of the page with these options, which only an iframe uses.
-pub fn snippet(into: Host, folder: &str, link: &str, options: &PageOptions) -> String {
-    if into == Host::Frame {
+pub fn snippet(host: Host, folder: &str, link: &str, options: &PageOptions) -> String {
+    if host == Host::Frame {
         let link = escape(link);
         return format!("<iframe src=\"{link}\" title=\"monscope\" width=\"100%\" height=\"440\"></iframe>\n");
     }
-    Snippet { element: &MON_SCOPE, attributes: options.told(), options }.render(into, folder, true)
+    Snippet { element: &MON_SCOPE, attributes: options.told(), options }.render(host, folder, true)
 }
 
 #[cfg(test)]
@@ -36,40 +36,44 @@ mod tests {
                     <img src=\"monscope-0.1.0/stills/leader-dies.svg\" alt=\"The leader dies\" \
                     width=\"100%\" loading=\"lazy\">\n\
                     </mon-scope>\n";
-        let lines = |into| snippet(into, "monscope-0.1.0/", "index.html#t=5&embed", &options);
-        assert_eq!(lines(Host::Html), html);
-        assert_eq!(lines(Host::Sphinx), ".. monscope:: leader-dies\n   :autoplay:\n");
-        assert_eq!(lines(Host::MdBook), "<mon-scope scenario=\"leader-dies\" autoplay></mon-scope>\n");
+        let render = |host| snippet(host, "monscope-0.1.0/", "index.html#t=5&embed", &options);
+        assert_eq!(render(Host::Html), html);
+        assert_eq!(render(Host::Sphinx), ".. monscope:: leader-dies\n   :autoplay:\n");
+        assert_eq!(render(Host::MdBook), "<mon-scope scenario=\"leader-dies\" autoplay></mon-scope>\n");
         let frame = "<iframe src=\"index.html#t=5&amp;embed\" title=\"monscope\" width=\"100%\" \
                      height=\"440\"></iframe>\n";
-        assert_eq!(lines(Host::Frame), frame);
+        assert_eq!(render(Host::Frame), frame);
     }
 
     #[test]
-    fn a_line_stays_one_line_in_restructuredtext() {
-        let ends = "\r\u{b}\u{c}\u{1c}\u{1d}\u{1e}\u{85}\u{2028}\u{2029}";
-        let options = PageOptions { text: Some(format!("title One{ends}two\nmonitors 3\n")), ..PageOptions::default() };
-        let blanks = " ".repeat(ends.chars().count());
+    fn sphinx_snippet_replaces_unicode_line_breaks() {
+        let line_breaks = "\r\u{b}\u{c}\u{1c}\u{1d}\u{1e}\u{85}\u{2028}\u{2029}";
+        let options =
+            PageOptions { text: Some(format!("title One{line_breaks}two\nmonitors 3\n")), ..PageOptions::default() };
+        let spaces = " ".repeat(line_breaks.chars().count());
         assert_eq!(
             snippet(Host::Sphinx, "", "", &options),
-            format!(".. monscope::\n\n   title One{blanks}two\n   monitors 3\n")
+            format!(".. monscope::\n\n   title One{spaces}two\n   monitors 3\n")
         );
     }
 
     #[test]
-    fn a_run_of_ones_own_is_text_and_never_markup() {
+    fn custom_scenario_cannot_inject_markup() {
         let options = PageOptions {
             text: Some("monitors 3\nnote 1s \"</mon-scope> & ``` <b>\"\n".to_owned()),
             at: Some(Time::from_ms(12_000)),
             ..PageOptions::default()
         };
-        let lines = |into| snippet(into, "", "", &options);
-        let html = lines(Host::Html);
-        let inside = "<mon-scope t=\"12000\">\nmonitors 3\n\
+        let render = |host| snippet(host, "", "", &options);
+        let html = render(Host::Html);
+        let element = "<mon-scope t=\"12000\">\nmonitors 3\n\
                       note 1s &quot;&lt;/mon-scope> &amp; ``` &lt;b>&quot;\n</mon-scope>\n";
-        assert!(html.ends_with(inside), "{html}");
+        assert!(html.ends_with(element), "{html}");
         let sphinx = ".. monscope::\n   :t: 12000\n\n   monitors 3\n   note 1s \"</mon-scope> & ``` <b>\"\n";
-        assert_eq!(lines(Host::Sphinx), sphinx);
-        assert_eq!(lines(Host::MdBook), "````monscope,t=12000\nmonitors 3\nnote 1s \"</mon-scope> & ``` <b>\"\n````\n");
+        assert_eq!(render(Host::Sphinx), sphinx);
+        assert_eq!(
+            render(Host::MdBook),
+            "````monscope,t=12000\nmonitors 3\nnote 1s \"</mon-scope> & ``` <b>\"\n````\n"
+        );
     }
 }

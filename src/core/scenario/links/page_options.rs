@@ -11,9 +11,9 @@ use crate::scenario::syntax::{DocError, Number, Place, quoted, shorten};
 use crate::scenario::{Scenario, gallery, limits};
 use crate::text::Phrase;
 
-const SPEED: (u64, u64) = (10, 100_000);
+const SPEED_RANGE_MILLI: (u64, u64) = (10, 100_000);
 
-const NAMES: &[&str] = &[
+const OPTION_NAMES: &[&str] = &[
     "scenario", "s", "seed", "t", "events", "autoplay", "speed", "show", "panel", "mon", "event", "theme", "lang",
     "embed", "notes", "present", "src", "mode",
 ];
@@ -60,15 +60,15 @@ pub enum Named {
 
 impl Named {
     pub fn find(&self, scenario: &Scenario) -> Result<MonId, DocError> {
-        let (place, said) = match self {
+        let (id, label) = match self {
             Self::Rank(rank) => (scenario.by_rank().get(usize::from(*rank)).copied(), rank.to_string()),
             Self::Name(name) => {
-                let place = scenario.monitors.iter().position(|mon| mon.name == *name);
-                (place.map(|place| MonId(place as u8)), name.clone())
+                let index = scenario.monitors.iter().position(|mon| mon.name == *name);
+                (index.map(|index| MonId(index as u8)), name.clone())
             }
         };
         let names: Vec<&str> = scenario.monitors.iter().map(|mon| mon.name.as_str()).collect();
-        place.ok_or_else(|| unknown("mon", Phrase::DocMonHere, &said, &names))
+        id.ok_or_else(|| unknown_error("mon", Phrase::DocMonHere, &label, &names))
     }
 }
 
@@ -108,73 +108,77 @@ pub fn read_url(query: &str, fragment: &str) -> (PageOptions, Vec<DocError>) {
             let result = if name == "s" {
                 options.set_document(value, !in_fragment)
             } else {
-                match decode(value, !in_fragment) {
+                match percent_decode(value, !in_fragment) {
                     // A share link can point to any time in a run, even beyond the limit for scenarios.
                     Ok(value) if in_fragment && name == "t" => {
-                        options.set_instant(&value, crate::scenario::SAVED_TIME_MAX)
+                        options.set_time(&value, crate::scenario::MAX_SAVED_TIME_US)
                     }
                     Ok(value) => options.set(name, &value),
-                    Err(_) => Err(problem(name, Phrase::LinkDamaged)),
+                    Err(_) => Err(option_error(name, Phrase::LinkDamaged)),
                 }
             };
             problems.extend(result.err());
         }
     }
     if options.text.is_some() && options.scenario.take().is_some() {
-        problems.push(problem("scenario", Phrase::LinkTwo));
+        problems.push(option_error("scenario", Phrase::LinkTwo));
     }
     (options, problems)
 }
 
 impl PageOptions {
     /// Sets the document from a link. If the link is corrupt, keeps the lines before the damage and returns an error.
-    fn set_document(&mut self, value: &str, plus_is_blank: bool) -> Result<(), DocError> {
-        let read = if is_compressed(value) {
-            share_link::unpack(value)
+    fn set_document(&mut self, value: &str, plus_is_space: bool) -> Result<(), DocError> {
+        let decoded = if is_compressed(value) {
+            share_link::decompress(value)
         } else {
-            decode(value, plus_is_blank).map_err(share_link::whole_lines)
+            percent_decode(value, plus_is_space).map_err(share_link::complete_lines)
         };
-        let damaged = read.is_err();
-        let text = read.unwrap_or_else(|rest| rest);
-        let said = if text.is_empty() { Phrase::LinkNothingRead } else { Phrase::LinkPartRead };
+        let is_corrupt = decoded.is_err();
+        let text = decoded.unwrap_or_else(|rest| rest);
+        let message = if text.is_empty() { Phrase::LinkNothingRead } else { Phrase::LinkPartRead };
         self.text = (!text.is_empty()).then_some(text);
-        if damaged { Err(problem("s", said)) } else { Ok(()) }
+        if is_corrupt { Err(option_error("s", message)) } else { Ok(()) }
     }
 
-    fn set_instant(&mut self, value: &str, latest: u64) -> Result<(), DocError> {
-        let at = number("t", value, 1_000, (0, latest), Phrase::LinkTime)?;
-        self.at = Some(Time(at));
+    fn set_time(&mut self, value: &str, max_time: u64) -> Result<(), DocError> {
+        let micros = parse_number("t", value, 1_000, (0, max_time), Phrase::LinkTime)?;
+        self.at = Some(Time(micros));
         Ok(())
     }
 
     /// Sets one option by its URL parameter or attribute name.
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), DocError> {
         match name {
-            "scenario" => self.scenario = Some(built_in(value)?),
+            "scenario" => self.scenario = Some(find_built_in(value)?),
             "s" => self.text = Some(value.to_owned()),
             // The page's JavaScript fetches `src`.
             "src" => {}
-            "seed" => self.seed = Some(number(name, value, 1, (0, u64::MAX), Phrase::DocWholeNumber)?),
-            "t" => return self.set_instant(value, limits::TIME_MAX),
-            "events" => self.events = Some(count(name, value)?),
-            "event" => self.event = Some(count(name, value)?),
-            "mon" => self.mon = Some(named(value)?),
+            "seed" => self.seed = Some(parse_number(name, value, 1, (0, u64::MAX), Phrase::DocWholeNumber)?),
+            "t" => return self.set_time(value, limits::TIME_MAX),
+            "events" => self.events = Some(parse_count(name, value)?),
+            "event" => self.event = Some(parse_count(name, value)?),
+            "mon" => self.mon = Some(parse_monitor(value)?),
             "panel" => {
-                let beside = &PANELS[3..];
-                let names: Vec<&str> = beside.iter().map(|(name, _)| *name).collect();
-                self.panel = Some(beside[one_of(name, Phrase::LinkPanel, value, &names)?].1);
+                let side_panels = &PANELS[3..];
+                let names: Vec<&str> = side_panels.iter().map(|(name, _)| *name).collect();
+                self.panel = Some(side_panels[parse_choice(name, Phrase::LinkPanel, value, &names)?].1);
             }
-            "speed" => self.speed_milli = Some(number(name, value, 1_000, SPEED, Phrase::LinkSpeed)? as u32),
-            "autoplay" => self.autoplay = Some(flag(name, value)?),
-            "embed" => self.embed = flag(name, value)?,
-            "present" => self.presents = flag(name, value)?,
-            "notes" => self.waits_at_notes = Some(one_of(name, Phrase::LinkNotes, value, &["wait", "run"])? == 0),
-            "theme" => self.theme = Theme::ALL[one_of(name, Phrase::LinkTheme, value, &Theme::NAMES)?],
+            "speed" => {
+                self.speed_milli = Some(parse_number(name, value, 1_000, SPEED_RANGE_MILLI, Phrase::LinkSpeed)? as u32)
+            }
+            "autoplay" => self.autoplay = Some(parse_flag(name, value)?),
+            "embed" => self.embed = parse_flag(name, value)?,
+            "present" => self.presents = parse_flag(name, value)?,
+            "notes" => self.waits_at_notes = Some(parse_choice(name, Phrase::LinkNotes, value, &["wait", "run"])? == 0),
+            "theme" => self.theme = Theme::ALL[parse_choice(name, Phrase::LinkTheme, value, &Theme::NAMES)?],
             // The page reads these itself.
-            "mode" => drop(one_of(name, Phrase::LinkMode, value, &["learn", "stories", "sandbox", "troubleshoot"])?),
+            "mode" => {
+                parse_choice(name, Phrase::LinkMode, value, &["learn", "stories", "sandbox", "troubleshoot"])?;
+            }
             "lang" | "open" | "example" => {}
             "show" => return self.set_show(value),
-            _ => return Err(unknown(name, Phrase::LinkOption, name, NAMES)),
+            _ => return Err(unknown_error(name, Phrase::LinkOption, name, OPTION_NAMES)),
         }
         Ok(())
     }
@@ -183,80 +187,80 @@ impl PageOptions {
     fn set_show(&mut self, value: &str) -> Result<(), DocError> {
         // The editor, which comes last, needs the whole page.
         let parts = &PANELS[..PANELS.len() - 1];
-        let mut named = [false; PANELS.len()];
+        let mut selected = [false; PANELS.len()];
         let mut result = Ok(());
         for word in value.split(',').map(str::trim).filter(|word| !word.is_empty()) {
-            if let Some(place) = parts.iter().position(|(name, _)| *name == word) {
-                named[place] = true;
+            if let Some(index) = parts.iter().position(|(name, _)| *name == word) {
+                selected[index] = true;
             } else if result.is_ok() {
                 let known: Vec<&str> = parts.iter().map(|(name, _)| *name).collect();
-                result = Err(unknown("show", Phrase::LinkPart, word, &known));
+                result = Err(unknown_error("show", Phrase::LinkPart, word, &known));
             }
         }
-        if named.contains(&true) {
-            let panels = PANELS.iter().zip(named).filter(|(_, named)| *named);
+        if selected.contains(&true) {
+            let panels = PANELS.iter().zip(selected).filter(|(_, selected)| *selected);
             self.show = Some(panels.map(|((_, panel), _)| *panel).collect());
         }
         result
     }
 }
 
-fn built_in(slug: &str) -> Result<&'static str, DocError> {
+fn find_built_in(slug: &str) -> Result<&'static str, DocError> {
     match gallery::find(slug) {
         Some(entry) => Ok(entry.slug),
         None => {
             let slugs: Vec<&str> = gallery::GALLERY.iter().map(|entry| entry.slug).collect();
-            Err(unknown("scenario", Phrase::LinkScenario, slug, &slugs))
+            Err(unknown_error("scenario", Phrase::LinkScenario, slug, &slugs))
         }
     }
 }
 
 /// Parses a monitor reference. A number is an initial rank, and anything else is a name.
-pub(crate) fn named(value: &str) -> Result<Named, DocError> {
+pub(crate) fn parse_monitor(value: &str) -> Result<Named, DocError> {
     let name = strip_mon(value);
     if Number::parse(value).is_none() && check_name(name).is_ok() {
         return Ok(Named::Name(name.to_owned()));
     }
-    value.parse().ok().map(Named::Rank).ok_or_else(|| expected("mon", value, Phrase::DocMon))
+    value.parse().ok().map(Named::Rank).ok_or_else(|| expected_error("mon", value, Phrase::DocMon))
 }
 
-fn count(name: &str, value: &str) -> Result<u32, DocError> {
-    Ok(number(name, value, 1, (0, u64::from(u32::MAX)), Phrase::DocWholeNumber)? as u32)
+fn parse_count(name: &str, value: &str) -> Result<u32, DocError> {
+    Ok(parse_number(name, value, 1, (0, u64::from(u32::MAX)), Phrase::DocWholeNumber)? as u32)
 }
 
 /// Parses a number, multiplies it by `scale`, and checks that the result is in the inclusive range.
-fn number(name: &str, value: &str, unit: u32, (lowest, highest): (u64, u64), what: Phrase) -> Result<u64, DocError> {
-    let number = Number::parse(value).and_then(|number| number.scaled(unit));
-    number.filter(|number| (lowest..=highest).contains(number)).ok_or_else(|| expected(name, value, what))
+fn parse_number(name: &str, value: &str, scale: u32, (min, max): (u64, u64), label: Phrase) -> Result<u64, DocError> {
+    let number = Number::parse(value).and_then(|number| number.scaled(scale));
+    number.filter(|number| (min..=max).contains(number)).ok_or_else(|| expected_error(name, value, label))
 }
 
-pub(crate) fn one_of(name: &str, kind: Phrase, value: &str, known: &[&str]) -> Result<usize, DocError> {
-    known.iter().position(|one| *one == value).ok_or_else(|| unknown(name, kind, value, known))
+pub(crate) fn parse_choice(name: &str, kind: Phrase, value: &str, known: &[&str]) -> Result<usize, DocError> {
+    known.iter().position(|choice| *choice == value).ok_or_else(|| unknown_error(name, kind, value, known))
 }
 
 /// Parses a boolean option. A flag without a value is on; `0` and `false` turn it off.
-pub(crate) fn flag(name: &str, value: &str) -> Result<bool, DocError> {
+pub(crate) fn parse_flag(name: &str, value: &str) -> Result<bool, DocError> {
     match value {
         "" | "1" | "true" => Ok(true),
         "0" | "false" => Ok(false),
         _ if value == name => Ok(true),
-        _ => Err(expected(name, value, Phrase::DocFlag)),
+        _ => Err(expected_error(name, value, Phrase::DocFlag)),
     }
 }
 
-fn problem(name: &str, said: Phrase) -> DocError {
-    located(name, DocError::new(Place::NOWHERE, said))
+fn option_error(name: &str, message: Phrase) -> DocError {
+    with_option_name(name, DocError::new(Place::NOWHERE, message))
 }
 
-fn expected(name: &str, value: &str, what: Phrase) -> DocError {
-    located(name, DocError::expected(Place::NOWHERE, quoted(value), what))
+fn expected_error(name: &str, value: &str, label: Phrase) -> DocError {
+    with_option_name(name, DocError::expected(Place::NOWHERE, quoted(value), label))
 }
 
-fn unknown(name: &str, kind: Phrase, value: &str, known: &[&str]) -> DocError {
-    located(name, DocError::unknown(Place::NOWHERE, kind, value, known))
+fn unknown_error(name: &str, kind: Phrase, value: &str, known: &[&str]) -> DocError {
+    with_option_name(name, DocError::unknown(Place::NOWHERE, kind, value, known))
 }
 
-fn located(name: &str, error: DocError) -> DocError {
+fn with_option_name(name: &str, error: DocError) -> DocError {
     error.with_path(shorten(name))
 }
 
@@ -267,7 +271,7 @@ fn is_compressed(value: &str) -> bool {
 
 /// Decodes percent-encoding. On failure, returns the bytes before the invalid escape, or all bytes if they are not
 /// UTF-8.
-fn decode(text: &str, plus_is_blank: bool) -> Result<String, Vec<u8>> {
+fn percent_decode(text: &str, plus_is_space: bool) -> Result<String, Vec<u8>> {
     let mut bytes = Vec::with_capacity(text.len());
     let mut rest = text.bytes();
     while let Some(byte) = rest.next() {
@@ -279,7 +283,7 @@ fn decode(text: &str, plus_is_blank: bool) -> Result<String, Vec<u8>> {
                     None => return Err(bytes),
                 }
             }
-            b'+' if plus_is_blank => b' ',
+            b'+' if plus_is_space => b' ',
             byte => byte,
         });
     }
@@ -296,7 +300,7 @@ mod tests {
     }
 
     #[test]
-    fn a_good_address_is_understood() {
+    fn parses_valid_url() {
         let query = "?scenario=leader-dies&seed=7&t=12000.5&events=3&autoplay&speed=0.05\
                      &show=log,stage,+why&panel=log&mon=2&event=417&theme=dark&lang=en&embed=1\
                      &notes=wait&present";
@@ -326,7 +330,7 @@ mod tests {
     }
 
     #[test]
-    fn a_scenario_comes_in_the_fragment() {
+    fn parses_scenario_from_fragment() {
         let fragment = "#s=title%20a%20%2B%20b%0Amonitors%203%0Anote%201s%20%22%E4%B8%80%26%22&seed=9";
         let (options, problems) = read_url("?theme=light", fragment);
         assert_eq!(problems, []);
@@ -341,17 +345,17 @@ mod tests {
     #[test]
     fn a_monitor_is_named_by_its_rank_or_its_name() {
         let scenario = crate::scenario::read("monitors c b a\nranks as_listed").expect("a scenario");
-        let meant = |query| {
+        let resolve = |query| {
             let (options, problems) = read_url(query, "");
             assert_eq!(problems, [], "{query}");
             options.mon.expect("it is named").find(&scenario).map_err(|error| error.to_string())
         };
         for query in ["?mon=1", "?mon=b", "?mon=mon.b"] {
-            assert_eq!(meant(query), Ok(MonId(1)), "{query}");
+            assert_eq!(resolve(query), Ok(MonId(1)), "{query}");
         }
         let unknown = |word| format!("mon: `{word}` is not a monitor in this cluster; expected one of: c, b, a");
-        assert_eq!(meant("?mon=3"), Err(unknown("3")));
-        assert_eq!(meant("?mon=mon.x"), Err(unknown("x")));
+        assert_eq!(resolve("?mon=3"), Err(unknown("3")));
+        assert_eq!(resolve("?mon=mon.x"), Err(unknown("x")));
         assert_eq!(
             problems("?mon=-1&mon=a%20b", ""),
             ["-1", "a b"].map(|value| { format!("mon: expected a monitor's name or initial rank, found `{value}`") })
@@ -359,17 +363,17 @@ mod tests {
     }
 
     #[test]
-    fn a_document_is_the_same_before_and_behind_the_hash_sign() {
+    fn query_and_fragment_decode_to_same_document() {
         let json = r#"{ "monscope": 1, "title": "a + b", "monitors": 3 }"#;
         let plain = "%7B%20%22monscope%22%3A%201%2C%20%22title%22%3A%20%22a%20%2B%20b%22%2C%20\
                      %22monitors%22%3A%203%20%7D";
         // The same document, compressed.
-        let packed = "eNqrVlDKzc8rTs4vSFWyUjDUUVAqySzJAbGVEhW0FZKUdMAKMkvyi4qBgsYKtQB6eA6C";
+        let compressed = "eNqrVlDKzc8rTs4vSFWyUjDUUVAqySzJAbGVEhW0FZKUdMAKMkvyi4qBgsYKtQB6eA6C";
         for (query, fragment) in [
             (["?s=", plain].concat(), String::new()),
-            (["?s=", packed].concat(), String::new()),
+            (["?s=", compressed].concat(), String::new()),
             (String::new(), ["#s=", plain].concat()),
-            (String::new(), ["#s=", packed].concat()),
+            (String::new(), ["#s=", compressed].concat()),
         ] {
             let (options, problems) = read_url(&query, &fragment);
             assert_eq!(problems, [], "{query}{fragment}");
@@ -380,7 +384,7 @@ mod tests {
     }
 
     #[test]
-    fn each_bad_value_is_named_and_the_rest_holds() {
+    fn reports_invalid_options_and_keeps_valid_ones() {
         let query = "?scenario=leader-dise&seed=-1&t=yes&speed=1e9&show=stage,lgo,lesson&theme=blue\
                      &lang=zh&embed=maybe&sped=2&autoplay=0";
         assert_eq!(

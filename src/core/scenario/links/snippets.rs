@@ -31,8 +31,8 @@ pub fn figure_attributes(options: &PageOptions) -> Vec<(&'static str, String)> {
 }
 
 /// Returns the embed code for a `<mon-figure>`. `has_images` is whether `folder` has the built-in scenarios' images.
-pub fn figure_snippet(into: Host, folder: &str, options: &PageOptions, has_pictures: bool) -> String {
-    Snippet { element: &MON_FIGURE, attributes: figure_attributes(options), options }.render(into, folder, has_pictures)
+pub fn figure_snippet(host: Host, folder: &str, options: &PageOptions, has_images: bool) -> String {
+    Snippet { element: &MON_FIGURE, attributes: figure_attributes(options), options }.render(host, folder, has_images)
 }
 
 pub(super) struct Snippet<'a> {
@@ -42,9 +42,9 @@ pub(super) struct Snippet<'a> {
 }
 
 impl Snippet<'_> {
-    pub fn render(&self, into: Host, folder: &str, has_pictures: bool) -> String {
-        match into {
-            Host::Html | Host::Frame => self.html(&escape(folder), has_pictures),
+    pub fn render(&self, host: Host, folder: &str, has_images: bool) -> String {
+        match host {
+            Host::Html | Host::Frame => self.html(&escape(folder), has_images),
             Host::Sphinx => self.directive(),
             Host::MdBook if self.text().is_empty() => self.tag(""),
             Host::MdBook => self.fenced_block(),
@@ -55,9 +55,9 @@ impl Snippet<'_> {
         self.options.text.as_deref().unwrap_or_default()
     }
 
-    fn html(&self, folder: &str, has_pictures: bool) -> String {
+    fn html(&self, folder: &str, has_images: bool) -> String {
         let Element { script, wasm, .. } = self.element;
-        let fallback = self.options.scenario.and_then(gallery::find).filter(|_| has_pictures).map(|entry| {
+        let fallback = self.options.scenario.and_then(gallery::find).filter(|_| has_images).map(|entry| {
             let (slug, title) = (entry.slug, escape(entry.headline()));
             // The width is an attribute, because a strict security policy blocks inline styles.
             format!("\n  <img src=\"{folder}stills/{slug}.svg\" alt=\"{title}\" width=\"100%\" loading=\"lazy\">\n")
@@ -97,7 +97,7 @@ impl Snippet<'_> {
             lines.push('\n');
         }
         for line in self.text().lines() {
-            lines.extend(["   ", &one_line(line), "\n"]);
+            lines.extend(["   ", &replace_line_breaks(line), "\n"]);
         }
         lines
     }
@@ -118,9 +118,10 @@ impl Snippet<'_> {
 }
 
 /// Replaces the characters that end a line in reStructuredText, but not in a scenario, with spaces.
-fn one_line(line: &str) -> String {
-    let ends = |c| matches!(c, '\r' | '\u{b}' | '\u{c}' | '\u{1c}'..='\u{1e}' | '\u{85}' | '\u{2028}' | '\u{2029}');
-    line.replace(ends, " ")
+fn replace_line_breaks(line: &str) -> String {
+    let is_line_break =
+        |c| matches!(c, '\r' | '\u{b}' | '\u{c}' | '\u{1c}'..='\u{1e}' | '\u{85}' | '\u{2028}' | '\u{2029}');
+    line.replace(is_line_break, " ")
 }
 
 pub(super) fn escape(text: &str) -> String {

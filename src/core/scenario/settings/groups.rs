@@ -1,6 +1,6 @@
 //! Groups the settings into sections for display.
 
-use super::{OWN, Setting};
+use super::{GENERAL_SETTINGS, Setting};
 use crate::mon::named;
 use crate::mon::release::options::OPTIONS;
 
@@ -45,12 +45,12 @@ named! {
 impl Group {
     pub fn settings(self) -> Vec<Setting> {
         match self {
-            Self::Cluster => OWN[..5].to_vec(),
-            Self::Network => OWN[5..].to_vec(),
+            Self::Cluster => GENERAL_SETTINGS[..5].to_vec(),
+            Self::Network => GENERAL_SETTINGS[5..].to_vec(),
             Self::Idle => {
-                let others = |name| !Self::ALL.iter().any(|group| group.options().contains(&name));
+                let is_ungrouped = |name| !Self::ALL.iter().any(|group| group.options().contains(&name));
                 let options = OPTIONS.iter().map(|option| option.name);
-                options.filter(|name| others(name)).filter_map(Setting::named).collect()
+                options.filter(|name| is_ungrouped(name)).filter_map(Setting::named).collect()
             }
             _ => self.options().iter().filter_map(|name| Setting::named(name)).collect(),
         }

@@ -9,95 +9,96 @@ use crate::scenario::{MonSpec, Scenario, Starts, default_addr, default_name, lim
 pub(super) struct Members {
     pub(super) monitors: Vec<MonSpec>,
     /// The new id of each original monitor, or `None` if it was removed.
-    pub(super) now: Vec<Option<MonId>>,
+    pub(super) new_ids: Vec<Option<MonId>>,
 }
 
 impl Members {
     /// Matches `names` to the original monitors. An existing name keeps its monitor, and a new name at the index of a
     /// removed monitor renames it. Any other name adds a monitor with the stored state of the last original member.
-    pub(super) fn new(before: &Scenario, names: &[&str]) -> Self {
-        let old = &before.monitors;
-        let seats = before.seats();
-        let mut from: Vec<Option<usize>> =
+    pub(super) fn new(original: &Scenario, names: &[&str]) -> Self {
+        let old = &original.monitors;
+        let member_count = original.seats();
+        let mut old_indices: Vec<Option<usize>> =
             names.iter().map(|name| old.iter().position(|mon| mon.name == *name)).collect();
-        for place in 0..names.len().min(seats) {
-            if from[place].is_none() && !from.contains(&Some(place)) {
-                from[place] = Some(place);
+        for index in 0..names.len().min(member_count) {
+            if old_indices[index].is_none() && !old_indices.contains(&Some(index)) {
+                old_indices[index] = Some(index);
             }
         }
-        let newcomers: Vec<usize> = (seats..old.len()).filter(|place| !from.contains(&Some(*place))).collect();
-        let mut now = vec![None; old.len()];
-        let mut listed = old.iter().enumerate();
-        let usual = listed.all(|(place, mon)| mon.addr == default_addr(place));
+        let non_members: Vec<usize> =
+            (member_count..old.len()).filter(|index| !old_indices.contains(&Some(*index))).collect();
+        let mut new_ids = vec![None; old.len()];
+        let mut indexed = old.iter().enumerate();
+        let has_default_addrs = indexed.all(|(index, mon)| mon.addr == default_addr(index));
         let mut monitors: Vec<MonSpec> = Vec::new();
-        for (place, name) in names.iter().enumerate() {
-            let mut monitor = match from[place] {
-                Some(was) => old[was].clone(),
-                None => newborn(old.get(seats.saturating_sub(1)), place),
+        for (index, name) in names.iter().enumerate() {
+            let mut monitor = match old_indices[index] {
+                Some(old_index) => old[old_index].clone(),
+                None => new_monitor(old.get(member_count.saturating_sub(1)), index),
             };
             (*name).clone_into(&mut monitor.name);
             monitor.seat = true;
-            if usual {
-                monitor.addr = default_addr(place);
-            } else if from[place].is_none() {
+            if has_default_addrs {
+                monitor.addr = default_addr(index);
+            } else if old_indices[index].is_none() {
                 monitor.addr = next_addr(&[old, &monitors[..]].concat());
             }
             monitors.push(monitor);
-            if let Some(was) = from[place] {
-                now[was] = Some(MonId(place as u8));
+            if let Some(old_index) = old_indices[index] {
+                new_ids[old_index] = Some(MonId(index as u8));
             }
         }
-        for was in newcomers {
-            let (place, mut monitor) = (monitors.len(), old[was].clone());
-            if usual {
-                monitor.addr = default_addr(place);
+        for old_index in non_members {
+            let (index, mut monitor) = (monitors.len(), old[old_index].clone());
+            if has_default_addrs {
+                monitor.addr = default_addr(index);
             }
             monitors.push(monitor);
-            now[was] = Some(MonId(place as u8));
+            new_ids[old_index] = Some(MonId(index as u8));
         }
-        let mut members = Self { monitors, now };
-        for place in 0..members.monitors.len() {
-            let map = &members.monitors[place].own_map;
+        let mut members = Self { monitors, new_ids };
+        for index in 0..members.monitors.len() {
+            let map = &members.monitors[index].own_map;
             if !map.is_empty() {
-                let mut map = members.those(map);
+                let mut map = members.remap_all(map);
                 // An empty list would mean that the monitor has no monmap of its own.
                 if map.is_empty() {
-                    map.push(MonId(place as u8));
+                    map.push(MonId(index as u8));
                 }
-                members.monitors[place].own_map = map;
+                members.monitors[index].own_map = map;
             }
         }
         members
     }
 
-    pub(super) fn one(&self, before: MonId) -> Option<MonId> {
-        self.now.get(before.index()).copied().flatten()
+    pub(super) fn remap(&self, old_id: MonId) -> Option<MonId> {
+        self.new_ids.get(old_id.index()).copied().flatten()
     }
 
-    pub(super) fn those(&self, before: &[MonId]) -> Vec<MonId> {
-        before.iter().filter_map(|mon| self.one(*mon)).collect()
+    pub(super) fn remap_all(&self, old_ids: &[MonId]) -> Vec<MonId> {
+        old_ids.iter().filter_map(|mon| self.remap(*mon)).collect()
     }
 
     /// Returns the monitors that are not in the original scenario.
     pub(super) fn added(&self) -> impl Iterator<Item = MonId> {
-        (0..self.monitors.len()).map(|index| MonId(index as u8)).filter(|mon| !self.now.contains(&Some(*mon)))
+        (0..self.monitors.len()).map(|index| MonId(index as u8)).filter(|mon| !self.new_ids.contains(&Some(*mon)))
     }
 
     /// Returns the named monitors as a bit mask indexed by `MonId`.
-    pub(super) fn named<'a>(&self, names: impl Iterator<Item = &'a str>) -> u64 {
-        let mut all = RankSet::EMPTY;
+    pub(super) fn name_mask<'a>(&self, names: impl Iterator<Item = &'a str>) -> u64 {
+        let mut mask = RankSet::EMPTY;
         for name in names {
-            if let Some(place) = self.monitors.iter().position(|mon| mon.name == name) {
-                all.insert(Rank(place as u8));
+            if let Some(index) = self.monitors.iter().position(|mon| mon.name == name) {
+                mask.insert(Rank(index as u8));
             }
         }
-        all.0
+        mask.0
     }
 }
 
-fn newborn(neighbour: Option<&MonSpec>, place: usize) -> MonSpec {
-    let Some(neighbour) = neighbour else {
-        return MonSpec::nth(place);
+fn new_monitor(template: Option<&MonSpec>, index: usize) -> MonSpec {
+    let Some(template) = template else {
+        return MonSpec::nth(index);
     };
     MonSpec {
         capable: true,
@@ -110,20 +111,20 @@ fn newborn(neighbour: Option<&MonSpec>, place: usize) -> MonSpec {
         monmap_epoch: None,
         fsid: None,
         state: None,
-        ..neighbour.clone()
+        ..template.clone()
     }
 }
 
 /// Returns the address after the highest one, with the same port: `10.0.0.6:6789` follows `10.0.0.5:6789`.
 fn next_addr(monitors: &[MonSpec]) -> String {
-    let read = |mon: &MonSpec| mon.addr.parse::<SocketAddr>().ok();
-    let number = |addr: &SocketAddr| match addr.ip() {
+    let parse_addr = |mon: &MonSpec| mon.addr.parse::<SocketAddr>().ok();
+    let sort_key = |addr: &SocketAddr| match addr.ip() {
         IpAddr::V4(ip) => (false, u128::from(u32::from(ip))),
         IpAddr::V6(ip) => (true, u128::from(ip)),
     };
     let mut highest: Option<SocketAddr> = None;
-    for addr in monitors.iter().filter_map(read) {
-        if highest.is_none_or(|highest| number(&addr) > number(&highest)) {
+    for addr in monitors.iter().filter_map(parse_addr) {
+        if highest.is_none_or(|highest| sort_key(&addr) > sort_key(&highest)) {
             highest = Some(addr);
         }
     }
@@ -139,16 +140,16 @@ fn next_addr(monitors: &[MonSpec]) -> String {
 
 impl Settings {
     /// Resizes the list of names to `count`. Existing names are kept, and new ones continue their sequence.
-    pub(super) fn name(&mut self, count: usize) {
+    pub(super) fn resize_names(&mut self, count: usize) {
         let mut names: Vec<String> = self.names().into_iter().map(str::to_owned).collect();
         if names.len() > count {
-            self.spare.splice(0..0, names.drain(count..));
+            self.spare_names.splice(0..0, names.drain(count..));
         }
         while names.len() < count {
-            let taken = |name: &String| names.contains(name) || self.newcomers.contains(name);
-            let name = match self.spare.iter().position(|name| !taken(name)) {
-                Some(place) => self.spare.remove(place),
-                None => next_name(names.last(), &taken),
+            let is_taken = |name: &String| names.contains(name) || self.non_members.contains(name);
+            let name = match self.spare_names.iter().position(|name| !is_taken(name)) {
+                Some(index) => self.spare_names.remove(index),
+                None => next_name(names.last(), &is_taken),
             };
             names.push(name);
         }
@@ -157,16 +158,16 @@ impl Settings {
 }
 
 /// Returns the next unused name: `stor6` after `stor5`, or a default name if `last` is not numbered.
-fn next_name(last: Option<&String>, taken: &dyn Fn(&String) -> bool) -> String {
+fn next_name(last: Option<&String>, is_taken: &dyn Fn(&String) -> bool) -> String {
     let last = last.map_or("", String::as_str);
     let stem = last.trim_end_matches(|c: char| c.is_ascii_digit());
-    let numbered = |n: u64| {
+    let with_number = |n: u64| {
         let digits = n.to_string();
         let zeros = (last.len() - stem.len()).saturating_sub(digits.len());
         [stem, &"0".repeat(zeros), &digits].concat()
     };
-    let first: Option<u64> = last[stem.len()..].parse().ok();
-    let counted = first.filter(|_| !stem.is_empty()).into_iter();
-    let counted = counted.flat_map(|first| (1..=limits::MONS_MAX).map(move |n| first.saturating_add(n)));
-    counted.map(numbered).chain((0..).map(default_name)).find(|name| !taken(name)).unwrap_or_default()
+    let last_number: Option<u64> = last[stem.len()..].parse().ok();
+    let numbers = last_number.filter(|_| !stem.is_empty()).into_iter();
+    let numbers = numbers.flat_map(|last_number| (1..=limits::MONS_MAX).map(move |n| last_number.saturating_add(n)));
+    numbers.map(with_number).chain((0..).map(default_name)).find(|name| !is_taken(name)).unwrap_or_default()
 }

@@ -44,7 +44,7 @@ pub enum Kind {
     Flag,
 }
 
-const OWN: [Setting; 10] = [
+const GENERAL_SETTINGS: [Setting; 10] = [
     Setting::Monitors,
     Setting::Names,
     Setting::Edition,
@@ -59,11 +59,11 @@ const OWN: [Setting; 10] = [
 
 impl Setting {
     pub fn all() -> impl Iterator<Item = Self> {
-        OWN.into_iter().chain((0..OPTIONS.len()).map(|place| Self::Option(place as u8)))
+        GENERAL_SETTINGS.into_iter().chain((0..OPTIONS.len()).map(|index| Self::Option(index as u8)))
     }
 
-    pub fn at(place: usize) -> Option<Self> {
-        Self::all().nth(place)
+    pub fn at(index: usize) -> Option<Self> {
+        Self::all().nth(index)
     }
 
     pub fn named(name: &str) -> Option<Self> {
@@ -71,7 +71,7 @@ impl Setting {
     }
 
     pub fn option(self) -> Option<&'static OptionInfo> {
-        if let Self::Option(place) = self { OPTIONS.get(usize::from(place)) } else { None }
+        if let Self::Option(index) = self { OPTIONS.get(usize::from(index)) } else { None }
     }
 
     pub fn kind(self) -> Kind {
@@ -87,8 +87,8 @@ impl Setting {
 
     /// Returns the default value as text, or `None` if the setting has no default.
     pub fn usual(self) -> Option<String> {
-        let own = matches!(self, Self::Monitors | Self::Names | Self::Seed);
-        (!own).then(|| self.text(&Scenario::of(0)))
+        let lacks_default = matches!(self, Self::Monitors | Self::Names | Self::Seed);
+        (!lacks_default).then(|| self.text(&Scenario::of(0)))
     }
 
     fn text(self, scenario: &Scenario) -> String {
@@ -109,48 +109,48 @@ impl Setting {
         match self.option().map(|option| option.unit) {
             Some(Unit::Flag) => String::from(if stored == 0 { "false" } else { "true" }),
             Some(Unit::Names) => {
-                let named = RankSet(stored).iter().filter_map(|bit| scenario.monitors.get(bit.index()));
-                named.map(|mon| mon.name.as_str()).collect::<Vec<_>>().join(" ")
+                let monitors = RankSet(stored).iter().filter_map(|bit| scenario.monitors.get(bit.index()));
+                monitors.map(|mon| mon.name.as_str()).collect::<Vec<_>>().join(" ")
             }
-            _ => self.number(stored),
+            _ => self.format_number(stored),
         }
     }
 
     pub fn place(self) -> usize {
         match self {
-            Self::Option(place) => OWN.len() + usize::from(place),
-            own => OWN.iter().position(|one| *one == own).unwrap_or_default(),
+            Self::Option(index) => GENERAL_SETTINGS.len() + usize::from(index),
+            setting => GENERAL_SETTINGS.iter().position(|other| *other == setting).unwrap_or_default(),
         }
     }
 
     /// Returns the scale from the displayed value to the stored value, and the inclusive range of stored values.
-    fn measure(self) -> (u32, (u64, u64)) {
+    fn scale_and_range(self) -> (u32, (u64, u64)) {
         match self {
             Self::Monitors => (1, (1, limits::MONS_MAX)),
             Self::Shortest | Self::Longest => (1_000, (0, limits::LATENCY_MAX)),
             Self::Loss | Self::Duplicate => (10_000, (0, Share::ALL.0.into())),
-            _ => self.option().map_or((1, (0, u64::MAX)), |option| limits::of_option(option.unit)),
+            _ => self.option().map_or((1, (0, u64::MAX)), |option| limits::option_scale_and_range(option.unit)),
         }
     }
 
-    fn number(self, stored: u64) -> String {
-        let (scale, _) = self.measure();
+    fn format_number(self, stored: u64) -> String {
+        let (scale, _) = self.scale_and_range();
         let number =
             if scale == 1 { Number::whole(stored) } else { Number::millionths(stored * u64::from(1_000_000 / scale)) };
         number.to_string()
     }
 
-    fn read(self, text: &str) -> Option<u64> {
+    fn parse(self, text: &str) -> Option<u64> {
         let text = text.trim();
-        let (scale, (lowest, highest)) = self.measure();
-        let plain = text.strip_suffix('%').unwrap_or(text).trim_end();
+        let (scale, (min, max)) = self.scale_and_range();
+        let digits = text.strip_suffix('%').unwrap_or(text).trim_end();
         let in_seconds = self.option().is_some_and(|option| option.unit == Unit::Seconds);
-        let stored = match Number::parse(plain) {
+        let stored = match Number::parse(digits) {
             Some(number) => number.scaled(scale),
             None if in_seconds || matches!(self, Self::Shortest | Self::Longest) => parse_time(&text.replace(' ', "")),
             None => None,
         };
-        stored.filter(|stored| (lowest..=highest).contains(stored))
+        stored.filter(|stored| (min..=max).contains(stored))
     }
 }
 
@@ -176,16 +176,16 @@ pub enum Wrong {
 pub struct Settings {
     texts: Vec<String>,
     /// Names that were removed by lowering the monitor count. Raising the count restores them.
-    spare: Vec<String>,
-    newcomers: Vec<String>,
+    spare_names: Vec<String>,
+    non_members: Vec<String>,
 }
 
 impl Settings {
     pub fn of(scenario: &Scenario) -> Self {
         Self {
-            texts: Setting::all().map(|one| one.text(scenario)).collect(),
-            spare: Vec::new(),
-            newcomers: names(&scenario.monitors[scenario.seats()..]),
+            texts: Setting::all().map(|setting| setting.text(scenario)).collect(),
+            spare_names: Vec::new(),
+            non_members: names(&scenario.monitors[scenario.seats()..]),
         }
     }
 
@@ -203,12 +203,12 @@ impl Settings {
         text.clone_into(&mut self.texts[setting.place()]);
         match setting {
             Setting::Monitors => {
-                if let Some(count) = setting.read(text) {
-                    self.name(count as usize);
+                if let Some(count) = setting.parse(text) {
+                    self.resize_names(count as usize);
                 }
             }
             Setting::Names => {
-                self.texts[Setting::Monitors.place()] = Setting::Monitors.number(self.names().len() as u64);
+                self.texts[Setting::Monitors.place()] = Setting::Monitors.format_number(self.names().len() as u64);
             }
             Setting::Edition if text == Edition::Luminous.name() => {
                 self.set(Setting::Strategy, Strategy::Classic.name());
@@ -218,24 +218,29 @@ impl Settings {
     }
 
     pub fn another_seed(&mut self) {
-        let seed = Setting::Seed.read(self.text(Setting::Seed)).unwrap_or(0);
-        self.set(Setting::Seed, &Setting::Seed.number(seed.wrapping_add(1)));
+        let seed = Setting::Seed.parse(self.text(Setting::Seed)).unwrap_or(0);
+        self.set(Setting::Seed, &Setting::Seed.format_number(seed.wrapping_add(1)));
     }
 
     pub fn wrong(&self, setting: Setting) -> Option<Wrong> {
         match setting.kind() {
             Kind::Choice(_) | Kind::Flag => None,
-            Kind::Words => self.wrong_names(setting),
+            Kind::Words => self.validate_names(setting),
             Kind::Number => {
-                let Some(stored) = self.stored(setting) else {
-                    let (scale, (lowest, highest)) = setting.measure();
-                    return Some(Wrong::Number(setting.number(lowest), setting.number(highest), scale.ilog10() as u8));
+                let Some(stored) = self.stored_value(setting) else {
+                    let (scale, (min, max)) = setting.scale_and_range();
+                    return Some(Wrong::Number(
+                        setting.format_number(min),
+                        setting.format_number(max),
+                        scale.ilog10() as u8,
+                    ));
                 };
                 let session = self.session();
                 match setting {
-                    Setting::Longest => {
-                        self.stored(Setting::Shortest).is_some_and(|shortest| shortest > stored).then_some(Wrong::Order)
-                    }
+                    Setting::Longest => self
+                        .stored_value(Setting::Shortest)
+                        .is_some_and(|shortest| shortest > stored)
+                        .then_some(Wrong::Order),
                     Setting::Loss if stored > 0 && !session.may_lose() => Some(Wrong::LosesNothing),
                     Setting::Duplicate if stored > 0 && session != Session::Lossy => Some(Wrong::ComesOnce),
                     _ => None,
@@ -248,18 +253,18 @@ impl Settings {
         Setting::all().filter(|setting| self.wrong(*setting).is_some())
     }
 
-    fn wrong_names(&self, setting: Setting) -> Option<Wrong> {
+    fn validate_names(&self, setting: Setting) -> Option<Wrong> {
         let names = self.names();
-        let others = || self.newcomers.iter().map(String::as_str).filter(|name| !names.contains(name));
+        let others = || self.non_members.iter().map(String::as_str).filter(|name| !names.contains(name));
         if setting != Setting::Names {
-            let unknown = |name: &&str| !names.contains(name) && !others().any(|one| one == *name);
-            return Some(Wrong::Nobody(words(self.text(setting)).find(unknown)?.to_owned()));
+            let is_unknown = |name: &&str| !names.contains(name) && !others().any(|other| other == *name);
+            return Some(Wrong::Nobody(split_names(self.text(setting)).find(is_unknown)?.to_owned()));
         }
         if let Some(name) = names.iter().find(|name| check_name(name).is_err()) {
             return Some(Wrong::Name(super::syntax::error::shorten(name)));
         }
-        let twice = |(place, name): &(usize, &&str)| names[..*place].contains(name);
-        if let Some((_, name)) = names.iter().enumerate().find(twice) {
+        let is_duplicate = |(index, name): &(usize, &&str)| names[..*index].contains(name);
+        if let Some((_, name)) = names.iter().enumerate().find(is_duplicate) {
             return Some(Wrong::Twice((*name).to_owned()));
         }
         if names.is_empty() {
@@ -269,19 +274,19 @@ impl Settings {
     }
 
     /// Parses a setting into its stored value. An empty field uses the default, if there is one.
-    fn stored(&self, setting: Setting) -> Option<u64> {
+    fn stored_value(&self, setting: Setting) -> Option<u64> {
         let text = self.text(setting);
-        let usual = setting.usual().filter(|_| text.trim().is_empty());
-        setting.read(usual.as_deref().unwrap_or(text))
+        let default_text = setting.usual().filter(|_| text.trim().is_empty());
+        setting.parse(default_text.as_deref().unwrap_or(text))
     }
 
     fn names(&self) -> Vec<&str> {
-        words(self.text(Setting::Names)).collect()
+        split_names(self.text(Setting::Names)).collect()
     }
 
     fn session(&self) -> Session {
-        let mut all = Session::ALL.into_iter();
-        all.find(|session| session.name() == self.text(Setting::Session)).unwrap_or_default()
+        let mut sessions = Session::ALL.into_iter();
+        sessions.find(|session| session.name() == self.text(Setting::Session)).unwrap_or_default()
     }
 }
 
@@ -289,6 +294,6 @@ fn names(monitors: &[MonSpec]) -> Vec<String> {
     monitors.iter().map(|mon| mon.name.clone()).collect()
 }
 
-fn words(text: &str) -> impl Iterator<Item = &str> {
+fn split_names(text: &str) -> impl Iterator<Item = &str> {
     text.split(|c: char| c == ',' || c.is_whitespace()).filter(|word| !word.is_empty()).map(strip_mon)
 }

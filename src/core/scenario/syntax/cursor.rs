@@ -5,12 +5,12 @@ use super::error::Place;
 #[derive(Clone, Debug)]
 pub(crate) struct Cursor<'a> {
     pub(crate) rest: &'a str,
-    pub(crate) place: Place,
+    pub(crate) position: Place,
 }
 
 impl<'a> Cursor<'a> {
     pub(crate) const fn new(text: &'a str) -> Self {
-        Self { rest: text, place: Place { line: 1, column: 1 } }
+        Self { rest: text, position: Place { line: 1, column: 1 } }
     }
 
     pub(crate) fn peek(&self) -> Option<char> {
@@ -21,42 +21,42 @@ impl<'a> Cursor<'a> {
         let c = self.peek()?;
         self.rest = &self.rest[c.len_utf8()..];
         if c == '\n' {
-            self.place.line += 1;
-            self.place.column = 1;
+            self.position.line += 1;
+            self.position.column = 1;
         } else {
-            self.place.column += 1;
+            self.position.column += 1;
         }
         Some(c)
     }
 
-    pub(crate) fn take(&mut self, wanted: char) -> bool {
-        let is = self.peek() == Some(wanted);
-        if is {
+    pub(crate) fn eat(&mut self, expected: char) -> bool {
+        let is_match = self.peek() == Some(expected);
+        if is_match {
             self.next();
         }
-        is
+        is_match
     }
 
     /// Consumes `expected` if the remaining text starts with it.
-    pub(crate) fn take_str(&mut self, wanted: &str) -> bool {
-        let is = self.rest.starts_with(wanted);
-        if is {
-            for _ in wanted.chars() {
+    pub(crate) fn eat_str(&mut self, expected: &str) -> bool {
+        let is_match = self.rest.starts_with(expected);
+        if is_match {
+            for _ in expected.chars() {
                 self.next();
             }
         }
-        is
+        is_match
     }
 
-    pub(crate) fn take_while(&mut self, passes: impl Fn(char) -> bool) -> &'a str {
-        let before = self.rest;
-        while self.peek().is_some_and(&passes) {
+    pub(crate) fn take_while(&mut self, predicate: impl Fn(char) -> bool) -> &'a str {
+        let start = self.rest;
+        while self.peek().is_some_and(&predicate) {
             self.next();
         }
-        &before[..before.len() - self.rest.len()]
+        &start[..start.len() - self.rest.len()]
     }
 
-    pub(crate) fn skip_blanks(&mut self) {
+    pub(crate) fn skip_whitespace(&mut self) {
         self.take_while(char::is_whitespace);
     }
 }

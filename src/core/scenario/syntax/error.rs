@@ -43,23 +43,28 @@ impl Deref for DocError {
 
 #[doc(hidden)]
 impl DocError {
-    pub fn new(at: Place, said: impl Into<Said>) -> Self {
-        Self(Box::new(Mistake { line: at.line, column: at.column, path: String::new(), said: said.into() }))
+    pub fn new(position: Place, message: impl Into<Said>) -> Self {
+        Self(Box::new(Mistake {
+            line: position.line,
+            column: position.column,
+            path: String::new(),
+            said: message.into(),
+        }))
     }
 
-    pub fn expected(at: Place, found: impl Into<Said>, expected: impl Into<Said>) -> Self {
-        Self::new(at, Phrase::DocExpected.with("expected", expected.into()).with("found", found.into()))
+    pub fn expected(position: Place, found: impl Into<Said>, expected: impl Into<Said>) -> Self {
+        Self::new(position, Phrase::DocExpected.with("expected", expected.into()).with("found", found.into()))
     }
 
     /// Creates the error for a word that is not in `known`. `kind` describes what was expected, such as "an action".
-    pub fn unknown(at: Place, kind: impl Into<Said>, word: &str, known: &[&str]) -> Self {
-        let said = match nearest(word, known) {
-            Some(one) => Phrase::DocUnknownNear.with("near", one),
+    pub fn unknown(position: Place, kind: impl Into<Said>, word: &str, known: &[&str]) -> Self {
+        let message = match closest_match(word, known) {
+            Some(candidate) => Phrase::DocUnknownNear.with("near", candidate),
             // A longer list would make the message unreadable.
             None if known.is_empty() || known.len() > 14 => Phrase::DocUnknown.into(),
             None => Phrase::DocUnknownAmong.with("known", known.join(", ")),
         };
-        Self::new(at, said.with("word", shorten(word)).with("kind", kind.into()))
+        Self::new(position, message.with("word", shorten(word)).with("kind", kind.into()))
     }
 
     pub fn at(mut self, place: Place) -> Self {
@@ -78,15 +83,15 @@ impl DocError {
     }
 
     pub fn text(&self, lang: Lang) -> String {
-        let what = self.said.text(lang);
+        let message = self.said.text(lang);
         let place = Phrase::DocPlace.with("line", u64::from(self.line)).with("column", u64::from(self.column));
         let place: Arg = match (self.path.as_str(), self.line) {
-            ("", 0) => return what,
+            ("", 0) => return message,
             ("", _) => place.into(),
             (path, 0) => path.into(),
             (path, _) => Phrase::DocPath.with("path", path).with("place", place).into(),
         };
-        Phrase::DocAt.with("place", place).with("what", what).text(lang)
+        Phrase::DocAt.with("place", place).with("what", message).text(lang)
     }
 }
 
@@ -103,8 +108,8 @@ pub(crate) fn quoted(word: &str) -> Said {
 }
 
 pub(crate) fn shorten(word: &str) -> String {
-    const LONGEST: usize = 60;
-    let mut short: String = word.chars().take(LONGEST).collect();
+    const MAX_CHARS: usize = 60;
+    let mut short: String = word.chars().take(MAX_CHARS).collect();
     if short.len() < word.len() {
         short.push('…');
     }
@@ -112,21 +117,27 @@ pub(crate) fn shorten(word: &str) -> String {
 }
 
 /// Returns the known word that `word` is most likely a misspelling of.
-pub(crate) fn nearest<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
-    let allowed = match word.chars().count() {
+pub(crate) fn closest_match<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
+    let max_distance = match word.chars().count() {
         0 | 1 => return None,
         2..=4 => 1,
         5..=8 => 2,
         _ => 3,
     };
     let lower = word.to_ascii_lowercase();
-    let distance = |one: &&str| strsim::osa_distance(&lower, &one.to_ascii_lowercase());
-    let best = known.iter().filter(|one| one.len().abs_diff(word.len()) <= allowed).copied().min_by_key(distance);
-    if let Some(best) = best.filter(|best| distance(best) <= allowed) {
+    let distance = |candidate: &&str| strsim::osa_distance(&lower, &candidate.to_ascii_lowercase());
+    let best = known
+        .iter()
+        .filter(|candidate| candidate.len().abs_diff(word.len()) <= max_distance)
+        .copied()
+        .min_by_key(distance);
+    if let Some(best) = best.filter(|best| distance(best) <= max_distance) {
         return Some(best);
     }
-    let begins = |one: &&str| one.len() > 2 && word.starts_with(*one) || word.len() > 2 && one.starts_with(word);
-    known.iter().copied().find(begins)
+    let is_prefix_match = |candidate: &&str| {
+        candidate.len() > 2 && word.starts_with(*candidate) || word.len() > 2 && candidate.starts_with(word)
+    };
+    known.iter().copied().find(is_prefix_match)
 }
 
 #[cfg(test)]
@@ -134,21 +145,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_misspelt_word_finds_its_neighbour() {
+    fn suggests_closest_known_word() {
         let known = ["monitors", "title", "kill", "heal"];
-        assert_eq!(nearest("monitor", &known), Some("monitors"));
-        assert_eq!(nearest("Tilte", &known), Some("title"));
-        assert_eq!(nearest("kil", &known), Some("kill"));
-        assert_eq!(nearest("healing", &known), Some("heal"));
-        assert_eq!(nearest("xyzzy", &known), None);
-        assert_eq!(nearest("", &known), None);
-        assert_eq!(nearest(&"k".repeat(500), &known), None);
+        assert_eq!(closest_match("monitor", &known), Some("monitors"));
+        assert_eq!(closest_match("Tilte", &known), Some("title"));
+        assert_eq!(closest_match("kil", &known), Some("kill"));
+        assert_eq!(closest_match("healing", &known), Some("heal"));
+        assert_eq!(closest_match("xyzzy", &known), None);
+        assert_eq!(closest_match("", &known), None);
+        assert_eq!(closest_match(&"k".repeat(500), &known), None);
     }
 
     #[test]
-    fn the_sentence_says_the_place_that_there_is() {
-        let at = Place { line: 4, column: 9 };
-        let error = DocError::unknown(at, Phrase::DocAction, "kil", &["boot", "kill"]);
+    fn message_includes_available_position_and_path() {
+        let position = Place { line: 4, column: 9 };
+        let error = DocError::unknown(position, Phrase::DocAction, "kil", &["boot", "kill"]);
         assert_eq!(error.to_string(), "line 4, column 9: `kil` is not an action; did you mean `kill`?");
         let json = error.with_path("script[3].do".to_owned());
         assert_eq!(json.to_string(), "script[3].do (line 4, column 9): `kil` is not an action; did you mean `kill`?");

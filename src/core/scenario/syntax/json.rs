@@ -8,106 +8,106 @@ use crate::text::Phrase;
 pub fn parse(text: &str) -> Result<Value, DocError> {
     let mut cursor = Cursor::new(text);
     let value = parse_value(&mut cursor)?;
-    cursor.skip_blanks();
-    if cursor.peek().is_none() { Ok(value) } else { Err(expected(&cursor, Phrase::DocEnd)) }
+    cursor.skip_whitespace();
+    if cursor.peek().is_none() { Ok(value) } else { Err(expected_error(&cursor, Phrase::DocEnd)) }
 }
 
 /// Parses one value, and advances the cursor past it.
 pub(crate) fn parse_value(cursor: &mut Cursor<'_>) -> Result<Value, DocError> {
-    value(cursor, 0)
+    parse_nested(cursor, 0)
 }
 
-fn value(cursor: &mut Cursor<'_>, depth: usize) -> Result<Value, DocError> {
-    cursor.skip_blanks();
-    let at = cursor.place;
+fn parse_nested(cursor: &mut Cursor<'_>, depth: usize) -> Result<Value, DocError> {
+    cursor.skip_whitespace();
+    let position = cursor.position;
     if depth >= DEPTH_MAX {
-        return Err(DocError::new(at, Phrase::DocTooDeep.with("most", DEPTH_MAX as u64)));
+        return Err(DocError::new(position, Phrase::DocTooDeep.with("most", DEPTH_MAX as u64)));
     }
     let data = match cursor.peek() {
         Some('{') => {
-            let field = |cursor: &mut Cursor<'_>| field(cursor, depth + 1);
-            Data::Object(several(cursor, '}', Phrase::DocCommaOrBrace, field)?)
+            let field = |cursor: &mut Cursor<'_>| parse_field(cursor, depth + 1);
+            Data::Object(parse_sequence(cursor, '}', Phrase::DocCommaOrBrace, field)?)
         }
         Some('[') => {
-            let item = |cursor: &mut Cursor<'_>| value(cursor, depth + 1);
-            Data::List(several(cursor, ']', Phrase::DocCommaOrBracket, item)?)
+            let item = |cursor: &mut Cursor<'_>| parse_nested(cursor, depth + 1);
+            Data::List(parse_sequence(cursor, ']', Phrase::DocCommaOrBracket, item)?)
         }
-        Some('"') => Data::Text(string(cursor)?),
-        Some('-' | '0'..='9') => number(cursor)?,
-        Some('a'..='z') => word(cursor)?,
-        _ => return Err(expected(cursor, Phrase::DocValue)),
+        Some('"') => Data::Text(parse_string(cursor)?),
+        Some('-' | '0'..='9') => parse_number(cursor)?,
+        Some('a'..='z') => parse_literal(cursor)?,
+        _ => return Err(expected_error(cursor, Phrase::DocValue)),
     };
-    Ok(Value::new(at, data))
+    Ok(Value::new(position, data))
 }
 
-fn field(cursor: &mut Cursor<'_>, depth: usize) -> Result<Field, DocError> {
-    cursor.skip_blanks();
-    let at = cursor.place;
+fn parse_field(cursor: &mut Cursor<'_>, depth: usize) -> Result<Field, DocError> {
+    cursor.skip_whitespace();
+    let position = cursor.position;
     if cursor.peek() != Some('"') {
-        return Err(expected(cursor, Phrase::DocFieldName));
+        return Err(expected_error(cursor, Phrase::DocFieldName));
     }
-    let name = string(cursor)?;
-    cursor.skip_blanks();
-    if !cursor.take(':') {
-        return Err(expected(cursor, Phrase::DocColon));
+    let name = parse_string(cursor)?;
+    cursor.skip_whitespace();
+    if !cursor.eat(':') {
+        return Err(expected_error(cursor, Phrase::DocColon));
     }
-    Ok(Field { name, at, value: value(cursor, depth)? })
+    Ok(Field { name, at: position, value: parse_nested(cursor, depth)? })
 }
 
-fn several<T>(
+fn parse_sequence<T>(
     cursor: &mut Cursor<'_>,
     close: char,
-    missing: Phrase,
-    read: impl Fn(&mut Cursor<'_>) -> Result<T, DocError>,
+    expected_separator: Phrase,
+    parse_item: impl Fn(&mut Cursor<'_>) -> Result<T, DocError>,
 ) -> Result<Vec<T>, DocError> {
-    let mut all = Vec::new();
+    let mut items = Vec::new();
     cursor.next();
-    cursor.skip_blanks();
-    while !cursor.take(close) {
-        if !all.is_empty() && !cursor.take(',') {
-            return Err(expected(cursor, missing));
+    cursor.skip_whitespace();
+    while !cursor.eat(close) {
+        if !items.is_empty() && !cursor.eat(',') {
+            return Err(expected_error(cursor, expected_separator));
         }
-        all.push(read(cursor)?);
-        cursor.skip_blanks();
+        items.push(parse_item(cursor)?);
+        cursor.skip_whitespace();
     }
-    Ok(all)
+    Ok(items)
 }
 
-fn word(cursor: &mut Cursor<'_>) -> Result<Data, DocError> {
-    let at = cursor.place;
+fn parse_literal(cursor: &mut Cursor<'_>) -> Result<Data, DocError> {
+    let position = cursor.position;
     let text = cursor.take_while(|c| c.is_ascii_alphanumeric());
     match text {
         "null" => Ok(Data::Null),
         "true" => Ok(Data::Bool(true)),
         "false" => Ok(Data::Bool(false)),
-        _ => Err(DocError::unknown(at, Phrase::DocValue, text, &["true", "false", "null"])),
+        _ => Err(DocError::unknown(position, Phrase::DocValue, text, &["true", "false", "null"])),
     }
 }
 
-fn number(cursor: &mut Cursor<'_>) -> Result<Data, DocError> {
-    let at = cursor.place;
+fn parse_number(cursor: &mut Cursor<'_>) -> Result<Data, DocError> {
+    let position = cursor.position;
     let text = cursor.take_while(|c| matches!(c, '0'..='9' | '-' | '+' | '.' | 'e' | 'E'));
     if let Some(number) = Number::parse(text) {
         return Ok(Data::Number(number));
     }
     // Keep a number that is too large or too precise for `Number` as written. Anything else is a typo.
     let digits = text.strip_prefix('-').unwrap_or(text);
-    let ends_well = digits.ends_with(|c: char| c.is_ascii_digit());
-    let signs = digits.bytes().filter(|b| matches!(b, b'-' | b'+')).count();
-    let points = digits.bytes().filter(|b| *b == b'.').count();
-    if ends_well && digits.len() > 6 && signs < 2 && points < 2 {
+    let ends_with_digit = digits.ends_with(|c: char| c.is_ascii_digit());
+    let sign_count = digits.bytes().filter(|b| matches!(b, b'-' | b'+')).count();
+    let dot_count = digits.bytes().filter(|b| *b == b'.').count();
+    if ends_with_digit && digits.len() > 6 && sign_count < 2 && dot_count < 2 {
         return Ok(Data::Digits(text.to_owned()));
     }
-    Err(DocError::expected(at, Phrase::DocWord.with("word", text), Phrase::DocNumber))
+    Err(DocError::expected(position, Phrase::DocWord.with("word", text), Phrase::DocNumber))
 }
 
-fn string(cursor: &mut Cursor<'_>) -> Result<String, DocError> {
-    let start = cursor.place;
+fn parse_string(cursor: &mut Cursor<'_>) -> Result<String, DocError> {
+    let start = cursor.position;
     let mut text = String::new();
     cursor.next();
     loop {
         text.push_str(cursor.take_while(|c| c != '"' && c != '\\' && c >= ' '));
-        let at = cursor.place;
+        let position = cursor.position;
         match cursor.next() {
             Some('"') => return Ok(text),
             Some('\\') => match cursor.next() {
@@ -117,53 +117,53 @@ fn string(cursor: &mut Cursor<'_>) -> Result<String, DocError> {
                 Some('r') => text.push('\r'),
                 Some('b') => text.push('\u{8}'),
                 Some('f') => text.push('\u{c}'),
-                Some('u') => text.push(unicode_escape(cursor)?),
-                _ => return Err(DocError::new(at, Phrase::DocEscape)),
+                Some('u') => text.push(parse_unicode_escape(cursor)?),
+                _ => return Err(DocError::new(position, Phrase::DocEscape)),
             },
-            Some(_) => return Err(DocError::new(at, Phrase::DocBrokenString)),
+            Some(_) => return Err(DocError::new(position, Phrase::DocBrokenString)),
             None => return Err(DocError::new(start, Phrase::DocOpenString)),
         }
     }
 }
 
-fn unicode_escape(cursor: &mut Cursor<'_>) -> Result<char, DocError> {
-    let first = hex4(cursor)?;
-    let mut ahead = cursor.clone();
-    if (0xd800..0xdc00).contains(&first) && ahead.take('\\') && ahead.take('u') {
-        let pair = [first, hex4(&mut ahead)?];
+fn parse_unicode_escape(cursor: &mut Cursor<'_>) -> Result<char, DocError> {
+    let first = parse_hex4(cursor)?;
+    let mut lookahead = cursor.clone();
+    if (0xd800..0xdc00).contains(&first) && lookahead.eat('\\') && lookahead.eat('u') {
+        let pair = [first, parse_hex4(&mut lookahead)?];
         if let Some(Ok(c)) = char::decode_utf16(pair).next() {
-            *cursor = ahead;
+            *cursor = lookahead;
             return Ok(c);
         }
     }
     Ok(char::from_u32(first.into()).unwrap_or(char::REPLACEMENT_CHARACTER))
 }
 
-fn hex4(cursor: &mut Cursor<'_>) -> Result<u16, DocError> {
+fn parse_hex4(cursor: &mut Cursor<'_>) -> Result<u16, DocError> {
     let mut code = 0;
     for _ in 0..4 {
-        let at = cursor.place;
+        let position = cursor.position;
         let digit =
-            cursor.next().and_then(|c| c.to_digit(16)).ok_or_else(|| DocError::new(at, Phrase::DocHexDigits))?;
+            cursor.next().and_then(|c| c.to_digit(16)).ok_or_else(|| DocError::new(position, Phrase::DocHexDigits))?;
         code = code * 16 + digit as u16;
     }
     Ok(code)
 }
 
-fn expected(cursor: &Cursor<'_>, what: Phrase) -> DocError {
+fn expected_error(cursor: &Cursor<'_>, label: Phrase) -> DocError {
     let mut word = String::new();
     match cursor.peek() {
         Some(c) if c.is_control() => word.extend(c.escape_default()),
         c => word.extend(c),
     }
     let found = if word.is_empty() { Phrase::DocEnd.into() } else { quoted(&word) };
-    DocError::expected(cursor.place, found, what)
+    DocError::expected(cursor.position, found, label)
 }
 
 pub fn print(value: &Value) -> String {
     match &value.data {
         Data::Null => "null".to_owned(),
-        Data::Bool(yes) => yes.to_string(),
+        Data::Bool(flag) => flag.to_string(),
         Data::Number(number) => number.to_string(),
         Data::Digits(text) => text.clone(),
         Data::Text(text) => print_string(text),
@@ -173,8 +173,8 @@ pub fn print(value: &Value) -> String {
     }
 }
 
-fn print_all(items: &[Value], between: &str) -> String {
-    items.iter().map(print).collect::<Vec<_>>().join(between)
+fn print_all(items: &[Value], separator: &str) -> String {
+    items.iter().map(print).collect::<Vec<_>>().join(separator)
 }
 
 fn print_field(field: &Field) -> String {

@@ -9,7 +9,7 @@ use serde::{Serialize, Serializer};
 pub struct Number {
     /// Whether the number is below zero. There is no negative zero.
     negative: bool,
-    whole: u64,
+    integer: u64,
     /// The fractional part in millionths; less than a million.
     millionths: u32,
 }
@@ -17,22 +17,22 @@ pub struct Number {
 const MILLION: u32 = 1_000_000;
 
 impl Number {
-    pub const MINUS_ONE: Self = Self { negative: true, whole: 1, millionths: 0 };
+    pub const MINUS_ONE: Self = Self { negative: true, integer: 1, millionths: 0 };
 
-    pub const fn whole(whole: u64) -> Self {
-        Self::of(whole, 0)
+    pub const fn whole(integer: u64) -> Self {
+        Self::from_parts(integer, 0)
     }
 
     pub const fn thousandths(n: u64) -> Self {
-        Self::of(n / 1_000, (n % 1_000) as u32 * 1_000)
+        Self::from_parts(n / 1_000, (n % 1_000) as u32 * 1_000)
     }
 
     pub const fn millionths(n: u64) -> Self {
-        Self::of(n / 1_000_000, (n % 1_000_000) as u32)
+        Self::from_parts(n / 1_000_000, (n % 1_000_000) as u32)
     }
 
     pub(crate) const fn negated(self) -> Self {
-        Self { negative: !self.negative && (self.whole > 0 || self.millionths > 0), ..self }
+        Self { negative: !self.negative && (self.integer > 0 || self.millionths > 0), ..self }
     }
 
     /// Returns whether the number is negative, and its absolute value.
@@ -40,8 +40,8 @@ impl Number {
         (self.negative, Self { negative: false, ..self })
     }
 
-    const fn of(whole: u64, millionths: u32) -> Self {
-        Self { negative: false, whole, millionths }
+    const fn from_parts(integer: u64, millionths: u32) -> Self {
+        Self { negative: false, integer, millionths }
     }
 
     /// Parses a JSON number. Returns `None` if it is invalid or cannot be represented exactly.
@@ -49,53 +49,53 @@ impl Number {
         let negative = text.starts_with('-');
         let digits = text.strip_prefix('-').unwrap_or(text);
         let (mantissa, exponent) = match digits.find(['e', 'E']) {
-            Some(at) => (&digits[..at], digits[at + 1..].parse().ok()?),
+            Some(index) => (&digits[..index], digits[index + 1..].parse().ok()?),
             None => (digits, 0_i32),
         };
         if exponent.unsigned_abs() > 999 {
             return None;
         }
-        let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, "0"));
+        let (integer, fraction) = mantissa.split_once('.').unwrap_or((mantissa, "0"));
         let all_digits = |s: &str| !s.is_empty() && s.bytes().all(|b| b.is_ascii_digit());
-        if !all_digits(whole) || !all_digits(fraction) {
+        if !all_digits(integer) || !all_digits(fraction) {
             return None;
         }
         // The value in millionths is `digits * 10^power`.
-        let digits = || whole.bytes().chain(fraction.bytes());
+        let digits = || integer.bytes().chain(fraction.bytes());
         let mut power = 6 + exponent - fraction.len() as i32;
-        let mut size: u128 = 0;
-        let mut skipped = digits().rev().take_while(|b| *b == b'0').count();
-        let mut left = whole.len() + fraction.len();
+        let mut magnitude: u128 = 0;
+        let mut trailing_zeros = digits().rev().take_while(|b| *b == b'0').count();
+        let mut digit_count = integer.len() + fraction.len();
         // Drop trailing zeros, so that 1.0000000 is still representable.
-        while power < 0 && skipped > 0 {
-            (power, skipped, left) = (power + 1, skipped - 1, left - 1);
+        while power < 0 && trailing_zeros > 0 {
+            (power, trailing_zeros, digit_count) = (power + 1, trailing_zeros - 1, digit_count - 1);
         }
-        for digit in digits().take(left) {
-            size = size.checked_mul(10)?.checked_add(u128::from(digit - b'0'))?;
+        for digit in digits().take(digit_count) {
+            magnitude = magnitude.checked_mul(10)?.checked_add(u128::from(digit - b'0'))?;
         }
-        if size == 0 {
-            return Some(Self::of(0, 0));
+        if magnitude == 0 {
+            return Some(Self::from_parts(0, 0));
         }
         if power < 0 {
             return None;
         }
         for _ in 0..power {
-            size = size.checked_mul(10)?;
+            magnitude = magnitude.checked_mul(10)?;
         }
         Some(Self {
             negative,
-            whole: u64::try_from(size / u128::from(MILLION)).ok()?,
-            millionths: (size % u128::from(MILLION)) as u32,
+            integer: u64::try_from(magnitude / u128::from(MILLION)).ok()?,
+            millionths: (magnitude % u128::from(MILLION)) as u32,
         })
     }
 
     /// Multiplies by `unit`, such as 1,000. Returns `None` unless the result is an integer that fits in a `u64`.
     pub fn scaled(self, unit: u32) -> Option<u64> {
-        let per = MILLION / unit.clamp(1, MILLION);
-        if self.negative || !self.millionths.is_multiple_of(per) {
+        let divisor = MILLION / unit.clamp(1, MILLION);
+        if self.negative || !self.millionths.is_multiple_of(divisor) {
             return None;
         }
-        self.whole.checked_mul(u64::from(unit))?.checked_add(u64::from(self.millionths / per))
+        self.integer.checked_mul(u64::from(unit))?.checked_add(u64::from(self.millionths / divisor))
     }
 
     pub fn as_whole(self) -> Option<u64> {
@@ -103,7 +103,7 @@ impl Number {
     }
 
     pub fn is_zero(self) -> bool {
-        self.whole == 0 && self.millionths == 0
+        self.integer == 0 && self.millionths == 0
     }
 }
 
@@ -113,7 +113,7 @@ impl fmt::Display for Number {
         if self.negative {
             f.write_str("-")?;
         }
-        write!(f, "{}", self.whole)?;
+        write!(f, "{}", self.integer)?;
         if self.millionths > 0 {
             let digits = format!("{:06}", self.millionths);
             f.write_str(".")?;
@@ -125,18 +125,18 @@ impl fmt::Display for Number {
 
 /// Parses a time such as `12s`, `1.5s`, `20ms` or `40us` into microseconds.
 pub(crate) fn parse_time(text: &str) -> Option<u64> {
-    let unit = text.find(|c: char| !c.is_ascii_digit() && c != '.')?;
-    let scale = match &text[unit..] {
+    let unit_start = text.find(|c: char| !c.is_ascii_digit() && c != '.')?;
+    let scale = match &text[unit_start..] {
         "s" => 1_000_000,
         "ms" => 1_000,
         "us" | "µs" => 1,
         _ => return None,
     };
-    Number::parse(&text[..unit])?.scaled(scale)
+    Number::parse(&text[..unit_start])?.scaled(scale)
 }
 
 /// Formats microseconds in a suitable unit: `12s`, `1.5s`, `20ms`, `40us`.
-pub(crate) fn duration(micros: u64) -> String {
+pub(crate) fn format_duration(micros: u64) -> String {
     if micros >= 1_000_000 || micros == 0 {
         format!("{}s", Number::millionths(micros))
     } else if micros.is_multiple_of(1_000) {
@@ -148,13 +148,13 @@ pub(crate) fn duration(micros: u64) -> String {
 
 impl Serialize for Number {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        if self.millionths == 0 && self.whole < 1 << 53 {
-            let whole = self.whole as i64;
-            return serializer.serialize_i64(if self.negative { -whole } else { whole });
+        if self.millionths == 0 && self.integer < 1 << 53 {
+            let integer = self.integer as i64;
+            return serializer.serialize_i64(if self.negative { -integer } else { integer });
         }
         // One division rounds once. Adding the fraction would round twice, and turn 1.128 into 1.1280000000000001.
-        let size = (self.whole as f64 * f64::from(MILLION) + f64::from(self.millionths)) / f64::from(MILLION);
-        serializer.serialize_f64(if self.negative { -size } else { size })
+        let magnitude = (self.integer as f64 * f64::from(MILLION) + f64::from(self.millionths)) / f64::from(MILLION);
+        serializer.serialize_f64(if self.negative { -magnitude } else { magnitude })
     }
 }
 
@@ -162,12 +162,12 @@ impl Serialize for Number {
 mod tests {
     use super::*;
 
-    fn read(text: &str) -> String {
+    fn reformat(text: &str) -> String {
         Number::parse(text).map_or_else(|| "-".to_owned(), |n| n.to_string())
     }
 
     #[test]
-    fn serialized_times_have_their_own_digits() {
+    fn serialization_adds_no_rounding_error() {
         for micros in (0..20_000).chain((0..1_000).map(|n| 86_400_000_000 + n)) {
             let number = Number::thousandths(micros);
             assert_eq!(serde_json::to_string(&number).expect("a number"), number.to_string());
@@ -176,7 +176,7 @@ mod tests {
 
     #[test]
     fn decimals_are_exact() {
-        for (text, same) in [
+        for (text, expected) in [
             ("0", "0"),
             ("-0", "0"),
             ("12000.5", "12000.5"),
@@ -202,14 +202,14 @@ mod tests {
             ("+1", "-"),
             ("0e999", "0"),
         ] {
-            assert_eq!(read(text), same, "{text}");
+            assert_eq!(reformat(text), expected, "{text}");
         }
-        assert_eq!(read(&"9".repeat(100)), "-");
-        assert_eq!(read(&format!("0.{}", "0".repeat(1000))), "0");
+        assert_eq!(reformat(&"9".repeat(100)), "-");
+        assert_eq!(reformat(&format!("0.{}", "0".repeat(1000))), "0");
     }
 
     #[test]
-    fn units_are_whole() {
+    fn scaling_requires_unsigned_integer_result() {
         let n = Number::parse("12000.5").expect("a number");
         assert_eq!(n.scaled(1_000), Some(12_000_500));
         assert_eq!(n.as_whole(), None);

@@ -17,7 +17,7 @@ pub struct Value {
     pub at: Place,
     pub data: Data,
     /// The original spelling for error messages, if it differs from the value: `12s` for 12000 milliseconds.
-    typed: Option<String>,
+    source_text: Option<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,11 +42,11 @@ pub struct Field {
 
 impl Value {
     pub const fn new(at: Place, data: Data) -> Self {
-        Self { at, data, typed: None }
+        Self { at, data, source_text: None }
     }
 
-    pub(in crate::scenario) fn typed(mut self, word: &str) -> Self {
-        self.typed = Some(word.to_owned());
+    pub(in crate::scenario) fn with_source_text(mut self, word: &str) -> Self {
+        self.source_text = Some(word.to_owned());
         self
     }
 
@@ -60,7 +60,7 @@ impl Value {
 
     pub fn describe(&self) -> Said {
         match &self.data {
-            _ if self.typed.is_some() => quoted(self.typed.as_deref().unwrap_or_default()),
+            _ if self.source_text.is_some() => quoted(self.source_text.as_deref().unwrap_or_default()),
             Data::Null => Phrase::DocNothing.into(),
             Data::Bool(true) => quoted("true"),
             Data::Bool(false) => quoted("false"),
@@ -76,7 +76,7 @@ impl Serialize for Value {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match &self.data {
             Data::Null => serializer.serialize_unit(),
-            Data::Bool(yes) => serializer.serialize_bool(*yes),
+            Data::Bool(flag) => serializer.serialize_bool(*flag),
             Data::Number(number) => number.serialize(serializer),
             Data::Digits(text) | Data::Text(text) => serializer.serialize_str(text),
             Data::List(items) => serializer.collect_seq(items),
@@ -92,21 +92,21 @@ impl From<Data> for Value {
     }
 }
 
-macro_rules! values {
-    ($($of:ty: $value:ident => $data:expr;)*) => {
-        $(impl From<$of> for Value {
-            fn from($value: $of) -> Self {
+macro_rules! impl_from {
+    ($($type:ty: $value:ident => $data:expr;)*) => {
+        $(impl From<$type> for Value {
+            fn from($value: $type) -> Self {
                 $data.into()
             }
         })*
     };
 }
 
-values! {
+impl_from! {
     &str: text => Data::Text(text.to_owned());
     String: text => Data::Text(text);
     Number: number => Data::Number(number);
-    bool: yes => Data::Bool(yes);
+    bool: flag => Data::Bool(flag);
     u32: n => Number::whole(n.into());
     u64: n => Number::whole(n);
     // Durations and times are converted to milliseconds.

@@ -9,8 +9,8 @@
 //! * `history`: SAFE-8 to 10, Paxos commits, proposal numbers and quorums.
 //! * `scores`: SAFE-11, connectivity scores.
 
-mod following;
 mod history;
+mod leadership;
 mod round;
 mod scores;
 #[cfg(test)]
@@ -18,8 +18,8 @@ mod violations_test;
 
 use std::collections::VecDeque;
 
-use following::Following;
 use history::History;
+use leadership::Leadership;
 use scores::Reports;
 
 use crate::mon::decision::Step;
@@ -73,106 +73,106 @@ pub struct Broken {
 }
 
 /// An epoch, and the event at which it was observed.
-type Reached = (u32, Option<EventId>);
+type ObservedEpoch = (u32, Option<EventId>);
 
 /// A monitor's state as of its previous input.
 #[derive(Clone, Debug, Default)]
-struct Seen {
-    epoch: Reached,
+struct PreviousState {
+    epoch: ObservedEpoch,
     stored_epoch: u32,
     electing_me: bool,
     voters: RankSet,
     /// The latest ack received from each monitor, indexed by `MonId`. Epoch 0 means none.
-    acks: Vec<Reached>,
+    acks: Vec<ObservedEpoch>,
     leader_acked: Option<(Rank, EventId)>,
     /// The scores sent by the candidate that this monitor acked.
-    choice: Option<ConnectionTracker>,
+    leader_tracker: Option<ConnectionTracker>,
     last_pn: (u64, Option<EventId>),
     accepted_pn: u64,
     rank: Option<Rank>,
-    monitors: usize,
+    monmap_size: usize,
     reports: Reports,
 }
 
 #[derive(Clone, Debug, Default)]
 pub struct Checker {
     owners: Vec<MonId>,
-    seen: Vec<Seen>,
-    following: Following,
+    previous: Vec<PreviousState>,
+    leadership: Leadership,
     history: History,
     /// Whether any store was wiped. A wiped monitor can vote twice in an epoch and forget accepted values, so the
     /// properties that depend on durable storage are no longer checked.
-    amnesia: bool,
+    has_wiped_store: bool,
     /// Whether a monitor was ever removed from a monmap.
-    shrunk: bool,
+    has_shrunk: bool,
     /// Whether messages can be duplicated, reordered or lost. Ceph's assertions assume that they cannot.
-    untrusted: bool,
+    has_unreliable_sessions: bool,
 }
 
 /// A monitor, and the outcome of the input that it just handled.
-struct Look<'a> {
-    m: &'a Monitor,
+struct Observation<'a> {
+    monitor: &'a Monitor,
     event: &'a Event,
     effects: &'a [Effect],
     steps: &'a [Step],
     /// Whether the process ended inside the handler, possibly midway through a state change.
-    ended: bool,
-    victory: bool,
-    election: bool,
-    commit: bool,
+    has_exited: bool,
+    has_victory: bool,
+    has_election_message: bool,
+    has_commit: bool,
 }
 
-impl<'a> Look<'a> {
-    fn new(m: &'a Monitor, event: &'a Event, outcome: &'a Outcome) -> Self {
-        let mut look = Self {
-            m,
+impl<'a> Observation<'a> {
+    fn new(monitor: &'a Monitor, event: &'a Event, outcome: &'a Outcome) -> Self {
+        let mut observation = Self {
+            monitor,
             event,
             effects: &outcome.effects,
             steps: outcome.path.steps(),
-            ended: false,
-            victory: false,
-            election: false,
-            commit: false,
+            has_exited: false,
+            has_victory: false,
+            has_election_message: false,
+            has_commit: false,
         };
-        for effect in look.effects {
+        for effect in observation.effects {
             match effect {
-                Effect::Exit | Effect::Abort(_) => look.ended = true,
-                Effect::Victory { .. } => look.victory = true,
-                Effect::Committed { .. } => look.commit = true,
-                Effect::Send { body: Body::Election(_), .. } => look.election = true,
+                Effect::Exit | Effect::Abort(_) => observation.has_exited = true,
+                Effect::Victory { .. } => observation.has_victory = true,
+                Effect::Committed { .. } => observation.has_commit = true,
+                Effect::Send { body: Body::Election(_), .. } => observation.has_election_message = true,
                 _ => {}
             }
         }
-        look
+        observation
     }
 
     /// Returns the effects if `condition` holds, and otherwise an empty slice, to skip needless scans.
-    const fn effects_if(&self, any: bool) -> &'a [Effect] {
-        if any { self.effects } else { &[] }
+    const fn effects_if(&self, condition: bool) -> &'a [Effect] {
+        if condition { self.effects } else { &[] }
     }
 
-    fn took(&self, branch: Branch) -> bool {
+    fn took_branch(&self, branch: Branch) -> bool {
         self.steps.iter().any(|step| step.branch == branch)
     }
 
     /// Returns whether the monmap has no other member. Such a monitor wins without a normal election.
     fn is_alone(&self) -> bool {
-        self.m.monmap.len() < 2
+        self.monitor.monmap.len() < 2
     }
 
     fn epoch(&self) -> u32 {
-        self.m.elector.epoch()
+        self.monitor.elector.epoch()
     }
 
     fn victories(&self) -> impl Iterator<Item = (u32, RankSet)> + '_ {
-        self.effects_if(self.victory).iter().filter_map(|effect| match effect {
+        self.effects_if(self.has_victory).iter().filter_map(|effect| match effect {
             Effect::Victory { epoch, quorum } => Some((*epoch, *quorum)),
             _ => None,
         })
     }
 
     fn election_messages(&self) -> impl Iterator<Item = &Election> + '_ {
-        self.effects_if(self.election).iter().filter_map(|effect| match effect {
+        self.effects_if(self.has_election_message).iter().filter_map(|effect| match effect {
             Effect::Send { body: Body::Election(election), .. } => Some(election),
             _ => None,
         })
@@ -181,19 +181,19 @@ impl<'a> Look<'a> {
 
 /// The number of recent rounds, victories, collects, quorums and versions to keep. Epochs only grow, so old ones cannot
 /// matter, and only a leader that was paused during a write can commit an older version again.
-const REMEMBERED: usize = 16;
+const MAX_RECENT_ENTRIES: usize = 16;
 
-fn push<T>(latest: &mut VecDeque<T>, one: T) {
-    if latest.len() == REMEMBERED {
-        latest.pop_front();
+fn push_bounded<T>(recent: &mut VecDeque<T>, entry: T) {
+    if recent.len() == MAX_RECENT_ENTRIES {
+        recent.pop_front();
     }
-    latest.push_back(one);
+    recent.push_back(entry);
 }
 
-struct Report<'a>(&'a mut Vec<Broken>);
+struct Reporter<'a>(&'a mut Vec<Broken>);
 
-impl Report<'_> {
-    fn unless(&mut self, holds: bool, property: Property, against: Option<EventId>) {
+impl Reporter<'_> {
+    fn ensure(&mut self, holds: bool, property: Property, against: Option<EventId>) {
         if !holds {
             self.0.push(Broken { property, against });
         }
@@ -203,107 +203,108 @@ impl Report<'_> {
 impl Checker {
     /// Creates a checker. `owners` maps addresses to monitors, and `last_committed` is the highest Paxos version that a
     /// majority has.
-    pub fn new(owners: &[MonId], newest: u64) -> Self {
+    pub fn new(owners: &[MonId], last_committed: u64) -> Self {
         let monitors = owners.len();
-        let seen = Seen { acks: vec![(0, None); monitors], ..Seen::default() };
+        let previous = PreviousState { acks: vec![(0, None); monitors], ..PreviousState::default() };
         Self {
             owners: owners.to_vec(),
-            seen: vec![seen; monitors],
-            following: Following::new(monitors),
-            history: History::new(monitors, newest),
+            previous: vec![previous; monitors],
+            leadership: Leadership::new(monitors),
+            history: History::new(monitors, last_committed),
             ..Self::default()
         }
     }
 
     /// Forgets a monitor's in-memory state after its process ends. Its persistent state is kept.
     pub fn process_ended(&mut self, mon: MonId) {
-        let seen = &mut self.seen[mon.index()];
-        *seen = Seen {
-            stored_epoch: seen.stored_epoch,
-            epoch: (0, seen.epoch.1),
+        let previous = &mut self.previous[mon.index()];
+        *previous = PreviousState {
+            stored_epoch: previous.stored_epoch,
+            epoch: (0, previous.epoch.1),
             acks: vec![(0, None); self.owners.len()],
-            last_pn: seen.last_pn,
-            accepted_pn: seen.accepted_pn,
-            rank: seen.rank,
-            ..Seen::default()
+            last_pn: previous.last_pn,
+            accepted_pn: previous.accepted_pn,
+            rank: previous.rank,
+            ..PreviousState::default()
         };
     }
 
     pub fn disk_wiped(&mut self, mon: MonId) {
-        self.amnesia = true;
-        self.seen[mon.index()] = Seen { acks: vec![(0, None); self.owners.len()], ..Seen::default() };
-        self.following.forget(mon);
+        self.has_wiped_store = true;
+        self.previous[mon.index()] =
+            PreviousState { acks: vec![(0, None); self.owners.len()], ..PreviousState::default() };
+        self.leadership.forget(mon);
         self.history.forget(mon);
     }
 
     /// Stops checking Ceph's assertions, because messages can now be lost, duplicated or reordered.
     pub const fn distrust_sessions(&mut self) {
-        self.untrusted = true;
+        self.has_unreliable_sessions = true;
     }
 
     /// Records an event that may have blocked an election message: an action, or a lost, rejected or late message. Two
     /// victories in a round that contains such an event are not a violation.
     pub fn disturbed(&mut self, event: EventId) {
-        self.following.disturbed(event);
+        self.leadership.record_disturbance(event);
     }
 
     /// Checks a monitor that just handled an input, and appends any violations to `violations`. The caller must discard
     /// a [`Property::OneVictory`] violation if a fault is still in effect.
-    pub fn observe(&mut self, m: &Monitor, event: &Event, outcome: &Outcome, broken: &mut Vec<Broken>) {
-        let look = Look::new(m, event, outcome);
-        let report = &mut Report(broken);
-        if !self.untrusted {
-            assertions(&look, self.shrunk, report);
+    pub fn observe(&mut self, monitor: &Monitor, event: &Event, outcome: &Outcome, violations: &mut Vec<Broken>) {
+        let observation = Observation::new(monitor, event, outcome);
+        let reporter = &mut Reporter(violations);
+        if !self.has_unreliable_sessions {
+            check_assertions(&observation, self.has_shrunk, reporter);
         }
         let owners = &self.owners;
         let owner = |addr: Addr| owners.get(addr.0 as usize).copied();
-        let seen = &mut self.seen[m.id.index()];
-        round::check(&look, seen, owner, report);
-        self.following.check(&look, self.amnesia, report);
-        history::numbers(&look, seen, report);
-        self.history.check(&look, self.amnesia, owner, report);
-        self.shrunk |= m.monmap.len() < seen.monitors;
-        seen.reports.check(&look, self.shrunk, report);
-        remember(&look, seen);
-        self.following.remember(&look);
-        self.history.remember(&look);
+        let previous = &mut self.previous[monitor.id.index()];
+        round::check(&observation, previous, owner, reporter);
+        self.leadership.check(&observation, self.has_wiped_store, reporter);
+        history::check_proposal_numbers(&observation, previous, reporter);
+        self.history.check(&observation, self.has_wiped_store, owner, reporter);
+        self.has_shrunk |= monitor.monmap.len() < previous.monmap_size;
+        previous.reports.check(&observation, self.has_shrunk, reporter);
+        update_previous_state(&observation, previous);
+        self.leadership.record(&observation);
+        self.history.record(&observation);
     }
 }
 
 /// Reports failed Ceph assertions, except those that a change of ranks explains.
-fn assertions(look: &Look<'_>, shrunk: bool, report: &mut Report<'_>) {
-    for effect in look.effects_if(look.ended) {
+fn check_assertions(observation: &Observation<'_>, has_shrunk: bool, reporter: &mut Reporter<'_>) {
+    for effect in observation.effects_if(observation.has_exited) {
         if let Effect::Abort(branch) = effect {
             // As in Ceph, a monitor that missed a removal still uses its old rank. Acks for that rank go to its new
             // holder, which also generates the same proposal numbers, and so mistakes promises made to the stale
             // monitor for its own.
-            let by_old_ranks = matches!(branch, Branch::B5Epoch | Branch::HandleBegin2);
-            let ranks_moved = *branch == Branch::C3 || shrunk && by_old_ranks;
-            report.unless(ranks_moved, Property::Assertion, None);
+            let uses_stale_rank = matches!(branch, Branch::B5Epoch | Branch::HandleBegin2);
+            let ranks_moved = *branch == Branch::C3 || has_shrunk && uses_stale_rank;
+            reporter.ensure(ranks_moved, Property::Assertion, None);
         }
     }
 }
 
-fn remember(look: &Look<'_>, seen: &mut Seen) {
-    let (m, event) = (look.m, look.event.id);
-    let elector = &m.elector;
-    if look.epoch() != seen.epoch.0 {
-        seen.epoch = (look.epoch(), Some(event));
+fn update_previous_state(observation: &Observation<'_>, previous: &mut PreviousState) {
+    let (monitor, event) = (observation.monitor, observation.event.id);
+    let elector = &monitor.elector;
+    if observation.epoch() != previous.epoch.0 {
+        previous.epoch = (observation.epoch(), Some(event));
     }
-    seen.stored_epoch = m.store.election_epoch;
-    seen.electing_me = elector.electing_me();
-    seen.voters = round::voters(m);
-    if elector.leader_acked() != seen.leader_acked.map(|(rank, _)| rank) {
-        seen.leader_acked = elector.leader_acked().map(|rank| (rank, event));
+    previous.stored_epoch = monitor.store.election_epoch;
+    previous.electing_me = elector.electing_me();
+    previous.voters = round::voters(monitor);
+    if elector.leader_acked() != previous.leader_acked.map(|(rank, _)| rank) {
+        previous.leader_acked = elector.leader_acked().map(|rank| (rank, event));
     }
-    if round::may_choose(look) {
-        let choice = elector.modern().map(|owner| &owner.logic.leader_tracker);
-        seen.choice.clone_from(choice.unwrap_or(&None));
+    if round::may_change_vote(observation) {
+        let leader_tracker = elector.modern().map(|owner| &owner.logic.leader_tracker);
+        previous.leader_tracker.clone_from(leader_tracker.unwrap_or(&None));
     }
-    if m.store.paxos.last_pn != seen.last_pn.0 {
-        seen.last_pn = (m.store.paxos.last_pn, Some(event));
+    if monitor.store.paxos.last_pn != previous.last_pn.0 {
+        previous.last_pn = (monitor.store.paxos.last_pn, Some(event));
     }
-    seen.accepted_pn = m.store.paxos.accepted_pn;
-    seen.rank = m.rank;
-    seen.monitors = m.monmap.len();
+    previous.accepted_pn = monitor.store.paxos.accepted_pn;
+    previous.rank = monitor.rank;
+    previous.monmap_size = monitor.monmap.len();
 }

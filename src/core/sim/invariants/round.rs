@@ -1,136 +1,160 @@
 //! Checks SAFE-1 to SAFE-5: one monitor's epochs, acks and votes.
 
-use super::{Look, Report, Seen};
+use super::{Observation, PreviousState, Reporter};
 use crate::mon::message::ElectionOp;
 use crate::mon::tracker::ConnectionTracker;
 use crate::mon::{Addr, Branch, Kind, MonId, Monitor, Rank, RankSet, State, Strategy, Timer};
 use crate::sim::Property;
 
-pub(super) fn check(look: &Look<'_>, seen: &mut Seen, owner: impl Fn(Addr) -> Option<MonId>, report: &mut Report<'_>) {
-    hear(look, seen);
-    epochs(look, seen, report);
-    if !look.is_alone() {
-        parity(look, seen, report);
-        acks(look, seen, owner, report);
+pub(super) fn check(
+    observation: &Observation<'_>,
+    previous: &mut PreviousState,
+    owner: impl Fn(Addr) -> Option<MonId>,
+    reporter: &mut Reporter<'_>,
+) {
+    record_ack(observation, previous);
+    check_epochs(observation, previous, reporter);
+    if !observation.is_alone() {
+        check_parity(observation, previous, reporter);
+        check_acks(observation, previous, owner, reporter);
     }
-    majority(look, seen, report);
-    if !look.ended {
-        vote(look, seen, report);
+    check_majority(observation, previous, reporter);
+    if !observation.has_exited {
+        check_vote(observation, previous, reporter);
     }
 }
 
 /// Returns the ranks that acked the monitor, or an empty set if it is not a candidate.
-pub(super) fn voters(m: &Monitor) -> RankSet {
-    if m.elector.electing_me() { m.elector.voters() } else { RankSet::EMPTY }
+pub(super) fn voters(monitor: &Monitor) -> RankSet {
+    if monitor.elector.electing_me() { monitor.elector.voters() } else { RankSet::EMPTY }
 }
 
 /// Returns whether the input could have changed the monitor's vote, or the scores stored with it.
-pub(super) fn may_choose(look: &Look<'_>) -> bool {
-    look.event.message == Some(Kind::Propose) || look.event.epoch != look.event.epoch_before
+pub(super) fn may_change_vote(observation: &Observation<'_>) -> bool {
+    observation.event.message == Some(Kind::Propose) || observation.event.epoch != observation.event.epoch_before
 }
 
 /// Records an ack that the elector counted, with the epoch from the message rather than the monitor's.
-fn hear(look: &Look<'_>, seen: &mut Seen) {
-    let event = look.event;
+fn record_ack(observation: &Observation<'_>, previous: &mut PreviousState) {
+    let event = observation.event;
     if let (Some(Kind::Ack), Some(from)) = (event.message, event.peer)
-        && (look.took(Branch::Hack6) || look.took(Branch::AAck3))
-        && let Some(ack) = seen.acks.get_mut(from.index())
+        && (observation.took_branch(Branch::Hack6) || observation.took_branch(Branch::AAck3))
+        && let Some(ack) = previous.acks.get_mut(from.index())
     {
         *ack = (event.message_epoch, Some(event.id));
     }
 }
 
-fn epochs(look: &Look<'_>, seen: &Seen, report: &mut Report<'_>) {
-    let (before, reached) = seen.epoch;
-    let grow = look.epoch() >= before && look.m.store.election_epoch >= seen.stored_epoch;
-    report.unless(grow, Property::EpochMonotone, reached);
+fn check_epochs(observation: &Observation<'_>, previous: &PreviousState, reporter: &mut Reporter<'_>) {
+    let (previous_epoch, epoch_event) = previous.epoch;
+    let is_monotonic =
+        observation.epoch() >= previous_epoch && observation.monitor.store.election_epoch >= previous.stored_epoch;
+    reporter.ensure(is_monotonic, Property::EpochMonotone, epoch_event);
 }
 
-fn parity(look: &Look<'_>, seen: &Seen, report: &mut Report<'_>) {
+fn check_parity(observation: &Observation<'_>, previous: &PreviousState, reporter: &mut Reporter<'_>) {
     let is_odd = |epoch: u32| epoch % 2 == 1;
-    let odd = is_odd(look.epoch());
-    let state_fits = match look.m.state {
-        _ if look.ended => true,
-        State::Leader | State::Peon => !odd,
+    let is_odd_epoch = is_odd(observation.epoch());
+    let is_state_valid = match observation.monitor.state {
+        _ if observation.has_exited => true,
+        State::Leader | State::Peon => !is_odd_epoch,
         // A monitor that is not participating can be in any epoch.
-        State::Electing if look.m.elector.participating() => odd,
+        State::Electing if observation.monitor.elector.participating() => is_odd_epoch,
         _ => true,
     };
-    let messages_fit = look.election_messages().all(|election| match election.op {
+    let are_messages_valid = observation.election_messages().all(|election| match election.op {
         ElectionOp::Propose => is_odd(election.epoch),
         // The fall-through of PROPOSE-3 may ack in a settled epoch.
-        ElectionOp::Ack => is_odd(election.epoch) || look.took(Branch::Propose3),
+        ElectionOp::Ack => is_odd(election.epoch) || observation.took_branch(Branch::Propose3),
         ElectionOp::Victory { .. } => !is_odd(election.epoch),
         ElectionOp::Nak { .. } => true,
     });
-    let ends_its_round = |(epoch, _): (u32, RankSet)| !is_odd(epoch) && epoch == seen.epoch.0.wrapping_add(1);
-    let fits = state_fits && messages_fit && look.victories().all(ends_its_round);
-    report.unless(fits, Property::Parity, seen.epoch.1);
+    let ends_round = |(epoch, _): (u32, RankSet)| !is_odd(epoch) && epoch == previous.epoch.0.wrapping_add(1);
+    let is_valid = is_state_valid && are_messages_valid && observation.victories().all(ends_round);
+    reporter.ensure(is_valid, Property::Parity, previous.epoch.1);
 }
 
-fn majority(look: &Look<'_>, seen: &Seen, report: &mut Report<'_>) {
-    let m = look.m;
-    for (_, quorum) in look.victories() {
-        let most = quorum.len() >= m.monmap.majority();
-        let with_me = m.rank.is_some_and(|me| quorum.contains(me));
+fn check_majority(observation: &Observation<'_>, previous: &PreviousState, reporter: &mut Reporter<'_>) {
+    let monitor = observation.monitor;
+    for (_, quorum) in observation.victories() {
+        let is_majority = quorum.len() >= monitor.monmap.majority();
+        let includes_self = monitor.rank.is_some_and(|rank| quorum.contains(rank));
         // The quorum must be exactly the earlier voters, plus the sender if this input is an ack.
-        let news = RankSet(quorum.0 & !seen.voters.0);
-        let counted = usize::from(look.event.message == Some(Kind::Ack));
-        let just_them = news.len() <= counted && RankSet(seen.voters.0 & !quorum.0).is_empty();
+        let new_voters = RankSet(quorum.0 & !previous.voters.0);
+        let new_acks = usize::from(observation.event.message == Some(Kind::Ack));
+        let matches_voters = new_voters.len() <= new_acks && RankSet(previous.voters.0 & !quorum.0).is_empty();
         // Without acks from every member, the candidate must wait for the election timer.
-        let in_time = look.event.timer == Some(Timer::Election) || quorum.len() == m.monmap.len();
-        let holds = most && with_me && (look.is_alone() || just_them && in_time);
-        report.unless(holds, Property::Majority, seen.epoch.1);
+        let may_declare = observation.event.timer == Some(Timer::Election) || quorum.len() == monitor.monmap.len();
+        let holds = is_majority && includes_self && (observation.is_alone() || matches_voters && may_declare);
+        reporter.ensure(holds, Property::Majority, previous.epoch.1);
     }
 }
 
-fn acks(look: &Look<'_>, seen: &Seen, owner: impl Fn(Addr) -> Option<MonId>, report: &mut Report<'_>) {
-    let m = look.m;
+fn check_acks(
+    observation: &Observation<'_>,
+    previous: &PreviousState,
+    owner: impl Fn(Addr) -> Option<MonId>,
+    reporter: &mut Reporter<'_>,
+) {
+    let monitor = observation.monitor;
     // In an election triggered by a new monmap, the monitor counts its own ack under its previous rank.
-    let mut all_of = |voters: RankSet, round: u32| {
-        for voter in voters.iter().filter(|voter| ![m.rank, seen.rank].contains(&Some(*voter))) {
-            let id = m.monmap.addr(voter).and_then(&owner);
-            let (epoch, heard) = id.and_then(|id| seen.acks.get(id.index())).copied().unwrap_or((0, None));
-            report.unless(epoch == round, Property::AcksOfTheRound, heard);
+    let mut check_voters = |voters: RankSet, round: u32| {
+        for voter in voters.iter().filter(|voter| ![monitor.rank, previous.rank].contains(&Some(*voter))) {
+            let id = monitor.monmap.addr(voter).and_then(&owner);
+            let (epoch, ack_event) = id.and_then(|id| previous.acks.get(id.index())).copied().unwrap_or((0, None));
+            reporter.ensure(epoch == round, Property::AcksOfTheRound, ack_event);
         }
     };
-    for (epoch, quorum) in look.victories() {
-        all_of(quorum, epoch.wrapping_sub(1));
+    for (epoch, quorum) in observation.victories() {
+        check_voters(quorum, epoch.wrapping_sub(1));
     }
-    let voters = voters(m);
-    if !look.ended && (voters != seen.voters || look.epoch() != seen.epoch.0) {
-        all_of(voters, look.epoch());
+    let voters = voters(monitor);
+    if !observation.has_exited && (voters != previous.voters || observation.epoch() != previous.epoch.0) {
+        check_voters(voters, observation.epoch());
     }
 }
 
-fn vote(look: &Look<'_>, seen: &Seen, report: &mut Report<'_>) {
-    let elector = &look.m.elector;
-    let (candidate, choice) = (elector.electing_me(), elector.leader_acked());
-    if !candidate && choice.is_none() {
+fn check_vote(observation: &Observation<'_>, previous: &PreviousState, reporter: &mut Reporter<'_>) {
+    let elector = &observation.monitor.elector;
+    let (is_candidate, vote) = (elector.electing_me(), elector.leader_acked());
+    if !is_candidate && vote.is_none() {
         return;
     }
-    let (before, given) = seen.leader_acked.unzip();
-    report.unless(!candidate || choice.is_none(), Property::OneVote, given);
-    if candidate && !seen.electing_me {
-        report.unless(look.took(Branch::Start5) || look.took(Branch::AStart5), Property::OneVote, given);
+    let (old_vote, vote_event) = previous.leader_acked.unzip();
+    reporter.ensure(!is_candidate || vote.is_none(), Property::OneVote, vote_event);
+    if is_candidate && !previous.electing_me {
+        reporter.ensure(
+            observation.took_branch(Branch::Start5) || observation.took_branch(Branch::AStart5),
+            Property::OneVote,
+            vote_event,
+        );
     }
-    if let (true, Some(before), Some(now)) = (look.epoch() == seen.epoch.0, before, choice)
-        && before != now
+    if let (true, Some(old_vote), Some(new_vote)) = (observation.epoch() == previous.epoch.0, old_vote, vote)
+        && old_vote != new_vote
     {
-        report.unless(improves(look.m, seen.choice.as_ref(), before, now), Property::OneVote, given);
+        reporter.ensure(
+            is_better_vote(observation.monitor, previous.leader_tracker.as_ref(), old_vote, new_vote),
+            Property::OneVote,
+            vote_event,
+        );
     }
 }
 
 /// Returns whether a vote may move from `old_vote` to `new_vote` within an epoch.
-fn improves(m: &Monitor, choice: Option<&ConnectionTracker>, before: Rank, now: Rank) -> bool {
-    match m.monmap.rules.strategy {
-        Strategy::Classic => now < before,
-        Strategy::Disallow => now < before && !m.monmap.disallowed_leaders().contains(now),
+fn is_better_vote(
+    monitor: &Monitor,
+    leader_tracker: Option<&ConnectionTracker>,
+    old_vote: Rank,
+    new_vote: Rank,
+) -> bool {
+    match monitor.monmap.rules.strategy {
+        Strategy::Classic => new_vote < old_vote,
+        Strategy::Disallow => new_vote < old_vote && !monitor.monmap.disallowed_leaders().contains(new_vote),
         // The old candidate must itself prefer the new one, according to the scores that it sent.
-        Strategy::Connectivity => choice.is_some_and(|scores| {
+        Strategy::Connectivity => leader_tracker.is_some_and(|scores| {
             let total = |rank| scores.total(Some(rank)).0;
-            let (theirs, its) = (total(now), total(before));
-            theirs > its || now < before && theirs >= its
+            let (new_score, old_score) = (total(new_vote), total(old_vote));
+            new_score > old_score || new_vote < old_vote && new_score >= old_score
         }),
     }
 }

@@ -1,39 +1,39 @@
 //! Checks SAFE-11: the connection trackers of the modern elector.
 
-use super::{Look, Report};
+use super::{Observation, Reporter};
 use crate::mon::tracker::{ConnectionReport, ConnectionTracker, Real};
 use crate::mon::{Branch, Kind, Rank, Timer};
 use crate::sim::{EventId, EventKind, Property};
 
 /// A report's epoch, and its version within that epoch.
-type Age = (u32, u64);
+type ReportVersion = (u32, u64);
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Reports {
-    own: Age,
+    tracker_version: ReportVersion,
     /// The last version seen of each peer's report, indexed by rank.
-    ages: Vec<Option<Age>>,
+    versions: Vec<Option<ReportVersion>>,
     /// The event of the previous check, or `None` after a boot or a change of ranks.
-    since: Option<EventId>,
+    last_checked: Option<EventId>,
 }
 
 impl Reports {
     /// Checks the monitor's scores. After a removal (`has_shrunk`), totals have no upper bound: as in Ceph, reports for
     /// ranks that no longer exist can keep circulating.
-    pub(super) fn check(&mut self, look: &Look<'_>, shrunk: bool, report: &mut Report<'_>) {
-        let Some(owner) = look.m.elector.modern() else {
+    pub(super) fn check(&mut self, observation: &Observation<'_>, has_shrunk: bool, reporter: &mut Reporter<'_>) {
+        let Some(elector) = observation.monitor.elector.modern() else {
             return;
         };
-        let others = look.m.monmap.others(look.m.rank).len() as i64;
-        let most = if shrunk { i64::MAX } else { others * Real::ONE.billionths() };
-        let mut renumbered = look.event.kind == EventKind::Boot;
-        for step in look.steps {
+        let peer_count = observation.monitor.monmap.others(observation.monitor.rank).len() as i64;
+        let max_total = if has_shrunk { i64::MAX } else { peer_count * Real::ONE.billionths() };
+        let mut renumbered = observation.event.kind == EventKind::Boot;
+        for step in observation.steps {
             match step.branch {
                 // Each peer contributes at most 1 to a total score.
                 Branch::AScore => {
                     let total = step.values[1];
-                    let holds = (0..=most).contains(&total) || total == Real::DISALLOWED.billionths();
-                    report.unless(holds, Property::Scores, None);
+                    let holds = (0..=max_total).contains(&total) || total == Real::DISALLOWED.billionths();
+                    reporter.ensure(holds, Property::Scores, None);
                 }
                 // These branches renumber ranks or clear per-rank state.
                 Branch::C2 | Branch::C3 | Branch::Dispatch6 | Branch::Reply2 => renumbered = true,
@@ -43,45 +43,46 @@ impl Reports {
         if renumbered {
             *self = Self::default();
         }
-        if (renumbered || touches(look)) && !look.ended {
-            self.look_at(&owner.logic.peer_tracker, look.event.id, report);
+        if (renumbered || may_change_tracker(observation)) && !observation.has_exited {
+            self.check_tracker(&elector.logic.peer_tracker, observation.event.id, reporter);
         }
     }
 
-    fn look_at(&mut self, tracker: &ConnectionTracker, event: EventId, report: &mut Report<'_>) {
-        let own = (tracker.epoch, tracker.version);
-        let known = self.since.is_some();
+    fn check_tracker(&mut self, tracker: &ConnectionTracker, event: EventId, reporter: &mut Reporter<'_>) {
+        let tracker_version = (tracker.epoch, tracker.version);
+        let has_baseline = self.last_checked.is_some();
         let mut holds = true;
-        for (rank, now) in tracker.peer_reports.iter() {
-            if self.ages.len() <= rank.index() {
-                self.ages.resize(rank.index() + 1, None);
+        for (rank, report) in tracker.peer_reports.iter() {
+            if self.versions.len() <= rank.index() {
+                self.versions.resize(rank.index() + 1, None);
             }
-            let (before, age) = (self.ages[rank.index()], (now.epoch, now.version));
-            if let Some(before) = before.filter(|_| known) {
+            let (previous, version) = (self.versions[rank.index()], (report.epoch, report.version));
+            if let Some(previous) = previous.filter(|_| has_baseline) {
                 // A monitor's own report may only change together with its tracker's version.
-                let mine = tracker.rank == Some(rank);
-                holds &= age >= before && (!mine || own != self.own || age == before);
+                let is_own = tracker.rank == Some(rank);
+                holds &=
+                    version >= previous && (!is_own || tracker_version != self.tracker_version || version == previous);
             }
-            if !known || before != Some(age) {
-                holds &= within_bounds(now);
-                self.ages[rank.index()] = Some(age);
+            if !has_baseline || previous != Some(version) {
+                holds &= has_valid_scores(report);
+                self.versions[rank.index()] = Some(version);
             }
         }
-        self.own = own;
-        report.unless(holds, Property::Scores, self.since);
-        self.since = Some(event);
+        self.tracker_version = tracker_version;
+        reporter.ensure(holds, Property::Scores, self.last_checked);
+        self.last_checked = Some(event);
     }
 }
 
 /// Returns whether the input could have changed the monitor's tracker.
-fn touches(look: &Look<'_>) -> bool {
-    let event = look.event;
+fn may_change_tracker(observation: &Observation<'_>) -> bool {
+    let event = observation.event;
     matches!(event.message, Some(Kind::Ping | Kind::Propose | Kind::Ack | Kind::Victory | Kind::Nak | Kind::Probe))
         || matches!(event.timer, Some(Timer::Ping | Timer::Election))
         || event.epoch != event.epoch_before
 }
 
-fn within_bounds(report: &ConnectionReport) -> bool {
-    let inside = |peer: Rank| report.score(peer).is_none_or(|score| score >= Real::ZERO && score <= Real::ONE);
-    report.peers().iter().all(inside)
+fn has_valid_scores(report: &ConnectionReport) -> bool {
+    let is_in_range = |peer: Rank| report.score(peer).is_none_or(|score| score >= Real::ZERO && score <= Real::ONE);
+    report.peers().iter().all(is_in_range)
 }

@@ -9,194 +9,195 @@
 //! An endpoint's backoff doubles after each failure, and resets only when its own attempt is accepted.
 
 use super::Wire;
-use super::messenger::{Call, Joint, UNLUCKY_MAX};
-use super::retries::{LONGEST_WAIT, next_wait, own_latency, timeout};
+use super::messenger::{ConnectAttempt, MAX_CONSECUTIVE_LOSSES, SessionState};
+use super::retries::{MAX_BACKOFF, next_backoff, packet_latency, sample_timeout};
 use crate::mon::{MonId, Span, Time};
 use crate::sim::{Due, How, Queue};
 
 /// The number of round trips needed to establish a connection.
-const HANDSHAKE_TURNS: u32 = 4;
+const HANDSHAKE_ROUND_TRIPS: u32 = 4;
 
 /// The kernel's initial timeout for a TCP connection request.
 const CONNECT_TIMEOUT: Span = Span::from_secs(1);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Answer {
+enum ConnectOutcome {
     Lost,
     /// The peer is down, the network resets the connection, or the sequence number is stale.
     Refused,
     /// The peer is connecting at the same time, and wins the race.
     Wait,
-    Taken,
+    Accepted,
 }
 
 impl Wire {
     /// Schedules a connection attempt, unless one is already pending.
-    pub(super) fn call(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
-        let side = self.side(from, to);
-        if side.call.is_some() {
+    pub(super) fn ensure_connecting(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
+        let endpoint = self.endpoint_mut(from, to);
+        if endpoint.attempt.is_some() {
             return;
         }
-        if side.unaware && side.tries.is_none() {
+        if endpoint.is_half_open && endpoint.retries.is_none() {
             self.begin_retransmission(now, from, to, false);
         }
-        let side = self.side(from, to);
-        let at = match &mut side.tries {
-            Some(tries) if side.unaware => tries.first_from(now),
+        let endpoint = self.endpoint_mut(from, to);
+        let at = match &mut endpoint.retries {
+            Some(retries) if endpoint.is_half_open => retries.advance_to(now),
             _ => now,
         };
-        self.call_at(at, from, to, None, queue);
+        self.schedule_connect(at, from, to, None, queue);
     }
 
-    fn call_at(&mut self, at: Time, from: MonId, to: MonId, number: Option<u32>, queue: &mut Queue) {
+    fn schedule_connect(&mut self, at: Time, from: MonId, to: MonId, seq: Option<u32>, queue: &mut Queue) {
         let token = self.next_token;
         self.next_token = token.wrapping_add(1);
-        self.side(from, to).call = Some(Call { at, token, number, hangs: false });
+        self.endpoint_mut(from, to).attempt = Some(ConnectAttempt { at, token, seq, is_blocked: false });
         queue.push(at, Due::Call { from, to, token });
     }
 
     pub fn is_called(&self, from: MonId, to: MonId, token: u32) -> bool {
-        let call = self.messenger.sides[self.index(from, to)].call;
-        call.is_some_and(|call| call.token == token && !call.hangs)
+        let attempt = self.messenger.endpoints[self.index(from, to)].attempt;
+        attempt.is_some_and(|attempt| attempt.token == token && !attempt.is_blocked)
     }
 
     /// Starts a scheduled connection attempt, or handles the reply to its handshake.
     pub fn connect(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
-        self.catch_up(now, from, to);
+        self.clear_finished_retries(now, from, to);
         let link = self.index(from, to);
-        let Some(call) = &mut self.messenger.sides[link].call else {
+        let Some(attempt) = &mut self.messenger.endpoints[link].attempt else {
             return;
         };
         let hosts = [from, to].map(|mon| self.messenger.hosts[mon.index()]);
         if hosts.iter().any(|host| host.up && host.paused) {
-            call.hangs = true;
+            attempt.is_blocked = true;
             return;
         }
-        let number = call.number;
-        match self.answer(from, to, number) {
-            _ if self.joint(from, to) == Joint::Open => self.messenger.sides[link].call = None,
-            Answer::Taken => match number {
-                Some(number) => self.open(now, from, to, number, queue),
+        let seq = attempt.seq;
+        match self.connect_outcome(from, to, seq) {
+            _ if self.session_state(from, to) == SessionState::Open => self.messenger.endpoints[link].attempt = None,
+            ConnectOutcome::Accepted => match seq {
+                Some(seq) => self.open(now, from, to, seq, queue),
                 None => {
-                    let caller = &mut self.messenger.hosts[from.index()];
-                    caller.number += 1;
-                    let number = Some(caller.number);
+                    let initiator = &mut self.messenger.hosts[from.index()];
+                    initiator.seq += 1;
+                    let seq = Some(initiator.seq);
                     // A half-open endpoint now learns that the old peer process has ended.
-                    let side = &mut self.messenger.sides[link];
-                    side.unaware = false;
-                    side.tries = None;
-                    let answered = now + self.handshake(from, to);
-                    self.call_at(answered, from, to, number, queue);
+                    let endpoint = &mut self.messenger.endpoints[link];
+                    endpoint.is_half_open = false;
+                    endpoint.retries = None;
+                    let reply_at = now + self.sample_handshake_time(from, to);
+                    self.schedule_connect(reply_at, from, to, seq, queue);
                 }
             },
-            Answer::Lost => self.call_later(now, from, to, queue),
-            Answer::Wait => {
-                self.messenger.sides[link].backoff = LONGEST_WAIT;
-                self.call_at(now + LONGEST_WAIT, from, to, None, queue);
+            ConnectOutcome::Lost => self.retry_connect(now, from, to, queue),
+            ConnectOutcome::Wait => {
+                self.messenger.endpoints[link].backoff = MAX_BACKOFF;
+                self.schedule_connect(now + MAX_BACKOFF, from, to, None, queue);
             }
-            Answer::Refused => {
-                self.messenger.hosts[from.index()].number += 1;
-                self.call_later(now, from, to, queue);
+            ConnectOutcome::Refused => {
+                self.messenger.hosts[from.index()].seq += 1;
+                self.retry_connect(now, from, to, queue);
             }
         }
     }
 
     /// Returns the outcome of a connection attempt, or of its first packet if `seq` is `None`.
-    fn answer(&self, from: MonId, to: MonId, number: Option<u32>) -> Answer {
-        let (link, back) = (self.index(from, to), self.index(to, from));
-        let cuts = [link, back].map(|link| self.is_cut(link).then_some(self.links[link].how));
+    fn connect_outcome(&self, from: MonId, to: MonId, seq: Option<u32>) -> ConnectOutcome {
+        let (link, reverse) = (self.index(from, to), self.index(to, from));
+        let cuts = [link, reverse].map(|link| self.is_cut(link).then_some(self.links[link].how));
         if cuts.contains(&Some(How::Drop)) {
-            return Answer::Lost;
+            return ConnectOutcome::Lost;
         }
-        let [caller, host] = [from, to].map(|mon| self.messenger.hosts[mon.index()]);
+        let [initiator, host] = [from, to].map(|mon| self.messenger.hosts[mon.index()]);
         if cuts.contains(&Some(How::Reset)) || !host.up {
-            return Answer::Refused;
+            return ConnectOutcome::Refused;
         }
-        let (side, other) = (&self.messenger.sides[link], &self.messenger.sides[back]);
-        let resumed = (side.knows, other.knows) == (host.process, caller.process);
-        match number {
-            Some(number) if !resumed && other.knows > 0 && number < other.number => Answer::Refused,
-            Some(_) if other.knows == 0 && other.call.is_some() && to < from => Answer::Wait,
-            _ => Answer::Taken,
+        let (endpoint, peer) = (&self.messenger.endpoints[link], &self.messenger.endpoints[reverse]);
+        let is_reconnect =
+            (endpoint.peer_incarnation, peer.peer_incarnation) == (host.incarnation, initiator.incarnation);
+        match seq {
+            Some(seq) if !is_reconnect && peer.peer_incarnation > 0 && seq < peer.peer_seq => ConnectOutcome::Refused,
+            Some(_) if peer.peer_incarnation == 0 && peer.attempt.is_some() && to < from => ConnectOutcome::Wait,
+            _ => ConnectOutcome::Accepted,
         }
     }
 
-    fn call_later(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
-        let side = self.side(from, to);
-        let at = match &mut side.tries {
-            Some(tries) if side.unaware => tries.fail(),
+    fn retry_connect(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
+        let endpoint = self.endpoint_mut(from, to);
+        let at = match &mut endpoint.retries {
+            Some(retries) if endpoint.is_half_open => retries.back_off(),
             _ => {
-                side.backoff = next_wait(side.backoff);
-                now + side.backoff
+                endpoint.backoff = next_backoff(endpoint.backoff);
+                now + endpoint.backoff
             }
         };
-        self.call_at(at, from, to, None, queue);
+        self.schedule_connect(at, from, to, None, queue);
     }
 
     /// Opens the connection after an accepted attempt, and sends the queued messages.
-    fn open(&mut self, now: Time, from: MonId, to: MonId, number: u32, queue: &mut Queue) {
-        let taker = &mut self.messenger.hosts[to.index()];
-        taker.number += 1;
-        let (accepted, process) = (taker.number, taker.process);
-        let caller = self.messenger.hosts[from.index()].process;
-        for (a, b, process, number) in [(from, to, process, accepted), (to, from, caller, number)] {
-            let side = self.side(a, b);
-            side.rest();
-            side.knows = process;
-            side.number = number;
+    fn open(&mut self, now: Time, from: MonId, to: MonId, seq: u32, queue: &mut Queue) {
+        let acceptor = &mut self.messenger.hosts[to.index()];
+        acceptor.seq += 1;
+        let (acceptor_seq, incarnation) = (acceptor.seq, acceptor.incarnation);
+        let initiator = self.messenger.hosts[from.index()].incarnation;
+        for (a, b, incarnation, seq) in [(from, to, incarnation, acceptor_seq), (to, from, initiator, seq)] {
+            let endpoint = self.endpoint_mut(a, b);
+            endpoint.clear_pending();
+            endpoint.peer_incarnation = incarnation;
+            endpoint.peer_seq = seq;
             if a == from {
-                side.backoff = Span::ZERO;
+                endpoint.backoff = Span::ZERO;
             }
         }
-        self.set_joint(from, to, Joint::Open);
+        self.set_session_state(from, to, SessionState::Open);
         for (a, b) in [(from, to), (to, from)] {
-            self.depart_all(now, a, b, queue);
+            self.flush_held(now, a, b, queue);
         }
     }
 
     /// Reschedules the connection attempts between two monitors that a pause had blocked.
-    pub(super) fn go_on(&mut self, now: Time, a: MonId, b: MonId, queue: &mut Queue) {
+    pub(super) fn resume_connects(&mut self, now: Time, a: MonId, b: MonId, queue: &mut Queue) {
         for (from, to) in [(a, b), (b, a)] {
-            let call = self.messenger.sides[self.index(from, to)].call;
-            if let Some(call) = call.filter(|call| call.hangs) {
-                self.call_at(now, from, to, call.number, queue);
+            let attempt = self.messenger.endpoints[self.index(from, to)].attempt;
+            if let Some(attempt) = attempt.filter(|attempt| attempt.is_blocked) {
+                self.schedule_connect(now, from, to, attempt.seq, queue);
             }
         }
     }
 
     /// Clears the retransmission state of an open session's endpoints once their successful retry has passed.
-    pub(super) fn catch_up(&mut self, now: Time, a: MonId, b: MonId) {
-        if self.joint(a, b) == Joint::Broken {
+    pub(super) fn clear_finished_retries(&mut self, now: Time, a: MonId, b: MonId) {
+        if self.session_state(a, b) == SessionState::Broken {
             return;
         }
         for link in [self.index(a, b), self.index(b, a)] {
-            let side = &mut self.messenger.sides[link];
-            if side.resumes.is_some_and(|at| at <= now) {
-                side.rest();
+            let endpoint = &mut self.messenger.endpoints[link];
+            if endpoint.resumes_at.is_some_and(|at| at <= now) {
+                endpoint.clear_pending();
             }
         }
     }
 
-    fn handshake(&mut self, from: MonId, to: MonId) -> Span {
+    fn sample_handshake_time(&mut self, from: MonId, to: MonId) -> Span {
         let links = [self.index(from, to), self.index(to, from)];
         let latencies = [self.latency_of(from, to), self.latency_of(to, from)];
         let losses = links.map(|link| self.links[link].loss);
-        let chance = &mut self.messenger.chances[links[0]];
-        let mut whole = Span::ZERO;
-        for turn in 0..HANDSHAKE_TURNS {
-            let mut wait = if turn == 0 { CONNECT_TIMEOUT } else { timeout(latencies[0], chance) };
-            for _ in 0..UNLUCKY_MAX {
-                if losses.iter().filter(|loss| chance.hits(**loss)).count() == 0 {
+        let rng = &mut self.messenger.rngs[links[0]];
+        let mut total = Span::ZERO;
+        for round_trip in 0..HANDSHAKE_ROUND_TRIPS {
+            let mut wait = if round_trip == 0 { CONNECT_TIMEOUT } else { sample_timeout(latencies[0], rng) };
+            for _ in 0..MAX_CONSECUTIVE_LOSSES {
+                if losses.iter().filter(|loss| rng.hits(**loss)).count() == 0 {
                     break;
                 }
-                whole = whole + wait;
+                total = total + wait;
                 wait = Span(wait.0 * 2);
             }
             for latency in latencies {
-                let (shortest, longest) = own_latency(latency);
-                whole = whole + chance.span(shortest, longest);
+                let (min, max) = packet_latency(latency);
+                total = total + rng.span(min, max);
             }
         }
-        whole
+        total
     }
 }

@@ -6,8 +6,8 @@ use crate::sim::{Chance, Loss, Network, Purpose, Queue, Session, Share};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lossy {
-    duplicate: Share,
-    chance: Vec<Chance>,
+    duplicate_rate: Share,
+    rngs: Vec<Chance>,
 }
 
 impl Lossy {
@@ -15,32 +15,32 @@ impl Lossy {
         if network.session != Session::Lossy {
             return Self::default();
         }
-        Self { duplicate: network.duplicate, chance: Chance::of_links(seed, Purpose::Loss, monitors) }
+        Self { duplicate_rate: network.duplicate, rngs: Chance::of_links(seed, Purpose::Loss, monitors) }
     }
 }
 
 impl Wire {
-    pub(super) fn send_alone(&mut self, now: Time, slot: u32, queue: &mut Queue) -> LostAtOnce {
+    pub(super) fn send_lossy(&mut self, now: Time, slot: u32, queue: &mut Queue) -> LostAtOnce {
         let flight = self.flights[slot as usize].as_ref()?;
         let link = self.index(flight.message.from, flight.to);
         let Link { cut_by, loss, loss_by, .. } = self.links[link];
         if cut_by.is_some() {
             return Some((Loss::Cut, cut_by));
         }
-        if self.lossy.chance[link].hits(loss) {
+        if self.lossy.rngs[link].hits(loss) {
             return Some((Loss::Network, loss_by));
         }
-        if self.lossy.chance[link].hits(self.lossy.duplicate) {
-            let copy = self.place(flight.clone());
-            self.fly(now, copy, queue);
+        if self.lossy.rngs[link].hits(self.lossy.duplicate_rate) {
+            let copy = self.insert_flight(flight.clone());
+            self.transmit(now, copy, queue);
         }
-        self.fly(now, slot, queue);
+        self.transmit(now, slot, queue);
         None
     }
 
     /// Removes and returns the messages that are still traveling on a link.
-    pub(super) fn under_way(&mut self, now: Time, from: MonId, to: MonId) -> Vec<Flight> {
-        let passes = |flight: &Flight| flight.due.is_some_and(|due| due > now);
-        self.take_all(&|flight| flight.message.from == from && flight.to == to && passes(flight))
+    pub(super) fn take_in_flight(&mut self, now: Time, from: MonId, to: MonId) -> Vec<Flight> {
+        let is_in_flight = |flight: &Flight| flight.due.is_some_and(|due| due > now);
+        self.take_matching(&|flight| flight.message.from == from && flight.to == to && is_in_flight(flight))
     }
 }

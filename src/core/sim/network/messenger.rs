@@ -7,61 +7,61 @@
 //! A *broken* session has no connection: it was reset, or a process died. An endpoint with messages to send keeps
 //! reconnecting (see `connect`). Queued messages survive, unless they were addressed to a process that has ended.
 
-use super::retries::{Tries, timeout};
+use super::retries::{RetrySchedule, sample_timeout};
 use super::{End, LostAtOnce, Wire};
 use crate::mon::{MonId, Span, Time};
 use crate::sim::{Chance, How, Loss, Network, Purpose, Queue, Session};
 
 /// The maximum number of consecutive random packet losses.
-pub(super) const UNLUCKY_MAX: u32 = 10;
+pub(super) const MAX_CONSECUTIVE_LOSSES: u32 = 10;
 
 /// The state that both endpoints of a session share.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Joint {
+pub(super) enum SessionState {
     #[default]
     Broken,
     Open,
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Side {
+pub(super) struct Endpoint {
     /// The incarnation of the peer process in this session, or 0 if there is no session.
-    pub(super) knows: u32,
+    pub(super) peer_incarnation: u32,
     /// The peer's sequence number for this connection. Attempts with a lower number are refused.
-    pub(super) number: u32,
+    pub(super) peer_seq: u32,
     /// The latest reconnect delay, or zero after a successful attempt.
     pub(super) backoff: Span,
-    pub(super) call: Option<Call>,
+    pub(super) attempt: Option<ConnectAttempt>,
     /// The retransmission schedule of the oldest unacknowledged packet.
-    pub(super) tries: Option<Tries>,
+    pub(super) retries: Option<RetrySchedule>,
     /// The time of the first successful retransmission, once known.
-    pub(super) resumes: Option<Time>,
+    pub(super) resumes_at: Option<Time>,
     /// If only acknowledgments are being lost, the time until which outgoing messages still arrive.
-    deaf_until: Option<Time>,
+    stalls_at: Option<Time>,
     /// Whether the peer process ended without this endpoint being notified.
-    pub(super) unaware: bool,
+    pub(super) is_half_open: bool,
 }
 
 /// An endpoint's pending connection attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Call {
+pub(super) struct ConnectAttempt {
     pub(super) at: Time,
     pub(super) token: u32,
     /// The sequence number, once the handshake has started. `at` is then the time of the reply.
-    pub(super) number: Option<u32>,
+    pub(super) seq: Option<u32>,
     /// Whether the attempt is due, but waiting for a paused process to resume.
-    pub(super) hangs: bool,
+    pub(super) is_blocked: bool,
 }
 
 /// The network's view of a monitor process.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Host {
     /// The number of times that the monitor has started.
-    pub(super) process: u32,
+    pub(super) incarnation: u32,
     pub(super) up: bool,
     pub(super) paused: bool,
     /// The latest connection sequence number. Resets when the process restarts.
-    pub(super) number: u32,
+    pub(super) seq: u32,
 }
 
 /// The state of all messenger sessions. Empty under other session models.
@@ -69,10 +69,10 @@ pub(super) struct Host {
 pub(super) struct Messenger {
     pub(super) hosts: Vec<Host>,
     /// The sender's endpoint of each link.
-    pub(super) sides: Vec<Side>,
-    pub(super) chances: Vec<Chance>,
+    pub(super) endpoints: Vec<Endpoint>,
+    pub(super) rngs: Vec<Chance>,
     /// Indexed by the link from the lower `MonId` to the higher.
-    pub(super) joints: Vec<Joint>,
+    pub(super) states: Vec<SessionState>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -95,16 +95,21 @@ impl Messenger {
         }
         Self {
             hosts: vec![Host::default(); monitors],
-            sides: vec![Side::default(); monitors * monitors],
-            chances: Chance::of_links(seed, Purpose::Session, monitors),
-            joints: vec![Joint::Broken; monitors * monitors],
+            endpoints: vec![Endpoint::default(); monitors * monitors],
+            rngs: Chance::of_links(seed, Purpose::Session, monitors),
+            states: vec![SessionState::Broken; monitors * monitors],
         }
     }
 }
 
-impl Side {
-    pub(super) fn rest(&mut self) {
-        *self = Self { knows: self.knows, number: self.number, backoff: self.backoff, ..Self::default() };
+impl Endpoint {
+    pub(super) fn clear_pending(&mut self) {
+        *self = Self {
+            peer_incarnation: self.peer_incarnation,
+            peer_seq: self.peer_seq,
+            backoff: self.backoff,
+            ..Self::default()
+        };
     }
 }
 
@@ -113,7 +118,7 @@ impl Wire {
     pub fn started(&mut self, mon: MonId) {
         if self.session == Session::Messenger {
             let host = &mut self.messenger.hosts[mon.index()];
-            *host = Host { process: host.process + 1, up: true, ..Host::default() };
+            *host = Host { incarnation: host.incarnation + 1, up: true, ..Host::default() };
         }
     }
 
@@ -124,32 +129,32 @@ impl Wire {
         }
         self.messenger.hosts[mon.index()].paused = paused;
         for peer in self.peers(mon) {
-            self.catch_up(now, mon, peer);
+            self.clear_finished_retries(now, mon, peer);
             if !paused {
-                self.go_on(now, mon, peer, queue);
+                self.resume_connects(now, mon, peer, queue);
             }
         }
     }
 
-    pub(super) fn end_messenger(&mut self, now: Time, mon: MonId, end: End) {
+    pub(super) fn end_messenger_sessions(&mut self, now: Time, mon: MonId, end: End) {
         for peer in self.peers(mon) {
-            self.catch_up(now, mon, peer);
-            let (out, back) = (self.index(mon, peer), self.index(peer, mon));
-            let told = end != End::Silent && self.links[out].cut_by.is_none();
-            let was_open = self.joint(mon, peer) == Joint::Open;
-            self.set_joint(mon, peer, Joint::Broken);
-            let sides = &mut self.messenger.sides;
-            sides[out] = Side::default();
-            sides[back].resumes = None;
-            sides[back].deaf_until = None;
-            match (was_open, told) {
-                (true, true) => sides[back].rest(),
-                (true, false) => sides[back].unaware = true,
+            self.clear_finished_retries(now, mon, peer);
+            let (outgoing, reverse) = (self.index(mon, peer), self.index(peer, mon));
+            let is_notified = end != End::Silent && self.links[outgoing].cut_by.is_none();
+            let was_open = self.session_state(mon, peer) == SessionState::Open;
+            self.set_session_state(mon, peer, SessionState::Broken);
+            let endpoints = &mut self.messenger.endpoints;
+            endpoints[outgoing] = Endpoint::default();
+            endpoints[reverse].resumes_at = None;
+            endpoints[reverse].stalls_at = None;
+            match (was_open, is_notified) {
+                (true, true) => endpoints[reverse].clear_pending(),
+                (true, false) => endpoints[reverse].is_half_open = true,
                 (false, _) => {}
             }
             if end == End::Dropped {
-                sides[back].rest();
-                sides[back].knows = 0;
+                endpoints[reverse].clear_pending();
+                endpoints[reverse].peer_incarnation = 0;
             }
         }
         if end != End::Dropped {
@@ -164,40 +169,41 @@ impl Wire {
     pub(super) fn send_in_session(&mut self, now: Time, slot: u32, queue: &mut Queue) -> LostAtOnce {
         let flight = self.flights[slot as usize].as_ref()?;
         let (from, to) = (flight.message.from, flight.to);
-        self.catch_up(now, from, to);
-        let (here, back) = (self.index(from, to), self.index(to, from));
-        if self.joint(from, to) != Joint::Open {
-            self.call(now, from, to, queue);
-            let (knows, host) = (self.messenger.sides[here].knows, self.messenger.hosts[to.index()]);
+        self.clear_finished_retries(now, from, to);
+        let (forward, reverse) = (self.index(from, to), self.index(to, from));
+        if self.session_state(from, to) != SessionState::Open {
+            self.ensure_connecting(now, from, to, queue);
+            let (peer_incarnation, host) =
+                (self.messenger.endpoints[forward].peer_incarnation, self.messenger.hosts[to.index()]);
             // Messages in a session with an ended process are lost. Without a session, they are queued.
-            if knows > 0 && !host.up {
+            if peer_incarnation > 0 && !host.up {
                 return Some((Loss::PeerDown, None));
             }
-            if knows > 0 && knows != host.process {
+            if peer_incarnation > 0 && peer_incarnation != host.incarnation {
                 return Some((Loss::StaleSession, None));
             }
-            self.links[here].held.push_back(slot);
+            self.links[forward].held.push_back(slot);
             return None;
         }
-        let (cut, deaf) = (self.is_cut(here), self.is_cut(back));
-        if self.messenger.sides[here].tries.is_none() && (cut || deaf) {
-            self.begin_retransmission(now, from, to, !cut);
+        let (is_cut, is_reverse_cut) = (self.is_cut(forward), self.is_cut(reverse));
+        if self.messenger.endpoints[forward].retries.is_none() && (is_cut || is_reverse_cut) {
+            self.begin_retransmission(now, from, to, !is_cut);
         }
-        let side = &self.messenger.sides[here];
-        let passes = match (&side.tries, side.resumes) {
+        let endpoint = &self.messenger.endpoints[forward];
+        let departure = match (&endpoint.retries, endpoint.resumes_at) {
             (None, _) => Some(now),
             (Some(_), Some(at)) => Some(at),
-            (Some(_), None) => side.deaf_until.filter(|until| now < *until && !cut).map(|_| now),
+            (Some(_), None) => endpoint.stalls_at.filter(|until| now < *until && !is_cut).map(|_| now),
         };
-        match passes {
-            Some(at) => self.depart(at, slot, queue),
-            None => self.links[here].held.push_back(slot),
+        match departure {
+            Some(at) => self.transmit_with_retries(at, slot, queue),
+            None => self.links[forward].held.push_back(slot),
         }
         None
     }
 
     /// Transmits a message at `at`, or later if random packet loss forces retransmissions.
-    fn depart(&mut self, at: Time, slot: u32, queue: &mut Queue) {
+    fn transmit_with_retries(&mut self, at: Time, slot: u32, queue: &mut Queue) {
         let Some(flight) = &self.flights[slot as usize] else {
             return;
         };
@@ -205,145 +211,147 @@ impl Wire {
         let link = self.index(from, to);
         let loss = self.links[link].loss;
         let latency = self.latency_of(from, to);
-        let chance = &mut self.messenger.chances[link];
+        let rng = &mut self.messenger.rngs[link];
         let mut at = at;
-        if chance.hits(loss) {
-            let mut tries = Tries::of_packet(at, timeout(latency, chance));
-            for _ in 0..UNLUCKY_MAX {
-                if !chance.hits(loss) {
+        if rng.hits(loss) {
+            let mut retries = RetrySchedule::new(at, sample_timeout(latency, rng));
+            for _ in 0..MAX_CONSECUTIVE_LOSSES {
+                if !rng.hits(loss) {
                     break;
                 }
-                tries.fail();
+                retries.back_off();
             }
-            at = tries.first_from(at);
+            at = retries.advance_to(at);
         }
-        self.fly(at, slot, queue);
+        self.transmit(at, slot, queue);
     }
 
     /// Updates a session after its link is cut: a reset breaks it, and a silent drop stalls it.
     pub(super) fn cut_sessions(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
-        self.catch_up(now, from, to);
-        if self.joint(from, to) != Joint::Open {
+        self.clear_finished_retries(now, from, to);
+        if self.session_state(from, to) != SessionState::Open {
             return;
         }
         let link = self.index(from, to);
         if self.links[link].how == How::Reset {
-            self.set_joint(from, to, Joint::Broken);
+            self.set_session_state(from, to, SessionState::Broken);
             for (a, b) in [(from, to), (to, from)] {
                 self.hold(now, a, b, &|_| true);
                 let link = self.index(a, b);
-                self.messenger.sides[link].rest();
+                self.messenger.endpoints[link].clear_pending();
                 if !self.links[link].held.is_empty() {
-                    self.call(now, a, b, queue);
+                    self.ensure_connecting(now, a, b, queue);
                 }
             }
             return;
         }
-        for (a, b, swallowed) in [(from, to, true), (to, from, false)] {
+        for (a, b, is_cut) in [(from, to, true), (to, from, false)] {
             let link = self.index(a, b);
-            let first = self.first_under_way(now, a, b);
-            self.hold(now, a, b, &|flight| swallowed || flight.left > now);
-            self.messenger.sides[link].resumes = None;
-            if let Some(first) = first
-                && self.messenger.sides[link].tries.is_none()
+            let first_departure = self.earliest_departure(now, a, b);
+            self.hold(now, a, b, &|flight| is_cut || flight.left > now);
+            self.messenger.endpoints[link].resumes_at = None;
+            if let Some(first_departure) = first_departure
+                && self.messenger.endpoints[link].retries.is_none()
             {
-                self.begin_retransmission(first, a, b, !swallowed);
+                self.begin_retransmission(first_departure, a, b, !is_cut);
             }
         }
     }
 
     /// Updates a session after its link is healed, and returns the time at which delivery resumes.
     pub(super) fn heal_sessions(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) -> Time {
-        self.catch_up(now, from, to);
-        if self.joint(from, to) != Joint::Open {
-            let next = [self.index(from, to), self.index(to, from)]
-                .map(|link| self.messenger.sides[link].call.map(|call| call.at));
-            return next.into_iter().flatten().min().unwrap_or(now);
+        self.clear_finished_retries(now, from, to);
+        if self.session_state(from, to) != SessionState::Open {
+            let next_retry = [self.index(from, to), self.index(to, from)]
+                .map(|link| self.messenger.endpoints[link].attempt.map(|attempt| attempt.at));
+            return next_retry.into_iter().flatten().min().unwrap_or(now);
         }
-        let (here, back) = (self.index(from, to), self.index(to, from));
-        if self.is_cut(here) || self.is_cut(back) {
+        let (forward, reverse) = (self.index(from, to), self.index(to, from));
+        if self.is_cut(forward) || self.is_cut(reverse) {
             return now;
         }
-        for link in [here, back] {
-            let side = &mut self.messenger.sides[link];
-            let tries = side.tries.as_mut();
-            side.resumes = tries.map(|tries| tries.first_from(now));
+        for link in [forward, reverse] {
+            let endpoint = &mut self.messenger.endpoints[link];
+            let retries = endpoint.retries.as_mut();
+            endpoint.resumes_at = retries.map(|retries| retries.advance_to(now));
         }
-        for (link, other) in [(here, back), (back, here)] {
-            let answered = self.messenger.sides[other].resumes;
-            let side = &mut self.messenger.sides[link];
+        for (link, other) in [(forward, reverse), (reverse, forward)] {
+            let peer_resumes_at = self.messenger.endpoints[other].resumes_at;
+            let endpoint = &mut self.messenger.endpoints[link];
             // The peer's retransmission also acknowledges the data that it has received.
-            if side.deaf_until.is_some()
-                && let (Some(own), Some(answered)) = (side.resumes, answered)
+            if endpoint.stalls_at.is_some()
+                && let (Some(resumes_at), Some(peer_resumes_at)) = (endpoint.resumes_at, peer_resumes_at)
             {
-                side.resumes = Some(own.min(answered));
+                endpoint.resumes_at = Some(resumes_at.min(peer_resumes_at));
             }
         }
-        let mut passes = now;
+        let mut resumes_at = now;
         for (a, b) in [(from, to), (to, from)] {
-            if let Some(at) = self.messenger.sides[self.index(a, b)].resumes {
-                passes = passes.max(at);
-                self.depart_all(at, a, b, queue);
+            if let Some(at) = self.messenger.endpoints[self.index(a, b)].resumes_at {
+                resumes_at = resumes_at.max(at);
+                self.flush_held(at, a, b, queue);
             }
         }
-        passes
+        resumes_at
     }
 
-    pub(super) fn depart_all(&mut self, at: Time, from: MonId, to: MonId, queue: &mut Queue) {
+    pub(super) fn flush_held(&mut self, at: Time, from: MonId, to: MonId, queue: &mut Queue) {
         for slot in std::mem::take(&mut self.link_mut(from, to).held) {
-            self.depart(at, slot, queue);
+            self.transmit_with_retries(at, slot, queue);
         }
     }
 
-    fn first_under_way(&self, now: Time, from: MonId, to: MonId) -> Option<Time> {
-        let under_way = self.flights().filter(|flight| {
-            let ends = (flight.message.from, flight.to) == (from, to);
-            ends && flight.due.is_some_and(|due| due > now) && flight.left <= now
+    fn earliest_departure(&self, now: Time, from: MonId, to: MonId) -> Option<Time> {
+        let in_flight = self.flights().filter(|flight| {
+            let is_on_link = (flight.message.from, flight.to) == (from, to);
+            is_on_link && flight.due.is_some_and(|due| due > now) && flight.left <= now
         });
-        under_way.map(|flight| flight.left).min()
+        in_flight.map(|flight| flight.left).min()
     }
 
-    pub(super) fn begin_retransmission(&mut self, sent: Time, from: MonId, to: MonId, arrives: bool) {
+    pub(super) fn begin_retransmission(&mut self, sent_at: Time, from: MonId, to: MonId, is_delivered: bool) {
         let link = self.index(from, to);
-        let timeout = timeout(self.latency_of(from, to), &mut self.messenger.chances[link]);
-        let side = &mut self.messenger.sides[link];
-        side.tries = Some(Tries::of_packet(sent, timeout));
-        side.deaf_until = arrives.then_some(sent + timeout);
+        let timeout = sample_timeout(self.latency_of(from, to), &mut self.messenger.rngs[link]);
+        let endpoint = &mut self.messenger.endpoints[link];
+        endpoint.retries = Some(RetrySchedule::new(sent_at, timeout));
+        endpoint.stalls_at = is_delivered.then_some(sent_at + timeout);
     }
 
-    pub(super) fn side(&mut self, from: MonId, to: MonId) -> &mut Side {
+    pub(super) fn endpoint_mut(&mut self, from: MonId, to: MonId) -> &mut Endpoint {
         let link = self.index(from, to);
-        &mut self.messenger.sides[link]
+        &mut self.messenger.endpoints[link]
     }
 
     pub(super) fn is_cut(&self, link: usize) -> bool {
         self.links[link].cut_by.is_some()
     }
 
-    pub(super) fn joint(&self, a: MonId, b: MonId) -> Joint {
-        self.messenger.joints[self.index(a.min(b), a.max(b))]
+    pub(super) fn session_state(&self, a: MonId, b: MonId) -> SessionState {
+        self.messenger.states[self.index(a.min(b), a.max(b))]
     }
 
-    pub(super) fn set_joint(&mut self, a: MonId, b: MonId, joint: Joint) {
-        let place = self.index(a.min(b), a.max(b));
-        self.messenger.joints[place] = joint;
+    pub(super) fn set_session_state(&mut self, a: MonId, b: MonId, state: SessionState) {
+        let index = self.index(a.min(b), a.max(b));
+        self.messenger.states[index] = state;
     }
 
     pub fn state_of(&self, now: Time, from: MonId, to: MonId) -> LinkState {
         if self.session != Session::Messenger {
             return LinkState::Passes;
         }
-        let mut side = self.messenger.sides[self.index(from, to)].clone();
-        let next = |side: &mut Side| Some(side.tries.as_mut()?.first_from(now));
-        match self.joint(from, to) {
-            Joint::Open if side.resumes.is_some_and(|at| at <= now) => LinkState::Passes,
-            Joint::Open => {
-                let at = side.resumes.or_else(|| next(&mut side));
+        let mut endpoint = self.messenger.endpoints[self.index(from, to)].clone();
+        let next_retry = |endpoint: &mut Endpoint| Some(endpoint.retries.as_mut()?.advance_to(now));
+        match self.session_state(from, to) {
+            SessionState::Open if endpoint.resumes_at.is_some_and(|at| at <= now) => LinkState::Passes,
+            SessionState::Open => {
+                let at = endpoint.resumes_at.or_else(|| next_retry(&mut endpoint));
                 at.map_or(LinkState::Passes, |at| LinkState::Retries { at })
             }
             // A half-open endpoint is still retransmitting its last packet.
-            Joint::Broken if side.unaware => next(&mut side).map_or(LinkState::Passes, |at| LinkState::Retries { at }),
-            Joint::Broken => LinkState::Broken { at: side.call.map(|call| call.at.max(now)) },
+            SessionState::Broken if endpoint.is_half_open => {
+                next_retry(&mut endpoint).map_or(LinkState::Passes, |at| LinkState::Retries { at })
+            }
+            SessionState::Broken => LinkState::Broken { at: endpoint.attempt.map(|attempt| attempt.at.max(now)) },
         }
     }
 }

@@ -58,16 +58,16 @@ impl Flight {
         let Some(due) = self.due else {
             return self.from_way;
         };
-        let (gone, whole) = (now.since(self.left).0, due.since(self.left).0);
-        if gone >= whole {
+        let (elapsed, duration) = (now.since(self.left).0, due.since(self.left).0);
+        if elapsed >= duration {
             return WAY;
         }
-        let rest = u64::from(WAY - self.from_way);
+        let remaining = u64::from(WAY - self.from_way);
         // `elapsed < duration`, so the sum stays within `WAY`.
-        self.from_way + (rest * gone / whole) as u16
+        self.from_way + (remaining * elapsed / duration) as u16
     }
 
-    fn is_at(&self, address: Address) -> bool {
+    fn has_address(&self, address: Address) -> bool {
         (self.message.from, self.to) == (address.from, address.to)
             && self.ordinal == address.ordinal
             && self.message.body.kind() == address.kind
@@ -79,7 +79,7 @@ impl Flight {
 pub const HELD_MAX: usize = 1 << 12;
 
 /// The number of held messages that a link keeps regardless of [`HELD_MAX`].
-const HELD_LEAST: usize = 16;
+const MIN_HELD_PER_LINK: usize = 16;
 
 /// The way in which a monitor's sessions end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -111,7 +111,7 @@ pub struct Link {
     held: VecDeque<u32>,
     /// The arrival time of the last message sent, used to keep messages in order.
     last_due: Time,
-    sent: [u32; Kind::COUNT],
+    sent_counts: [u32; Kind::COUNT],
 }
 
 impl Link {
@@ -126,11 +126,11 @@ pub struct Wire {
     monitors: usize,
     links: Vec<Link>,
     /// The generator for each link's latencies.
-    chances: Vec<Chance>,
+    rngs: Vec<Chance>,
     flights: Vec<Option<Flight>>,
-    free: Vec<u32>,
+    free_slots: Vec<u32>,
     /// The sorted slots of messages that are not held. Avoids scanning the thousands that a cut can hold.
-    flying: Vec<u32>,
+    scheduled_slots: Vec<u32>,
     counts: [u32; Kind::COUNT],
     next_token: u32,
     /// The default latency range.
@@ -140,7 +140,7 @@ pub struct Wire {
     lossy: Lossy,
     messenger: Messenger,
     /// Actions on messages that have not been sent yet.
-    awaited: Vec<Order>,
+    pending_orders: Vec<Order>,
 }
 
 /// A link's sender and receiver.
@@ -160,7 +160,7 @@ impl Wire {
         Self {
             monitors,
             links: vec![Link { loss: network.loss, ..Link::default() }; monitors * monitors],
-            chances: Chance::of_links(seed, Purpose::Latency, monitors),
+            rngs: Chance::of_links(seed, Purpose::Latency, monitors),
             latency: network.latency,
             session: network.session,
             lossy: Lossy::new(monitors, network, seed),
@@ -191,11 +191,11 @@ impl Wire {
     }
 
     pub fn in_flight(&self) -> usize {
-        self.flights.len() - self.free.len()
+        self.flights.len() - self.free_slots.len()
     }
 
     pub const fn weight(&self) -> usize {
-        let sides = self.messenger.sides.len() * size_of::<(messenger::Side, Chance)>();
+        let sides = self.messenger.endpoints.len() * size_of::<(messenger::Endpoint, Chance)>();
         self.links.len() * size_of::<(Link, Chance)>() + self.flights.len() * size_of::<Flight>() + sides
     }
 
@@ -205,7 +205,7 @@ impl Wire {
     }
 
     pub fn flying(&self) -> impl Iterator<Item = &Flight> {
-        self.flying.iter().filter_map(|slot| self.flights[*slot as usize].as_ref())
+        self.scheduled_slots.iter().filter_map(|slot| self.flights[*slot as usize].as_ref())
     }
 
     /// Returns the messages held on a link, oldest first.
@@ -219,17 +219,17 @@ impl Wire {
 
     /// Returns the `ordinal`th message of its kind on a link, if it is currently in flight.
     pub fn find(&self, kind: Kind, from: MonId, to: MonId, ordinal: u32) -> Option<&Flight> {
-        self.flights().find(|flight| flight.is_at(Address { kind, from, to, ordinal }))
+        self.flights().find(|flight| flight.has_address(Address { kind, from, to, ordinal }))
     }
 
     /// Schedules or holds a message. Returns the reason if it is lost immediately.
     pub fn send(&mut self, now: Time, sent_by: EventId, to: MonId, message: Message, queue: &mut Queue) -> LostAtOnce {
         let link = self.index(message.from, to);
         let kind = message.body.kind();
-        let ordinal = &mut self.links[link].sent[kind as usize];
+        let ordinal = &mut self.links[link].sent_counts[kind as usize];
         *ordinal += 1;
         let ordinal = *ordinal;
-        let slot = self.place(Flight {
+        let slot = self.insert_flight(Flight {
             sent_by,
             to,
             ordinal,
@@ -241,23 +241,23 @@ impl Wire {
             delay: Span::ZERO,
             token: 0,
         });
-        let lost = match self.session {
-            _ if self.links[link].loses(kind) => Some((Loss::ByHand, self.links[link].filter.map(|(_, by)| by))),
+        let loss = match self.session {
+            _ if self.links[link].loses(kind) => Some((Loss::ByHand, self.links[link].filter.map(|(_, cause)| cause))),
             Session::Lossless => {
                 if self.links[link].cut_by.is_some() {
                     self.links[link].held.push_back(slot);
                 } else {
-                    self.fly(now, slot, queue);
+                    self.transmit(now, slot, queue);
                 }
                 None
             }
             Session::Messenger => self.send_in_session(now, slot, queue),
-            Session::Lossy => self.send_alone(now, slot, queue),
+            Session::Lossy => self.send_lossy(now, slot, queue),
         };
-        if lost.is_some() {
+        if loss.is_some() {
             self.take(slot);
         }
-        if self.awaited.is_empty() { lost } else { self.meet(now, slot, lost, queue) }
+        if self.pending_orders.is_empty() { loss } else { self.apply_pending_orders(now, slot, loss, queue) }
     }
 
     /// Removes and returns a link's oldest held message if more than [`HELD_MAX`] messages are in flight.
@@ -266,16 +266,16 @@ impl Wire {
             return None;
         }
         let held = &mut self.link_mut(from, to).held;
-        if held.len() <= HELD_LEAST {
+        if held.len() <= MIN_HELD_PER_LINK {
             return None;
         }
         let slot = held.pop_front()?;
         self.take(slot)
     }
 
-    fn place(&mut self, flight: Flight) -> u32 {
+    fn insert_flight(&mut self, flight: Flight) -> u32 {
         self.counts[flight.message.body.kind() as usize] += 1;
-        let slot = self.free.pop().unwrap_or_else(|| {
+        let slot = self.free_slots.pop().unwrap_or_else(|| {
             self.flights.push(None);
             self.flights.len() as u32 - 1
         });
@@ -284,15 +284,15 @@ impl Wire {
     }
 
     /// Samples a latency and schedules the arrival of a message that departs at `at`.
-    fn fly(&mut self, at: Time, slot: u32, queue: &mut Queue) {
+    fn transmit(&mut self, at: Time, slot: u32, queue: &mut Queue) {
         let latency = self.latency;
         let Some(flight) = self.flights[slot as usize].as_mut() else {
             return;
         };
-        let place = flight.message.from.index() * self.monitors + flight.to.index();
-        let link = &mut self.links[place];
-        let (shortest, longest) = link.latency.unwrap_or(latency);
-        let mut due = at + self.chances[place].span(shortest, longest) + flight.delay;
+        let index = flight.message.from.index() * self.monitors + flight.to.index();
+        let link = &mut self.links[index];
+        let (min, max) = link.latency.unwrap_or(latency);
+        let mut due = at + self.rngs[index].span(min, max) + flight.delay;
         if self.session == Session::Lossy {
             // Time must advance, even with zero latency.
             due = due.max(at + Span(1));
@@ -313,15 +313,15 @@ impl Wire {
         flight.due = Some(due);
         flight.token = token;
         self.next_token = token.wrapping_add(1);
-        if let Err(place) = self.flying.binary_search(&slot) {
-            self.flying.insert(place, slot);
+        if let Err(index) = self.scheduled_slots.binary_search(&slot) {
+            self.scheduled_slots.insert(index, slot);
         }
         queue.push(due, Due::Arrival { slot, token });
     }
 
-    fn rests(&mut self, slot: u32) {
-        if let Ok(place) = self.flying.binary_search(&slot) {
-            self.flying.remove(place);
+    fn unschedule(&mut self, slot: u32) {
+        if let Ok(index) = self.scheduled_slots.binary_search(&slot) {
+            self.scheduled_slots.remove(index);
         }
     }
 
@@ -334,38 +334,38 @@ impl Wire {
     pub fn take(&mut self, slot: u32) -> Option<Flight> {
         let flight = self.flights.get_mut(slot as usize)?.take();
         if let Some(flight) = &flight {
-            self.free.push(slot);
-            self.rests(slot);
+            self.free_slots.push(slot);
+            self.unschedule(slot);
             self.counts[flight.message.body.kind() as usize] -= 1;
         }
         // Clear the table once it is empty, so that it does not stay large after a burst.
-        if self.free.len() == self.flights.len() {
+        if self.free_slots.len() == self.flights.len() {
             self.flights.clear();
-            self.free.clear();
+            self.free_slots.clear();
         }
         flight
     }
 
     /// Cuts one direction of a link and holds its messages. In the lossy model, they are instead removed and returned,
     /// oldest first.
-    pub fn cut(&mut self, now: Time, (from, to): Ends, how: How, by: EventId, queue: &mut Queue) -> Vec<Flight> {
+    pub fn cut(&mut self, now: Time, (from, to): Ends, how: How, cause: EventId, queue: &mut Queue) -> Vec<Flight> {
         let link = self.index(from, to);
-        let before = self.links[link].cut_by;
-        if before.is_some() && self.links[link].how == how {
+        let existing_cut = self.links[link].cut_by;
+        if existing_cut.is_some() && self.links[link].how == how {
             return Vec::new();
         }
-        self.links[link].cut_by = before.or(Some(by));
+        self.links[link].cut_by = existing_cut.or(Some(cause));
         self.links[link].how = how;
         match self.session {
             Session::Lossless => self.hold(now, from, to, &|_| true),
             Session::Messenger => self.cut_sessions(now, from, to, queue),
-            Session::Lossy => return self.under_way(now, from, to),
+            Session::Lossy => return self.take_in_flight(now, from, to),
         }
         Vec::new()
     }
 
     /// Holds the messages on a link that match `predicate`, preserving the send order.
-    fn hold(&mut self, now: Time, from: MonId, to: MonId, which: &dyn Fn(&Flight) -> bool) {
+    fn hold(&mut self, now: Time, from: MonId, to: MonId, predicate: &dyn Fn(&Flight) -> bool) {
         let (mut held, mut last_due) = (VecDeque::new(), now);
         for slot in self.slots_between(from, to) {
             let Some(flight) = self.flights[slot as usize].as_mut() else {
@@ -373,10 +373,10 @@ impl Wire {
             };
             match flight.due {
                 // A message that is only waiting for a paused receiver has already arrived.
-                Some(due) if due > now && which(flight) => {
+                Some(due) if due > now && predicate(flight) => {
                     flight.from_way = flight.progress(now);
                     flight.due = None;
-                    self.rests(slot);
+                    self.unschedule(slot);
                     held.push_back(slot);
                 }
                 Some(due) => last_due = last_due.max(due),
@@ -389,32 +389,32 @@ impl Wire {
     }
 
     /// Drops all future messages of the given kinds in one direction.
-    pub fn filter(&mut self, from: MonId, to: MonId, kinds: &[Kind], by: EventId) {
-        self.link_mut(from, to).filter = Some((kinds.iter().fold(0, |bits, kind| bits | 1 << *kind as u32), by));
+    pub fn filter(&mut self, from: MonId, to: MonId, kinds: &[Kind], cause: EventId) {
+        self.link_mut(from, to).filter = Some((kinds.iter().fold(0, |bits, kind| bits | 1 << *kind as u32), cause));
     }
 
     /// Heals one direction of a link: removes its filter, and releases held messages in order.
     pub fn heal(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
         let link = self.index(from, to);
         self.links[link].filter = None;
-        let Some(by) = self.links[link].cut_by.take() else {
+        let Some(cause) = self.links[link].cut_by.take() else {
             return;
         };
-        let passes = match self.session {
+        let resumes_at = match self.session {
             Session::Messenger => self.heal_sessions(now, from, to, queue),
             Session::Lossless | Session::Lossy => {
                 self.links[link].last_due = now;
-                self.send_on(now, from, to, queue);
+                self.release_held(now, from, to, queue);
                 now
             }
         };
-        self.links[link].last_cut = Some((by, passes));
+        self.links[link].last_cut = Some((cause, resumes_at));
     }
 
     /// Transmits a link's held messages in order, departing at `at`.
-    fn send_on(&mut self, at: Time, from: MonId, to: MonId, queue: &mut Queue) {
+    fn release_held(&mut self, at: Time, from: MonId, to: MonId, queue: &mut Queue) {
         for slot in std::mem::take(&mut self.link_mut(from, to).held) {
-            self.fly(at, slot, queue);
+            self.transmit(at, slot, queue);
         }
     }
 
@@ -423,22 +423,22 @@ impl Wire {
     }
 
     /// Returns both directions between two monitors, or all links if `ends` is `None`.
-    fn links_of(&mut self, ends: Option<Ends>) -> impl Iterator<Item = &mut Link> {
-        let meant = move |(from, to)| ends.is_none_or(|(a, b)| (from, to) == (a, b) || (from, to) == (b, a));
-        all_links(self.monitors).zip(&mut self.links).filter(move |(ends, _)| meant(*ends)).map(|(_, link)| link)
+    fn links_mut(&mut self, ends: Option<Ends>) -> impl Iterator<Item = &mut Link> {
+        let is_selected = move |(from, to)| ends.is_none_or(|(a, b)| (from, to) == (a, b) || (from, to) == (b, a));
+        all_links(self.monitors).zip(&mut self.links).filter(move |(ends, _)| is_selected(*ends)).map(|(_, link)| link)
     }
 
     pub fn set_latency(&mut self, ends: Option<Ends>, range: (Span, Span)) {
         if ends.is_none() {
             self.latency = range;
         }
-        self.links_of(ends).for_each(|link| link.latency = ends.map(|_| range));
+        self.links_mut(ends).for_each(|link| link.latency = ends.map(|_| range));
     }
 
-    pub fn set_loss(&mut self, ends: Option<Ends>, share: Share, by: EventId) {
-        for link in self.links_of(ends) {
+    pub fn set_loss(&mut self, ends: Option<Ends>, share: Share, cause: EventId) {
+        for link in self.links_mut(ends) {
             link.loss = share;
-            link.loss_by = Some(by);
+            link.loss_by = Some(cause);
         }
     }
 
@@ -447,40 +447,40 @@ impl Wire {
     pub fn end_sessions(&mut self, now: Time, mon: MonId, end: End) -> Vec<Flight> {
         if self.session == Session::Lossy {
             // Without sessions, only incoming messages are lost.
-            return self.take_all(&|flight| flight.to == mon);
+            return self.take_matching(&|flight| flight.to == mon);
         }
         if self.session == Session::Messenger {
-            self.end_messenger(now, mon, end);
+            self.end_messenger_sessions(now, mon, end);
         }
         for other in (0..self.monitors).map(|i| MonId(i as u8)) {
-            let (out, back) = (self.index(mon, other), self.index(other, mon));
-            self.links[out].held.clear();
-            self.links[back].held.clear();
+            let (outgoing, incoming) = (self.index(mon, other), self.index(other, mon));
+            self.links[outgoing].held.clear();
+            self.links[incoming].held.clear();
             // A new session is ordered only after the old session's surviving messages.
-            self.links[back].last_due = Time::ZERO;
+            self.links[incoming].last_due = Time::ZERO;
             if matches!(end, End::Broken | End::Silent) {
-                self.links[out].last_due = Time::ZERO;
+                self.links[outgoing].last_due = Time::ZERO;
             }
         }
-        let arrives = |flight: &Flight| match end {
+        let will_arrive = |flight: &Flight| match end {
             End::Broken | End::Silent => flight.due.is_some_and(|due| due <= now),
             End::Closed | End::Dropped => flight.due.is_some() && flight.left <= now,
         };
-        self.take_all(&|flight| flight.to == mon || flight.message.from == mon && !arrives(flight))
+        self.take_matching(&|flight| flight.to == mon || flight.message.from == mon && !will_arrive(flight))
     }
 
-    fn take_all(&mut self, which: &dyn Fn(&Flight) -> bool) -> Vec<Flight> {
-        self.slots_in_order(which).into_iter().filter_map(|slot| self.take(slot)).collect()
+    fn take_matching(&mut self, predicate: &dyn Fn(&Flight) -> bool) -> Vec<Flight> {
+        self.slots_in_order(predicate).into_iter().filter_map(|slot| self.take(slot)).collect()
     }
 
     fn slots_between(&self, from: MonId, to: MonId) -> Vec<u32> {
         self.slots_in_order(&|flight| flight.message.from == from && flight.to == to)
     }
 
-    fn slots_in_order(&self, which: &dyn Fn(&Flight) -> bool) -> Vec<u32> {
-        let found = self.flights.iter().zip(0..).filter_map(|(flight, slot)| Some((flight.as_ref()?, slot)));
-        let found = found.filter(|(flight, _)| which(flight));
-        let mut slots: Vec<(EventId, u32)> = found.map(|(flight, slot)| (flight.sent_by, slot)).collect();
+    fn slots_in_order(&self, predicate: &dyn Fn(&Flight) -> bool) -> Vec<u32> {
+        let flights = self.flights.iter().zip(0..).filter_map(|(flight, slot)| Some((flight.as_ref()?, slot)));
+        let flights = flights.filter(|(flight, _)| predicate(flight));
+        let mut slots: Vec<(EventId, u32)> = flights.map(|(flight, slot)| (flight.sent_by, slot)).collect();
         slots.sort_by_cached_key(|(sent_by, _)| u64::from(sent_by.get()));
         slots.into_iter().map(|(_, slot)| slot).collect()
     }

@@ -17,84 +17,92 @@ impl Wire {
     /// yet, and ignored if it is no longer in flight.
     pub fn meddle(&mut self, now: Time, order: Order, queue: &mut Queue) -> Option<Flight> {
         let message = order.message;
-        if message.ordinal > self.link(message.from, message.to).sent[message.kind as usize] {
-            self.awaited.push(order);
+        if message.ordinal > self.link(message.from, message.to).sent_counts[message.kind as usize] {
+            self.pending_orders.push(order);
             return None;
         }
         // A message that is only waiting for a paused receiver has already arrived.
-        let under_way = |flight: &Flight| flight.due.is_none_or(|due| due > now);
-        let slots = self.slots_in_order(&|flight| flight.is_at(message) && under_way(flight));
-        self.carry_out(now, *slots.first()?, order.deed, queue)
+        let is_in_flight = |flight: &Flight| flight.due.is_none_or(|due| due > now);
+        let slots = self.slots_in_order(&|flight| flight.has_address(message) && is_in_flight(flight));
+        self.apply_action(now, *slots.first()?, order.deed, queue)
     }
 
     /// Applies the deferred orders for a message that was just sent. Returns the reason if it is lost, which can be the
     /// earlier `loss`.
-    pub(super) fn meet(&mut self, now: Time, slot: u32, lost: LostAtOnce, queue: &mut Queue) -> LostAtOnce {
-        let mut waiting = Vec::new();
-        let sent = |wire: &Self, one: &Address| wire.link(one.from, one.to).sent[one.kind as usize] >= one.ordinal;
-        for one in std::mem::take(&mut self.awaited) {
-            if sent(self, &one.message) {
-                waiting.push(one);
+    pub(super) fn apply_pending_orders(
+        &mut self,
+        now: Time,
+        slot: u32,
+        loss: LostAtOnce,
+        queue: &mut Queue,
+    ) -> LostAtOnce {
+        let mut ready_orders = Vec::new();
+        let is_sent = |wire: &Self, address: &Address| {
+            wire.link(address.from, address.to).sent_counts[address.kind as usize] >= address.ordinal
+        };
+        for order in std::mem::take(&mut self.pending_orders) {
+            if is_sent(self, &order.message) {
+                ready_orders.push(order);
             } else {
-                self.awaited.push(one);
+                self.pending_orders.push(order);
             }
         }
-        if lost.is_some() {
-            return lost;
+        if loss.is_some() {
+            return loss;
         }
-        for one in waiting {
-            if self.carry_out(now, slot, one.deed, queue).is_some() {
-                return Some((Loss::ByHand, Some(one.by)));
+        for order in ready_orders {
+            if self.apply_action(now, slot, order.deed, queue).is_some() {
+                return Some((Loss::ByHand, Some(order.by)));
             }
         }
         None
     }
 
-    fn carry_out(&mut self, now: Time, slot: u32, deed: Deed, queue: &mut Queue) -> Option<Flight> {
+    fn apply_action(&mut self, now: Time, slot: u32, action: Deed, queue: &mut Queue) -> Option<Flight> {
         let flight = self.flights[slot as usize].as_ref()?;
         let due = flight.due;
-        match (deed, due) {
+        match (action, due) {
             (Deed::Drop, _) => {
-                self.release(slot);
+                self.remove_from_held(slot);
                 return self.take(slot);
             }
             (Deed::Delay(span), None) => {
                 let flight = self.flights[slot as usize].as_mut()?;
                 flight.delay = flight.delay + span;
             }
-            (Deed::Delay(span), Some(due)) => self.put_off(slot, due + span, queue),
+            (Deed::Delay(span), Some(due)) => self.postpone(slot, due + span, queue),
             (Deed::Duplicate, None) => {
-                let copy = self.place(flight.clone());
-                let held = self.held_with(slot)?;
-                let place = held.iter().position(|one| *one == slot)?;
-                held.insert(place + 1, copy);
+                let copy = self.insert_flight(flight.clone());
+                let held = self.held_queue_mut(slot)?;
+                let index = held.iter().position(|other| *other == slot)?;
+                held.insert(index + 1, copy);
             }
             (Deed::Duplicate, Some(due)) => {
-                let copy = self.place(flight.clone());
+                let copy = self.insert_flight(flight.clone());
                 if self.session == Session::Lossy {
-                    self.fly(now, copy, queue);
+                    self.transmit(now, copy, queue);
                 } else {
                     self.schedule(copy, due, queue);
                 }
             }
-            (Deed::Deliver, _) => self.bring(now, slot, queue),
+            (Deed::Deliver, _) => self.deliver_now(now, slot, queue),
         }
         None
     }
 
-    fn held_with(&mut self, slot: u32) -> Option<&mut std::collections::VecDeque<u32>> {
+    fn held_queue_mut(&mut self, slot: u32) -> Option<&mut std::collections::VecDeque<u32>> {
         let flight = self.flights[slot as usize].as_ref()?;
         Some(&mut self.link_mut(flight.message.from, flight.to).held)
     }
 
-    fn release(&mut self, slot: u32) {
-        if let Some(held) = self.held_with(slot) {
-            held.retain(|one| *one != slot);
+    fn remove_from_held(&mut self, slot: u32) {
+        if let Some(held) = self.held_queue_mut(slot) {
+            held.retain(|other| *other != slot);
         }
     }
 
     /// Returns the slots of all messages on the same link as `slot`, oldest first.
-    fn companions(&self, slot: u32) -> Vec<u32> {
+    fn slots_on_same_link(&self, slot: u32) -> Vec<u32> {
         let Some(flight) = &self.flights[slot as usize] else {
             return Vec::new();
         };
@@ -103,44 +111,44 @@ impl Wire {
     }
 
     /// Postpones a message until `due`. In an ordered session, later messages stay behind it.
-    fn put_off(&mut self, slot: u32, due: Time, queue: &mut Queue) {
+    fn postpone(&mut self, slot: u32, due: Time, queue: &mut Queue) {
         self.schedule(slot, due, queue);
         if self.session == Session::Lossy {
             return;
         }
-        let mut last = due;
-        for other in self.companions(slot).into_iter().skip_while(|one| *one != slot).skip(1) {
-            let its = self.flights[other as usize].as_ref().and_then(|flight| flight.due);
-            if let Some(its) = its {
-                last += Span(1);
-                if its < last {
-                    self.schedule(other, last, queue);
+        let mut last_due = due;
+        for other in self.slots_on_same_link(slot).into_iter().skip_while(|other| *other != slot).skip(1) {
+            let other_due = self.flights[other as usize].as_ref().and_then(|flight| flight.due);
+            if let Some(other_due) = other_due {
+                last_due += Span(1);
+                if other_due < last_due {
+                    self.schedule(other, last_due, queue);
                 } else {
-                    last = its;
+                    last_due = other_due;
                 }
             }
         }
         if let Some(flight) = &self.flights[slot as usize] {
             let link = self.index(flight.message.from, flight.to);
-            self.links[link].last_due = self.links[link].last_due.max(last);
+            self.links[link].last_due = self.links[link].last_due.max(last_due);
         }
     }
 
     /// Delivers a message immediately, even across a cut. In an ordered session, earlier messages arrive first.
-    fn bring(&mut self, now: Time, slot: u32, queue: &mut Queue) {
-        let before = if self.session == Session::Lossy {
+    fn deliver_now(&mut self, now: Time, slot: u32, queue: &mut Queue) {
+        let earlier_slots = if self.session == Session::Lossy {
             Vec::new()
         } else {
-            self.companions(slot).into_iter().take_while(|one| *one != slot).collect()
+            self.slots_on_same_link(slot).into_iter().take_while(|other| *other != slot).collect()
         };
-        for one in before.into_iter().chain([slot]) {
-            let Some(flight) = self.flights[one as usize].as_mut() else {
+        for slot in earlier_slots.into_iter().chain([slot]) {
+            let Some(flight) = self.flights[slot as usize].as_mut() else {
                 continue;
             };
             if flight.due.is_none_or(|due| due > now) {
                 flight.left = flight.left.min(now);
-                self.release(one);
-                self.schedule(one, now, queue);
+                self.remove_from_held(slot);
+                self.schedule(slot, now, queue);
             }
         }
     }

@@ -3,7 +3,7 @@
 //! The schedule is that of `Monitor::timecheck_*`. A check sends no messages and measures exactly, so runs with
 //! correct clocks need no events for it.
 
-use super::Arming;
+use super::ArmedTimer;
 use crate::mon::rank::MONITORS_MAX;
 use crate::mon::{ClockOffset, LeaseState, MonId, Options, Span, State, Time};
 use crate::sim::{Due, Event, EventId, EventKind, Trace, World};
@@ -57,10 +57,10 @@ impl World {
         &self.skews
     }
 
-    pub(in crate::sim) fn set_clock(&mut self, mon: MonId, offset: ClockOffset, by: EventId) {
+    pub(in crate::sim) fn set_clock(&mut self, mon: MonId, offset: ClockOffset, cause: EventId) {
         let (i, now) = (mon.index(), self.now);
-        let old = std::mem::replace(&mut self.monitors[i].clock, offset);
-        if old == offset {
+        let old_offset = std::mem::replace(&mut self.monitors[i].clock, offset);
+        if old_offset == offset {
             return;
         }
         if !std::mem::replace(&mut self.has_set_clocks, true) {
@@ -70,15 +70,15 @@ impl World {
         if now == Time::ZERO || !self.processes[i].up || !self.monitors[i].has_wall_clock_timers() {
             return;
         }
-        self.processes[i].jump = Some(Jump { by, is_forward: offset > old });
-        for (timer, at) in self.monitors[i].move_timers(now, old) {
+        self.processes[i].jump = Some(Jump { by: cause, is_forward: offset > old_offset });
+        for (timer, at) in self.monitors[i].move_timers(now, old_offset) {
             let token = self.new_token();
             let arming = &mut self.processes[i].timers[timer as usize];
-            *arming = arming.map(|arming| Arming { token, ..arming });
+            *arming = arming.map(|arming| ArmedTimer { token, ..arming });
             self.queue.push(at, Due::Timer { mon, timer, token });
         }
         if let Some(check) = self.processes[i].timecheck {
-            self.schedule_timecheck(mon, offset.time_of(old.reading(check.at)).max(now), check.rounds_with_skew);
+            self.schedule_timecheck(mon, offset.time_of(old_offset.reading(check.at)).max(now), check.rounds_with_skew);
         }
     }
 
@@ -93,11 +93,11 @@ impl World {
     /// its victory still applies.
     fn schedule_first_timechecks(&mut self) {
         for i in 0..self.monitors.len() {
-            let m = &self.monitors[i];
-            if m.state == State::Leader {
-                let interval = m.options.mon_timecheck_interval.0.max(1);
-                let wait = Span(interval - self.now.since(m.leader_since).0 % interval);
-                self.schedule_timecheck(m.id, self.now + wait, 0);
+            let monitor = &self.monitors[i];
+            if monitor.state == State::Leader {
+                let interval = monitor.options.mon_timecheck_interval.0.max(1);
+                let wait = Span(interval - self.now.since(monitor.leader_since).0 % interval);
+                self.schedule_timecheck(monitor.id, self.now + wait, 0);
             }
         }
     }
@@ -109,43 +109,44 @@ impl World {
     }
 
     pub(super) fn awaits_timecheck(&self, mon: MonId, token: u32) -> bool {
-        self.monitor(mon).state == State::Leader && self.process(mon).timecheck.is_some_and(|it| it.token == token)
+        self.monitor(mon).state == State::Leader
+            && self.process(mon).timecheck.is_some_and(|check| check.token == token)
     }
 
     /// Runs a new leader's first time check immediately.
     pub(super) fn start_timechecks(&mut self, mon: MonId, victory: EventId, trace: &mut Trace) {
         if self.has_set_clocks && self.monitor(mon).state == State::Leader {
-            self.timecheck(mon, 0, Some(victory), trace);
+            self.run_timecheck(mon, 0, Some(victory), trace);
         }
     }
 
-    pub(super) fn timecheck_due(&mut self, mon: MonId, trace: &mut Trace) -> Option<EventId> {
+    pub(super) fn handle_timecheck(&mut self, mon: MonId, trace: &mut Trace) -> Option<EventId> {
         let rounds = self.process(mon).timecheck?.rounds_with_skew;
-        if self.serving == Some(mon) {
-            return Some(self.timecheck(mon, rounds, None, trace));
+        if self.serving_leader == Some(mon) {
+            return Some(self.run_timecheck(mon, rounds, None, trace));
         }
         // A round ends only when the whole quorum has answered.
-        self.schedule_timecheck(mon, self.now + delay(&self.monitor(mon).options, rounds), rounds);
+        self.schedule_timecheck(mon, self.now + timecheck_delay(&self.monitor(mon).options, rounds), rounds);
         None
     }
 
-    fn timecheck(&mut self, mon: MonId, rounds: u32, cause: Option<EventId>, trace: &mut Trace) -> EventId {
+    fn run_timecheck(&mut self, mon: MonId, rounds: u32, cause: Option<EventId>, trace: &mut Trace) -> EventId {
         let leader = self.monitor(mon);
         let options = leader.options;
         let peons = leader.members().iter().filter_map(|rank| self.owner(leader.monmap.addr(rank)?));
-        let measured = peons.map(|mon| Skew { mon, amount: self.clock_offset(mon).distance(leader.clock) });
-        self.skews = measured.filter(|skew| skew.amount > options.mon_clock_drift_allowed).collect();
+        let skews = peons.map(|mon| Skew { mon, amount: self.clock_offset(mon).distance(leader.clock) });
+        self.skews = skews.filter(|skew| skew.amount > options.mon_clock_drift_allowed).collect();
         // After the first clean round, one more follows soon, to confirm that the skew is gone.
         let (steps, rounds) = if self.skews.is_empty() { (rounds.min(1), 0) } else { (rounds + 1, rounds + 1) };
-        self.schedule_timecheck(mon, self.now + delay(&options, steps), rounds);
+        self.schedule_timecheck(mon, self.now + timecheck_delay(&options, steps), rounds);
         let index = self.skews.iter().fold(0, |bits, skew| bits | 1 << skew.mon.0);
-        self.record(Event { cause, index, ..self.draft(EventKind::Timecheck, Some(mon)) }, trace)
+        self.record(Event { cause, index, ..self.draft_event(EventKind::Timecheck, Some(mon)) }, trace)
     }
 }
 
 /// The time until the next check. (`timecheck_reset_event`)
-fn delay(options: &Options, rounds_with_skew: u32) -> Span {
+fn timecheck_delay(options: &Options, rounds_with_skew: u32) -> Span {
     let backoff = Span(options.mon_timecheck_skew_interval.0.saturating_mul(rounds_with_skew.into()));
-    let usual = options.mon_timecheck_interval.max(Span(1));
-    if backoff == Span::ZERO { usual } else { backoff.min(usual) }
+    let interval = options.mon_timecheck_interval.max(Span(1));
+    if backoff == Span::ZERO { interval } else { backoff.min(interval) }
 }

@@ -1,9 +1,9 @@
 //! The state of the cluster and its network, and the event loop that advances it one queue entry at a time.
 
+mod availability;
 mod clocks;
 mod effects;
-mod lead;
-mod look;
+mod query;
 mod record;
 pub(crate) mod start;
 
@@ -13,7 +13,7 @@ pub use record::Stretch;
 use super::invariants::{Broken, Checker};
 use super::network::{Flight, Wire};
 use super::timeout_cause;
-use super::timeout_cause::Losses;
+use super::timeout_cause::RecentLosses;
 use crate::mon::branches::BRANCHES;
 use crate::mon::decision::Step;
 use crate::mon::effect::Outcome;
@@ -21,9 +21,9 @@ use crate::mon::message::Body;
 use crate::mon::monmap::Site;
 use crate::mon::{Branch, Input, Kind, MonId, Monitor, Rank, Span, State, Time, Timer};
 use crate::sim::{Due, Event, EventId, EventKind, Property, Queue, Starts, Trace};
+use availability::{Outages, Startup};
 use clocks::Timecheck;
-use lead::{Outages, Startup};
-use record::short_path;
+use record::compact_path;
 
 #[derive(Clone, Debug, Default)]
 pub struct Process {
@@ -46,24 +46,24 @@ pub struct Process {
     pub seat: bool,
     pub capable: bool,
     /// The queue entries deferred while the process is paused.
-    pub(super) waiting: Vec<(Time, Due)>,
+    pub(super) deferred: Vec<(Time, Due)>,
     /// The source rank of outgoing messages.
     rank: Option<Rank>,
     /// The SIGTERM that is pending while the process is paused.
     pub(super) terminated_by: Option<EventId>,
-    timers: [Option<Arming>; Timer::ALL.len()],
+    timers: [Option<ArmedTimer>; Timer::ALL.len()],
     /// The commit that is queued for the disk.
-    write: Option<Arming>,
+    pending_write: Option<ArmedTimer>,
     /// The next time check, if the monitor is the leader.
     timecheck: Option<Timecheck>,
-    taken: [u64; BRANCHES.len().div_ceil(64)],
+    taken_branches: [u64; BRANCHES.len().div_ceil(64)],
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Arming {
+pub(super) struct ArmedTimer {
     token: u32,
-    pub(super) by: EventId,
-    pub(super) at: Time,
+    pub(super) armed_by: EventId,
+    pub(super) armed_at: Time,
 }
 
 /// The complete simulation state at one instant. A clone serves as a snapshot.
@@ -71,7 +71,7 @@ pub(super) struct Arming {
 pub struct World {
     pub(super) now: Time,
     pub(super) monitors: Vec<Monitor>,
-    owners: Vec<MonId>,
+    addr_owners: Vec<MonId>,
     /// The location name of each `Site`: one entry per monitor, followed by locations added during the run.
     sites: Vec<Option<String>>,
     /// Each monitor's starting rank. Non-members are numbered after the members.
@@ -79,13 +79,13 @@ pub struct World {
     pub(super) processes: Vec<Process>,
     pub(super) wire: Wire,
     pub(super) queue: Queue,
-    pub(super) losses: Losses,
+    pub(super) losses: RecentLosses,
     pub(super) checker: Checker,
-    checked: bool,
+    checks_invariants: bool,
     /// The quorum size that a leader needs if monitors start with different monmaps, and otherwise 0.
-    most: usize,
+    min_quorum_size: usize,
     /// The groups of the latest partition, which may since have been partly healed.
-    pub(super) groups: Vec<Vec<MonId>>,
+    pub(super) partition_groups: Vec<Vec<MonId>>,
     last_event: u32,
     next_token: u32,
     /// The next value to use for a requested commit.
@@ -95,23 +95,23 @@ pub struct World {
     startup: Option<Startup>,
     violations: Vec<(EventId, Property)>,
     /// A reusable buffer for the checker's results.
-    broken: Vec<Broken>,
+    violation_buffer: Vec<Broken>,
     leader: Option<MonId>,
     pub(crate) leaderless: Outages,
-    serving: Option<MonId>,
+    serving_leader: Option<MonId>,
     unwritable: Outages,
     /// The script index of the last action, and the total time with map updates blocked before it.
-    pub(super) last_deed: Option<(u32, Span)>,
+    pub(super) last_action: Option<(u32, Span)>,
     /// The number of matching events for each filter registered with [`Self::count`].
-    counts: Vec<(Stretch, u32)>,
+    event_counts: Vec<(Stretch, u32)>,
     /// Whether any clock has been set. Until then, time checks can find nothing and are not scheduled.
     has_set_clocks: bool,
     /// The result of the latest time check.
     skews: Vec<Skew>,
     outcome: Outcome,
     /// The event whose details are to be captured.
-    watch: Option<EventId>,
-    watched: Option<Box<Watched>>,
+    watched_event: Option<EventId>,
+    capture: Option<Box<Watched>>,
 }
 
 /// A monitor before and after it handled an input, with the steps it took.
@@ -125,13 +125,13 @@ pub struct Watched {
 }
 
 impl World {
-    pub(super) fn site(&mut self, location: &str) -> Site {
-        let known = |site: &Option<String>| site.as_deref() == Some(location);
-        let place = self.sites.iter().position(known).unwrap_or_else(|| {
+    pub(super) fn intern_site(&mut self, location: &str) -> Site {
+        let is_match = |site: &Option<String>| site.as_deref() == Some(location);
+        let index = self.sites.iter().position(is_match).unwrap_or_else(|| {
             self.sites.push(Some(location.to_owned()));
             self.sites.len() - 1
         });
-        Site(u8::try_from(place).unwrap_or(u8::MAX))
+        Site(u8::try_from(index).unwrap_or(u8::MAX))
     }
 
     pub fn location(&self, site: Site) -> Option<&str> {
@@ -140,12 +140,12 @@ impl World {
 
     /// Whether the invariants apply. They do not if monitors start with unrelated monmaps.
     pub(crate) const fn can_be_checked(&self) -> bool {
-        self.most == 0
+        self.min_quorum_size == 0
     }
 
     /// Enables or disables invariant checking, which is cheap and normally enabled.
-    pub const fn set_checked(&mut self, checked: bool) {
-        self.checked = checked;
+    pub const fn set_checked(&mut self, checks_invariants: bool) {
+        self.checks_invariants = checks_invariants;
     }
 
     // The event loop
@@ -157,15 +157,15 @@ impl World {
         self.now = at;
         let event = match due {
             Due::Arrival { slot, .. } => self.wire.take(slot).map(|flight| self.deliver(&flight, trace)),
-            Due::Timer { mon, timer, .. } => Some(self.fire(mon, timer, trace)),
-            Due::Write { mon, .. } => Some(self.write(mon, trace)),
-            Due::Timecheck { mon, .. } => self.timecheck_due(mon, trace),
+            Due::Timer { mon, timer, .. } => Some(self.fire_timer(mon, timer, trace)),
+            Due::Write { mon, .. } => Some(self.complete_write(mon, trace)),
+            Due::Timecheck { mon, .. } => self.handle_timecheck(mon, trace),
             Due::Call { from, to, .. } => {
                 self.wire.connect(at, from, to, &mut self.queue);
                 None
             }
         };
-        self.settle();
+        self.skip_to_runnable();
         event
     }
 
@@ -184,9 +184,9 @@ impl World {
     }
 
     /// Pops entries until the first one is runnable, discarding canceled ones and deferring those of paused processes.
-    pub(super) fn settle(&mut self) {
+    pub(super) fn skip_to_runnable(&mut self) {
         while let Some((at, due)) = self.queue.peek() {
-            let live = match due {
+            let target = match due {
                 Due::Call { from, to, token } => {
                     if self.wire.is_called(from, to, token) {
                         return;
@@ -200,15 +200,15 @@ impl World {
                 }
                 Due::Timecheck { mon, token } => self.awaits_timecheck(mon, token).then_some(mon),
                 Due::Write { mon, token } => {
-                    let queued = self.processes[mon.index()].write;
+                    let queued = self.processes[mon.index()].pending_write;
                     // The monitor may already have completed the write synchronously (MON-WAITWRITE).
-                    let writing = self.monitors[mon.index()].paxos.phase.is_writing();
-                    queued.is_some_and(|write| writing && write.token == token).then_some(mon)
+                    let is_writing = self.monitors[mon.index()].paxos.phase.is_writing();
+                    queued.is_some_and(|write| is_writing && write.token == token).then_some(mon)
                 }
             };
-            match live {
+            match target {
                 Some(mon) if self.processes[mon.index()].paused_by.is_some() => {
-                    self.processes[mon.index()].waiting.push((at, due));
+                    self.processes[mon.index()].deferred.push((at, due));
                 }
                 Some(_) => return,
                 None => {}
@@ -223,42 +223,43 @@ impl World {
             cause: Some(flight.sent_by),
             // After `quorum exit`, the monitor discards election messages. Link them to that command.
             missing: self.processes[flight.to.index()].exited_by.filter(|_| matches!(message.body, Body::Election(_))),
-            ..self.draft_about(&message.body, EventKind::Deliver, flight.to, message.from)
+            ..self.draft_message_event(&message.body, EventKind::Deliver, flight.to, message.from)
         };
         if message.body.kind() == Kind::Victory {
             self.note_leader_clock(flight.to, message.from);
         }
         let event = self.handle(flight.to, Input::Message(message), draft, trace);
-        if self.outcome.path.choices().any(swallows) {
-            self.note_loss(event, flight);
+        if self.outcome.path.choices().any(discards_message) {
+            self.record_discarded(event, flight);
         }
         if matches!(message.body, Body::Election(_))
-            && (self.is_late(flight) || self.outcome.path.choices().any(refuses))
+            && (self.is_late(flight) || self.outcome.path.choices().any(rejects_election_message))
         {
             self.checker.disturbed(event);
         }
         event
     }
 
-    fn fire(&mut self, mon: MonId, timer: Timer, trace: &mut Trace) -> EventId {
+    fn fire_timer(&mut self, mon: MonId, timer: Timer, trace: &mut Trace) -> EventId {
         let armed = self.processes[mon.index()].timers[timer as usize].take();
         let draft = Event {
-            cause: armed.map(|arming| arming.by),
+            cause: armed.map(|arming| arming.armed_by),
             missing: armed.and_then(|arming| timeout_cause::explain(self, mon, timer, arming)),
             timer: Some(timer),
-            ..self.draft(EventKind::Timer, Some(mon))
+            ..self.draft_event(EventKind::Timer, Some(mon))
         };
         let event = self.handle(mon, Input::Timer(timer), draft, trace);
-        let gives_up = !matches!(timer, Timer::Probe | Timer::Ping);
-        if gives_up && self.monitors[mon.index()].state == State::Probing {
+        let is_timeout = !matches!(timer, Timer::Probe | Timer::Ping);
+        if is_timeout && self.monitors[mon.index()].state == State::Probing {
             self.processes[mon.index()].gave_up_by = Some(event);
         }
         event
     }
 
-    fn write(&mut self, mon: MonId, trace: &mut Trace) -> EventId {
-        let queued = self.processes[mon.index()].write.take();
-        let draft = Event { cause: queued.map(|write| write.by), ..self.draft(EventKind::Write, Some(mon)) };
+    fn complete_write(&mut self, mon: MonId, trace: &mut Trace) -> EventId {
+        let queued = self.processes[mon.index()].pending_write.take();
+        let draft =
+            Event { cause: queued.map(|write| write.armed_by), ..self.draft_event(EventKind::Write, Some(mon)) };
         self.handle(mon, Input::Written, draft, trace)
     }
 
@@ -266,56 +267,57 @@ impl World {
     pub(super) fn handle(&mut self, mon: MonId, input: Input<'_>, draft: Event, trace: &mut Trace) -> EventId {
         let i = mon.index();
         let mut outcome = std::mem::take(&mut self.outcome);
-        let watched = self.watch.is_some_and(|event| event.get() == self.last_event + 1);
-        let before = watched.then(|| {
-            let said = if let Input::Message(message) = input { Some(message.body.clone()) } else { None };
-            (self.monitors[i].clone(), said)
+        let is_watched = self.watched_event.is_some_and(|event| event.get() == self.last_event + 1);
+        let before = is_watched.then(|| {
+            let body = if let Input::Message(message) = input { Some(message.body.clone()) } else { None };
+            (self.monitors[i].clone(), body)
         });
         self.monitors[i].handle(self.now, input, &mut outcome);
-        let m = &self.monitors[i];
-        if let Some((before, said)) = before {
+        let monitor = &self.monitors[i];
+        if let Some((before, body)) = before {
             let steps = outcome.path.steps().to_vec();
-            self.watched = Some(Box::new(Watched { before, after: m.clone(), steps, said }));
+            self.capture = Some(Box::new(Watched { before, after: monitor.clone(), steps, said: body }));
         }
-        let path = short_path(outcome.path.choices());
+        let path = compact_path(outcome.path.choices());
         for step in outcome.path.steps() {
-            self.processes[i].taken[step.branch as usize / 64] |= 1 << (step.branch as usize % 64);
+            self.processes[i].taken_branches[step.branch as usize / 64] |= 1 << (step.branch as usize % 64);
         }
-        let active = m.paxos.phase == crate::mon::paxos::Phase::Active;
-        let after = Event { state: m.state, epoch: m.elector.epoch(), active, path, ..draft };
-        let event = self.record(after, trace);
-        let after = Event { id: event, ..after };
-        let mut broken = std::mem::take(&mut self.broken);
-        if self.checked {
-            self.checker.observe(&self.monitors[i], &after, &outcome, &mut broken);
+        let active = monitor.paxos.phase == crate::mon::paxos::Phase::Active;
+        let record = Event { state: monitor.state, epoch: monitor.elector.epoch(), active, path, ..draft };
+        let event = self.record(record, trace);
+        let record = Event { id: event, ..record };
+        let mut violations = std::mem::take(&mut self.violation_buffer);
+        if self.checks_invariants {
+            self.checker.observe(&self.monitors[i], &record, &outcome, &mut violations);
         }
-        self.record_changes(event, &after, trace);
+        self.record_changes(event, &record, trace);
         for effect in outcome.effects.drain(..) {
-            self.carry_out(mon, effect, event, trace);
+            self.apply_effect(mon, effect, event, trace);
         }
-        for found in broken.drain(..) {
-            self.record_violation(mon, found, event, trace);
+        for violation in violations.drain(..) {
+            self.record_violation(mon, violation, event, trace);
         }
-        self.broken = broken;
+        self.violation_buffer = violations;
         self.outcome = outcome;
-        if after.state != after.state_before || after.epoch != after.epoch_before {
-            self.find_leader();
+        if record.state != record.state_before || record.epoch != record.epoch_before {
+            self.update_leader();
         }
         event
     }
 }
 
 /// Returns whether the branch discards a message without replying, which the sender experiences as a loss.
-const fn swallows(branch: Branch) -> bool {
+const fn discards_message(branch: Branch) -> bool {
     matches!(branch, Branch::Gate2 | Branch::Gate3 | Branch::Dispatch1)
 }
 
 /// Returns whether the branch keeps an election message from the elector, or keeps its vote from counting.
-const fn refuses(branch: Branch) -> bool {
+const fn rejects_election_message(branch: Branch) -> bool {
     use Branch as B;
-    let unread = matches!(branch, B::Gate2 | B::Gate3 | B::Dispatch1 | B::Dispatch2 | B::Dispatch3 | B::Dispatch5);
-    let other_map = matches!(branch, B::Dispatch6 | B::Dispatch7 | B::B2Strategy);
-    let unfit =
+    let is_discarded =
+        matches!(branch, B::Gate2 | B::Gate3 | B::Dispatch1 | B::Dispatch2 | B::Dispatch3 | B::Dispatch5);
+    let is_monmap_mismatch = matches!(branch, B::Dispatch6 | B::Dispatch7 | B::B2Strategy);
+    let is_incompatible =
         matches!(branch, B::Propose2 | B::Propose3 | B::Hack4 | B::Hack5 | B::B3Con | B::B3Mon | B::B5Con | B::B5Mon);
-    unread || other_map || unfit
+    is_discarded || is_monmap_mismatch || is_incompatible
 }

@@ -7,7 +7,7 @@ use crate::sim::trace::PATH_MAX;
 use crate::sim::{Event, EventId, EventKind, Property, Trace, World};
 
 /// The maximum number of violations to keep. Further ones are usually repeats.
-const VIOLATIONS_MAX: usize = 1_000;
+const MAX_VIOLATIONS: usize = 1_000;
 
 /// A filter for events of one kind in an inclusive time range. The world counts matches, because the trace of a long
 /// run evicts old events.
@@ -26,32 +26,32 @@ impl Stretch {
 }
 
 impl World {
-    pub fn count(&mut self, of: Stretch) {
-        self.counts.push((of, 0));
+    pub fn count(&mut self, filter: Stretch) {
+        self.event_counts.push((filter, 0));
     }
 
-    pub fn counted(&self, of: Stretch) -> Option<u32> {
-        self.counts.iter().find(|(known, _)| *known == of).map(|(_, so_far)| *so_far)
+    pub fn counted(&self, filter: Stretch) -> Option<u32> {
+        self.event_counts.iter().find(|(other, _)| *other == filter).map(|(_, count)| *count)
     }
 
-    pub(super) fn record_violation(&mut self, mon: MonId, found: Broken, cause: EventId, trace: &mut Trace) {
-        let property = found.property;
-        if property == Property::OneVictory && !self.is_calm(mon) {
+    pub(super) fn record_violation(&mut self, mon: MonId, violation: Broken, cause: EventId, trace: &mut Trace) {
+        let property = violation.property;
+        if property == Property::OneVictory && !self.is_fault_free(mon) {
             return;
         }
         let draft = Event {
             cause: Some(cause),
-            missing: found.against,
+            missing: violation.against,
             index: property as u32,
-            ..self.draft(EventKind::Violation, Some(mon))
+            ..self.draft_event(EventKind::Violation, Some(mon))
         };
-        let violation = self.record(draft, trace);
-        if self.violations.len() < VIOLATIONS_MAX {
-            self.violations.push((violation, property));
+        let event = self.record(draft, trace);
+        if self.violations.len() < MAX_VIOLATIONS {
+            self.violations.push((event, property));
         }
     }
 
-    pub(super) fn record_changes(&mut self, cause: EventId, after: &Event, trace: &mut Trace) {
+    pub(super) fn record_changes(&mut self, cause: EventId, event: &Event, trace: &mut Trace) {
         let change = |kind| Event {
             cause: Some(cause),
             missing: None,
@@ -61,20 +61,20 @@ impl World {
             timer: None,
             path: [None; PATH_MAX],
             kind,
-            ..*after
+            ..*event
         };
-        if after.epoch != after.epoch_before {
+        if event.epoch != event.epoch_before {
             self.record(change(EventKind::Epoch), trace);
         }
-        if after.state != after.state_before {
+        if event.state != event.state_before {
             self.record(change(EventKind::State), trace);
         }
     }
 
     /// Returns an unrecorded event, filled in with the monitor's current state.
-    pub(in crate::sim) fn draft(&self, kind: EventKind, mon: Option<MonId>) -> Event {
-        let m = mon.map(|mon| &self.monitors[mon.index()]);
-        let (state, epoch) = m.map_or((State::Down, 0), |m| (m.state, m.elector.epoch()));
+    pub(in crate::sim) fn draft_event(&self, kind: EventKind, mon: Option<MonId>) -> Event {
+        let monitor = mon.map(|mon| &self.monitors[mon.index()]);
+        let (state, epoch) = monitor.map_or((State::Down, 0), |monitor| (monitor.state, monitor.elector.epoch()));
         Event {
             id: EventId(std::num::NonZeroU32::MIN),
             cause: None,
@@ -99,12 +99,12 @@ impl World {
     }
 
     /// Returns an unrecorded event for a message between `mon` and `peer`.
-    pub(super) fn draft_about(&self, body: &Body, kind: EventKind, mon: MonId, peer: MonId) -> Event {
+    pub(super) fn draft_message_event(&self, body: &Body, kind: EventKind, mon: MonId, peer: MonId) -> Event {
         Event {
             peer: Some(peer),
             message: Some(body.kind()),
             message_epoch: body.epoch().unwrap_or(0),
-            ..self.draft(kind, Some(mon))
+            ..self.draft_event(kind, Some(mon))
         }
     }
 
@@ -114,8 +114,8 @@ impl World {
         let id = EventId(std::num::NonZeroU32::new(self.last_event).unwrap_or(std::num::NonZeroU32::MAX));
         let event = Event { id, ..draft };
         self.hash = event.fold(self.hash);
-        for (of, so_far) in &mut self.counts {
-            *so_far += u32::from(of.has(&event));
+        for (filter, count) in &mut self.event_counts {
+            *count += u32::from(filter.has(&event));
         }
         trace.record(event);
         id
@@ -123,7 +123,7 @@ impl World {
 }
 
 /// Converts a path to the form stored in events, omitting repeated branches, such as those of queued requests.
-pub(super) fn short_path(choices: impl Iterator<Item = Branch>) -> [Option<Branch>; PATH_MAX] {
+pub(super) fn compact_path(choices: impl Iterator<Item = Branch>) -> [Option<Branch>; PATH_MAX] {
     let mut path = [None; PATH_MAX];
     let mut length = 0;
     for branch in choices {

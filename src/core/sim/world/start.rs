@@ -15,7 +15,7 @@ use crate::sim::network::Wire;
 use crate::sim::{Cluster, MonSpec, World};
 
 /// The election epoch on the disks of an existing cluster, unless the scenario says otherwise.
-const STORED_EPOCH: u32 = 2;
+const DEFAULT_ELECTION_EPOCH: u32 = 2;
 
 /// The simulated cluster's fsid. Other clusters get higher values.
 pub(super) const FSID: u32 = 1;
@@ -46,13 +46,15 @@ impl World {
 
     fn from_cluster(cluster: &Cluster) -> Self {
         let n = cluster.monitors.len();
-        let disks = Disks::of(cluster);
-        let monitors: Vec<Monitor> = (0..n).map(|i| disks.monitor(MonId(i as u8))).collect();
-        let version = |m: &Monitor| m.store.paxos.last_committed;
+        let builder = MonitorBuilder::new(cluster);
+        let monitors: Vec<Monitor> = (0..n).map(|i| builder.monitor(MonId(i as u8))).collect();
+        let version = |monitor: &Monitor| monitor.store.paxos.last_committed;
         // A version counts as committed if a majority of the members has it.
-        let seats = disks.first_map.members.len();
-        let is_common = |least: &u64| monitors.iter().filter(|m| version(m) >= *least).count() > seats / 2;
-        let newest = monitors.iter().map(version).filter(is_common);
+        let member_count = builder.initial_map.members.len();
+        let is_on_majority = |min_version: &u64| {
+            monitors.iter().filter(|monitor| version(monitor) >= *min_version).count() > member_count / 2
+        };
+        let committed_versions = monitors.iter().map(version).filter(is_on_majority);
         let mut starting_ranks = vec![Rank(0); n];
         for (rank, mon) in cluster.by_rank().into_iter().enumerate() {
             starting_ranks[mon.index()] = Rank(rank as u8);
@@ -63,19 +65,19 @@ impl World {
             capable: spec.capable,
             ..Process::default()
         };
-        let mut checker = Checker::new(&cluster.by_addr, newest.max().unwrap_or(0));
+        let mut checker = Checker::new(&cluster.by_addr, committed_versions.max().unwrap_or(0));
         if cluster.network.session.may_lose() {
             checker.distrust_sessions();
         }
-        let apart = cluster.monitors.iter().any(MonSpec::is_apart);
+        let has_divergent_maps = cluster.monitors.iter().any(MonSpec::is_apart);
         Self {
             processes: cluster.monitors.iter().map(process).collect(),
             wire: Wire::new(n, &cluster.network, cluster.seed),
             checker,
             // The invariants assume that all monitors start with the same monmap.
-            checked: !apart,
-            most: if apart { seats / 2 + 1 } else { 0 },
-            owners: cluster.by_addr.clone(),
+            checks_invariants: !has_divergent_maps,
+            min_quorum_size: if has_divergent_maps { member_count / 2 + 1 } else { 0 },
+            addr_owners: cluster.by_addr.clone(),
             sites: cluster.monitors.iter().map(|spec| spec.location.clone()).collect(),
             starting_ranks,
             monitors,
@@ -85,20 +87,20 @@ impl World {
     }
 }
 
-struct Disks<'a> {
+struct MonitorBuilder<'a> {
     cluster: &'a Cluster,
-    seats: Vec<MonId>,
-    first_map: Arc<MonMap>,
+    members: Vec<MonId>,
+    initial_map: Arc<MonMap>,
     /// The default monmap of monitors that have never joined.
     seed_map: Arc<MonMap>,
 }
 
-impl<'a> Disks<'a> {
-    fn of(cluster: &'a Cluster) -> Self {
-        let has_seat = |id: &MonId| cluster.monitors[id.index()].seat;
-        let seats: Vec<MonId> = cluster.by_addr.iter().copied().filter(has_seat).collect();
-        let map = |epoch| Arc::new(map_of(cluster, &seats, epoch));
-        Self { first_map: map(cluster.monmap_epoch), seed_map: map(0), seats, cluster }
+impl<'a> MonitorBuilder<'a> {
+    fn new(cluster: &'a Cluster) -> Self {
+        let is_member = |id: &MonId| cluster.monitors[id.index()].seat;
+        let members: Vec<MonId> = cluster.by_addr.iter().copied().filter(is_member).collect();
+        let map = |epoch| Arc::new(build_monmap(cluster, &members, epoch));
+        Self { initial_map: map(cluster.monmap_epoch), seed_map: map(0), members, cluster }
     }
 
     fn monitor(&self, id: MonId) -> Monitor {
@@ -113,7 +115,7 @@ impl<'a> Disks<'a> {
         };
         let monitor = Monitor::new(
             id,
-            self.listens_at(id),
+            self.listen_addr(id),
             (supported, required),
             (edition, self.cluster.options),
             self.store(id, spec),
@@ -123,23 +125,23 @@ impl<'a> Disks<'a> {
 
     /// Builds a monitor's initial store. If the monitor never joined, the store has only a seed monmap.
     fn store(&self, id: MonId, spec: &MonSpec) -> Store {
-        let own = self.own_map(id, spec);
-        let usual = match &own {
+        let own_map = self.own_map(id, spec);
+        let joined_by_default = match &own_map {
             Some(map) => map.epoch > 0 && map.has_name(Name(id.0)),
             None => !self.cluster.is_new() && spec.seat,
         };
-        let joined = spec.joined.unwrap_or(usual);
-        let (epoch, version) = if joined { (STORED_EPOCH, 1) } else { (0, 0) };
-        let committed = own.clone().filter(|_| spec.is_apart());
-        let monmap = own.unwrap_or_else(|| Arc::clone(if joined { &self.first_map } else { &self.seed_map }));
+        let joined = spec.joined.unwrap_or(joined_by_default);
+        let (epoch, version) = if joined { (DEFAULT_ELECTION_EPOCH, 1) } else { (0, 0) };
+        let committed_map = own_map.clone().filter(|_| spec.is_apart());
+        let monmap = own_map.unwrap_or_else(|| Arc::clone(if joined { &self.initial_map } else { &self.seed_map }));
         // A monitor that missed a monmap change also missed a Paxos version.
-        let missed = monmap.fsid == FSID && (1..self.first_map.epoch).contains(&monmap.epoch);
+        let is_outdated = monmap.fsid == FSID && (1..self.initial_map.epoch).contains(&monmap.epoch);
         Store {
             election_epoch: spec.epoch.unwrap_or(epoch),
             joined,
-            paxos: self.versions(
-                spec.last_committed.unwrap_or(if missed { 0 } else { version }),
-                committed.as_ref().unwrap_or(&self.first_map),
+            paxos: self.paxos_store(
+                spec.last_committed.unwrap_or(if is_outdated { 0 } else { version }),
+                committed_map.as_ref().unwrap_or(&self.initial_map),
             ),
             monmap,
             ..Store::default()
@@ -150,24 +152,24 @@ impl<'a> Disks<'a> {
     fn own_map(&self, id: MonId, spec: &MonSpec) -> Option<Arc<MonMap>> {
         let (members, epoch) = match &spec.own_map[..] {
             [] if !spec.is_apart() => return None,
-            [] => (&self.seats[..], self.cluster.monmap_epoch),
-            own => (own, 0),
+            [] => (&self.members[..], self.cluster.monmap_epoch),
+            own_map => (own_map, 0),
         };
-        let mut map = map_of(self.cluster, members, spec.monmap_epoch.unwrap_or(epoch));
+        let mut map = build_monmap(self.cluster, members, spec.monmap_epoch.unwrap_or(epoch));
         if spec.fsid.is_some() {
-            let first = self.cluster.monitors.iter().position(|other| other.fsid == spec.fsid);
-            map.fsid += 1 + first.unwrap_or_default() as u32;
+            let first_index = self.cluster.monitors.iter().position(|other| other.fsid == spec.fsid);
+            map.fsid += 1 + first_index.unwrap_or_default() as u32;
         }
-        for seat in &mut map.members {
-            if seat.name == Name(id.0) {
-                seat.addr = self.listens_at(id);
+        for member in &mut map.members {
+            if member.name == Name(id.0) {
+                member.addr = self.listen_addr(id);
             }
         }
         Some(Arc::new(map))
     }
 
     /// Returns the address that a monitor listens on. `public_addr` overrides are numbered after all regular addresses.
-    fn listens_at(&self, id: MonId) -> Addr {
+    fn listen_addr(&self, id: MonId) -> Addr {
         match self.cluster.monitors[id.index()].public_addr {
             Some(_) => Addr(MONITORS_MAX as u8 + id.0),
             None => addr_of(self.cluster, id),
@@ -175,22 +177,22 @@ impl<'a> Disks<'a> {
     }
 
     /// Builds a Paxos store with `map` as version 1, and with old versions trimmed as a leader would trim them.
-    fn versions(&self, last: u64, map: &Arc<MonMap>) -> PaxosStore {
-        if last == 0 {
+    fn paxos_store(&self, last_committed: u64, map: &Arc<MonMap>) -> PaxosStore {
+        if last_committed == 0 {
             return PaxosStore::default();
         }
         PaxosStore {
-            first_committed: first_kept(last, &self.cluster.options),
-            last_committed: last,
+            first_committed: first_committed(last_committed, &self.cluster.options),
+            last_committed,
             maps: if self.cluster.is_new() { Vec::new() } else { vec![(1, Arc::clone(map))] },
             ..PaxosStore::default()
         }
     }
 }
 
-fn first_kept(last: u64, options: &Options) -> u64 {
-    if last.saturating_sub(1) > options.paxos_min.saturating_add(options.paxos_trim_min) {
-        (last - options.paxos_min).max(1)
+fn first_committed(last_committed: u64, options: &Options) -> u64 {
+    if last_committed.saturating_sub(1) > options.paxos_min.saturating_add(options.paxos_trim_min) {
+        (last_committed - options.paxos_min).max(1)
     } else {
         1
     }
@@ -202,12 +204,12 @@ fn addr_of(cluster: &Cluster, id: MonId) -> Addr {
 
 /// Returns a monitor's site, which is the index of the first monitor with the same location.
 fn site_of(cluster: &Cluster, id: MonId) -> Option<Site> {
-    let mine = cluster.monitors.get(id.index())?.location.as_deref()?;
-    let first = cluster.monitors.iter().position(|spec| spec.location.as_deref() == Some(mine))?;
-    cluster.edition.has_rules().then_some(Site(first as u8))
+    let location = cluster.monitors.get(id.index())?.location.as_deref()?;
+    let first_index = cluster.monitors.iter().position(|spec| spec.location.as_deref() == Some(location))?;
+    cluster.edition.has_rules().then_some(Site(first_index as u8))
 }
 
-fn map_of(cluster: &Cluster, members: &[MonId], epoch: u32) -> MonMap {
+fn build_monmap(cluster: &Cluster, members: &[MonId], epoch: u32) -> MonMap {
     let member = |id: &MonId| Member { site: site_of(cluster, *id), ..Member::new(Name(id.0), addr_of(cluster, *id)) };
     let mut map = MonMap { epoch, fsid: FSID, members: members.iter().map(member).collect(), rules: cluster.rules };
     map.sort(cluster.edition);

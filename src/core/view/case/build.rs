@@ -1,6 +1,6 @@
 //! Turns files into a case, a scenario or a refusal.
 
-use super::private::Private;
+use super::private::PrivateData;
 use super::report::{CaseReport, Context};
 use super::simulations::{self, Simulation, cluster_key};
 use super::{Block, Case, Guide, Outcome, Variant};
@@ -69,7 +69,7 @@ impl Session {
             return Outcome::Scenario { text: opened.scenario.to_text(), remarks };
         }
         let adds_evidence = input.evidence.observations.iter().any(|it| it.source.file >= first_new_file);
-        let problems = refusal(&input, first_new_file, lang);
+        let problems = describe_problems(&input, first_new_file, lang);
         let has_new_files = input.evidence.files.len() > first_new_file;
         if is_empty || first_new_file > 0 && !adds_evidence && (!problems.is_empty() || !has_new_files) {
             warnings.extend(problems);
@@ -78,25 +78,27 @@ impl Session {
             }
             return Outcome::Refused(warnings);
         }
-        let mut case = case(input, warnings, lang, guide);
+        let mut case = build_case(input, warnings, lang, guide);
         case.named.private.masked_files = masked_files;
         Outcome::Case(Box::new(case))
     }
 }
 
 /// Describes the problems with the files from index `first_file` on.
-fn refusal(input: &Reading, first: usize, lang: Lang) -> Vec<String> {
-    let files = &input.evidence.files[first..];
+fn describe_problems(input: &Reading, first_file: usize, lang: Lang) -> Vec<String> {
+    let files = &input.evidence.files[first_file..];
     // Files from two clusters are refused together, whichever of them is new.
     let is_new = |(file, _): &&(String, crate::DocError)| input.evidence.is_empty() || files.contains(file);
     let problems: Vec<_> = input.problems.iter().filter(is_new).cloned().collect();
     match files {
-        [only] if problems.iter().all(|(file, _)| file == only) => problems.iter().map(|it| it.1.text(lang)).collect(),
+        [only_file] if problems.iter().all(|(file, _)| file == only_file) => {
+            problems.iter().map(|it| it.1.text(lang)).collect()
+        }
         _ => file_warnings(&problems, lang),
     }
 }
 
-fn case(mut input: Reading, warnings: Vec<String>, lang: Lang, guide: impl Fn(Phrase) -> Vec<Block>) -> Case {
+fn build_case(mut input: Reading, warnings: Vec<String>, lang: Lang, guide: impl Fn(Phrase) -> Vec<Block>) -> Case {
     let diagnose = |input: &Reading| full_reports(input, &Options::new(&input.evidence, lang), Method::ALL);
     let reports = diagnose(&input);
     let report = &reports[0];
@@ -111,11 +113,11 @@ fn case(mut input: Reading, warnings: Vec<String>, lang: Lang, guide: impl Fn(Ph
     // An imported scenario could represent only one side of conflicting evidence.
     let imported = input.cluster.as_ref().ok().map(|opened| &opened.scenario).filter(|_| !report.quorum.has_conflict);
     let imported = imported.filter(|it| it.origin != Origin::Written && (has_status || run.is_empty()));
-    let parts = Parts {
+    let parts = CaseParts {
         evidence: input.evidence.clone(),
-        timeline: has_timeline.then(|| Recording::of_run(run, lang)),
+        timeline: has_timeline.then(|| Recording::from_run(run, lang)),
         imported: imported.cloned(),
-        like_logs: has_timeline.then(|| like_logs(run, lang)),
+        log_scenario: has_timeline.then(|| scenario_from_logs(run, lang)),
         is_anonymous: false,
     };
     let mut anonymous = parts.anonymized(evidence, &mut real_names).into_variant(run, &anonymous_reports, lang);
@@ -134,19 +136,19 @@ fn case(mut input: Reading, warnings: Vec<String>, lang: Lang, guide: impl Fn(Ph
 }
 
 /// The parts of a case that contain real names and can be anonymized.
-struct Parts {
+struct CaseParts {
     evidence: Evidence,
     timeline: Option<Recording>,
     imported: Option<Scenario>,
-    like_logs: Option<Scenario>,
+    log_scenario: Option<Scenario>,
     is_anonymous: bool,
 }
 
-impl Parts {
+impl CaseParts {
     /// Returns an anonymized copy, given the already anonymized `evidence`. Appends monitors that are missing from
     /// `names`, the list of real names.
     fn anonymized(&self, evidence: Evidence, names: &mut Vec<String>) -> Self {
-        let scenarios = self.imported.iter().chain(&self.like_logs);
+        let scenarios = self.imported.iter().chain(&self.log_scenario);
         let simulated = scenarios.flat_map(|scenario| &scenario.monitors).map(|monitor| &monitor.name);
         for name in self.timeline.iter().flat_map(|timeline| timeline.names()).chain(simulated) {
             // Logs identify some monitors only by rank.
@@ -158,44 +160,48 @@ impl Parts {
             let index = names.iter().position(|known| known == name);
             index.map_or(name.to_owned(), |index| placeholder_name(index, names))
         };
-        let neutral = |scenario: &Scenario| {
-            let mut neutral = scenario.without_names();
-            neutral.monitors.iter_mut().zip(&scenario.monitors).for_each(|(to, from)| to.name = rename(&from.name));
-            neutral
+        let anonymize = |scenario: &Scenario| {
+            let mut anonymized = scenario.without_names();
+            anonymized.monitors.iter_mut().zip(&scenario.monitors).for_each(|(to, from)| to.name = rename(&from.name));
+            anonymized
         };
         let mut timeline = self.timeline.clone();
         timeline.iter_mut().for_each(|timeline| timeline.anonymize(rename));
-        let [imported, like_logs] = [&self.imported, &self.like_logs].map(|scenario| scenario.as_ref().map(neutral));
-        Self { evidence, timeline, imported, like_logs, is_anonymous: true }
+        let [imported, log_scenario] =
+            [&self.imported, &self.log_scenario].map(|scenario| scenario.as_ref().map(anonymize));
+        Self { evidence, timeline, imported, log_scenario, is_anonymous: true }
     }
 
     /// Builds a variant from `reports`, which differ only in their next steps.
     fn into_variant(self, run: &Run, reports: &[Report; Method::ALL.len()], lang: Lang) -> Variant {
-        let complete = &reports[0];
-        let Self { evidence, timeline, imported, like_logs, is_anonymous } = self;
+        let first_report = &reports[0];
+        let Self { evidence, timeline, imported, log_scenario, is_anonymous } = self;
         let context = Context { run, recording: timeline.as_ref(), has_status: evidence.has_status() };
         let mut options = Options::new(&evidence, lang);
         let reports = reports.each_ref().map(|report| {
             options.install.method = report.install;
             CaseReport::new(report, &context, &options)
         });
-        let recording = Recording::of_case(timeline, complete, &evidence, lang);
-        let of_status = imported.iter().flat_map(|scenario| simulations::of_status(scenario, complete, lang));
+        let recording = Recording::from_case(timeline, first_report, &evidence, lang);
+        let status_simulations =
+            imported.iter().flat_map(|scenario| simulations::from_status(scenario, first_report, lang));
         Variant {
             summary: summary(&evidence.files, run, lang),
             warnings: Vec::new(),
             reports,
             recording,
-            scenario: imported.as_ref().or(like_logs.as_ref()).map(Scenario::to_text),
-            keys: imported.iter().chain(&like_logs).map(cluster_key).collect(),
-            simulations: of_status.chain(like_logs.iter().map(|it| Simulation::of_logs(it, lang))).collect(),
+            scenario: imported.as_ref().or(log_scenario.as_ref()).map(Scenario::to_text),
+            keys: imported.iter().chain(&log_scenario).map(cluster_key).collect(),
+            simulations: status_simulations
+                .chain(log_scenario.iter().map(|it| Simulation::from_logs(it, lang)))
+                .collect(),
             assumptions: imported.iter().filter(|_| !is_anonymous).flat_map(|it| assumptions(it, lang)).collect(),
-            private: Private { namespace: options.install.namespace, ..Private::default() },
+            private: PrivateData { namespace: options.install.namespace, ..PrivateData::default() },
         }
     }
 }
 
-fn like_logs(run: &Run, lang: Lang) -> Scenario {
+fn scenario_from_logs(run: &Run, lang: Lang) -> Scenario {
     let mut scenario = like_this(run).unwrap_or_else(|| Scenario::of(run.members().len().clamp(1, MONITORS_MAX)));
     scenario.title = Phrase::LogsLikeThis.with("mons", scenario.monitors.len() as u64).text(lang);
     scenario
@@ -224,8 +230,9 @@ fn assumptions(scenario: &Scenario, lang: Lang) -> Vec<String> {
         && let Some((_, simulated)) = as_printed(&mut scenario.clone())
         && observed != simulated
     {
-        let [led, leads] = [observed, simulated].map(|mon| format!("mon.{}", scenario.monitors[mon.index()].name));
-        remarks.push(Phrase::GivenLed.with("led", led).with("leads", leads));
+        let [observed_name, simulated_name] =
+            [observed, simulated].map(|mon| format!("mon.{}", scenario.monitors[mon.index()].name));
+        remarks.push(Phrase::GivenLed.with("led", observed_name).with("leads", simulated_name));
     }
     remarks.iter().map(|remark| remark.text(lang)).collect()
 }

@@ -59,7 +59,7 @@ pub struct Variant {
     pub simulations: Vec<Simulation>,
     /// The assumptions that the simulations make.
     pub assumptions: Vec<String>,
-    private: private::Private,
+    private: private::PrivateData,
 }
 
 impl Variant {

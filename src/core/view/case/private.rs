@@ -6,7 +6,7 @@ use super::{Case, Variant};
 use crate::input::masked_copy::Files;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(super) struct Private {
+pub(super) struct PrivateData {
     /// The input files with secret keys masked. Like `real_names`, this is unset in the anonymized variant.
     pub masked_files: Option<Files>,
     pub real_names: String,

@@ -71,7 +71,7 @@ impl CaseReport {
     pub(super) fn new(report: &Report, context: &Context<'_>, options: &Options) -> Self {
         let lang = options.lang;
         let predictions = report.predictions.iter().filter(|_| !report.is_trouble_elsewhere());
-        let mut this = Self {
+        let mut case_report = Self {
             verdict: report.quorum.headline.clone(),
             detail: [&report.quorum.detail, &report.checks].into_iter().flatten().cloned().reduce(|a, b| a + " " + &b),
             has_no_fault: report.has_no_fault(),
@@ -85,16 +85,18 @@ impl CaseReport {
             ..Self::default()
         };
         if let Some(list) = report.event_list(lang) {
-            let date = context.run.from.map(|from| dates(from, context.run.to, lang));
-            let dated = |phrase: Phrase| Some(phrase.with("date", date.as_ref()?).with("elections", list.elections));
-            let cause = this.findings.first().map_or("", |finding| &finding.title);
-            let headline = dated(Phrase::CaseHeadline).filter(|_| !context.has_status);
-            this.headline = headline.map(|it| it.with("cause", cause).text(lang).trim_end().to_owned());
-            this.elections = Some(dated(Strings::EventsDated).map_or(list.elections.to_owned(), |it| it.text(lang)));
-            this.events = list.events.iter().map(|event| context.event(event, options)).collect();
-            this.notes.extend(list.omitted);
+            let date = context.run.from.map(|from| format_date_range(from, context.run.to, lang));
+            let with_date =
+                |phrase: Phrase| Some(phrase.with("date", date.as_ref()?).with("elections", list.elections));
+            let cause = case_report.findings.first().map_or("", |finding| &finding.title);
+            let headline = with_date(Phrase::CaseHeadline).filter(|_| !context.has_status);
+            case_report.headline = headline.map(|it| it.with("cause", cause).text(lang).trim_end().to_owned());
+            case_report.elections =
+                Some(with_date(Strings::EventsDated).map_or(list.elections.to_owned(), |it| it.text(lang)));
+            case_report.events = list.events.iter().map(|event| context.event(event, options)).collect();
+            case_report.notes.extend(list.omitted);
         }
-        this
+        case_report
     }
 }
 
@@ -110,7 +112,7 @@ pub fn evidence_label(entry: &Entry, lang: Lang) -> String {
 }
 
 /// Formats a date range as `2026-11-23` or `2026-11-23 to 2026-11-25`.
-fn dates(from: logs::Instant, to: Option<logs::Instant>, lang: Lang) -> String {
+fn format_date_range(from: logs::Instant, to: Option<logs::Instant>, lang: Lang) -> String {
     let [from, to] = [from, to.unwrap_or(from)].map(logs::Instant::date);
     if from == to { from } else { Phrase::LogsTo.with("from", from).with("to", to).text(lang) }
 }

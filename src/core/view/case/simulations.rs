@@ -8,7 +8,7 @@ use crate::experiment::{NO_LEADER_AT, as_printed};
 use crate::mon::MonId;
 use crate::scenario::{Origin, Scenario, Starts};
 use crate::text::{Lang, Phrase};
-use crate::view::diagnosis::{Runs, Show};
+use crate::view::diagnosis::{Show, SuggestedRuns};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Simulation {
@@ -35,7 +35,7 @@ pub enum SimulationKind {
 }
 
 impl Simulation {
-    pub(super) fn of_logs(scenario: &Scenario, lang: Lang) -> Self {
+    pub(super) fn from_logs(scenario: &Scenario, lang: Lang) -> Self {
         let (label, result) = (lang.owned(Phrase::CaseLikeLogs), Some(lang.owned(Phrase::CaseLikeLogsResult)));
         let at_ms = opening_time(scenario).0 / 1_000;
         Self { kind: SimulationKind::Logs, label, result, scenario: scenario.to_text(), at_ms }
@@ -48,25 +48,25 @@ impl Simulation {
 
 /// Returns the simulations for status output, in this order: fixes, monitors that are out of quorum, the loss of each
 /// member, and the unchanged cluster.
-pub(super) fn of_status(scenario: &Scenario, report: &Report, lang: Lang) -> Vec<Simulation> {
-    let Some(found) = Runs::new(scenario, report, lang) else { return Vec::new() };
-    let fixes = found.cures.into_iter().map(|cure| Simulation::new(SimulationKind::Fix, cure.show, Some(cure.text)));
+pub(super) fn from_status(scenario: &Scenario, report: &Report, lang: Lang) -> Vec<Simulation> {
+    let Some(runs) = SuggestedRuns::new(scenario, report, lang) else { return Vec::new() };
+    let fixes = runs.fixes.into_iter().map(|fix| Simulation::new(SimulationKind::Fix, fix.show, Some(fix.text)));
     let mut simulations: Vec<Simulation> = fixes.collect();
-    for outside in found.outside {
-        let Some(show) = outside.show.filter(|show| simulations.iter().all(|known| known.label != show.label)) else {
+    for absent in runs.outside {
+        let Some(show) = absent.show.filter(|show| simulations.iter().all(|known| known.label != show.label)) else {
             continue;
         };
         // The simulator has no disks or keys, so a start always succeeds.
-        let is_started = scenario.monitors.iter().any(|it| it.name == outside.mon && it.starts == Starts::Down);
+        let is_started = scenario.monitors.iter().any(|it| it.name == absent.mon && it.starts == Starts::Down);
         let result = is_started.then(|| lang.owned(Phrase::CaseAssumesFixed));
         simulations.push(Simulation::new(SimulationKind::Monitor, show, result));
     }
-    let losses = found.losses.into_iter();
+    let losses = runs.losses.into_iter();
     simulations.extend(losses.map(|loss| Simulation::new(SimulationKind::Monitor, loss.show, Some(loss.text))));
-    let mut printed = scenario.clone();
-    let at = as_printed(&mut printed).map_or(NO_LEADER_AT, |(at, _)| at);
+    let mut observed = scenario.clone();
+    let at = as_printed(&mut observed).map_or(NO_LEADER_AT, |(at, _)| at);
     let show =
-        Show { label: lang.owned(Phrase::CaseCluster), scenario: printed.to_text(), at_ms: at.0.div_ceil(1_000) };
+        Show { label: lang.owned(Phrase::CaseCluster), scenario: observed.to_text(), at_ms: at.0.div_ceil(1_000) };
     simulations.push(Simulation::new(SimulationKind::Cluster, show, Some(lang.owned(Phrase::CaseClusterResult))));
     simulations
 }
@@ -74,11 +74,11 @@ pub(super) fn of_status(scenario: &Scenario, report: &Report, lang: Lang) -> Vec
 /// Returns a key that identifies the cluster that a scenario simulates, regardless of its actions.
 pub fn cluster_key(scenario: &Scenario) -> String {
     let name = |mon: &MonId| scenario.monitors.get(mon.index()).map_or("", |monitor| &monitor.name);
-    let mut words: Vec<&str> = match &scenario.origin {
+    let mut parts: Vec<&str> = match &scenario.origin {
         Origin::Ceph { command, down, .. } => [*command].into_iter().chain(down.iter().map(name)).collect(),
         Origin::Written => vec![&scenario.title],
     };
-    words.extend(scenario.fsid.as_deref());
-    words.extend(scenario.monitors.iter().flat_map(|monitor| [monitor.name.as_str(), &monitor.addr]));
-    words.join(" ")
+    parts.extend(scenario.fsid.as_deref());
+    parts.extend(scenario.monitors.iter().flat_map(|monitor| [monitor.name.as_str(), &monitor.addr]));
+    parts.join(" ")
 }

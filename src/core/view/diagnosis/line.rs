@@ -1,6 +1,6 @@
 //! Renders a report as a [`Diagnosis`].
 
-use super::{Check, Diagnosis, Runs, guides};
+use super::{Check, Diagnosis, SuggestedRuns, guides};
 use crate::diagnosis::prediction::shared_locations;
 use crate::diagnosis::{Finding, Method, NextStep, QuorumState, Report};
 use crate::scenario::Scenario;
@@ -9,26 +9,27 @@ use crate::text::Lang;
 /// Builds the `diagnosis` line, or returns `None` if the scenario was not imported. `per_method` holds the same report
 /// for packages, cephadm and Rook.
 pub fn diagnosis_line(scenario: &Scenario, report: &Report, per_method: [&Report; 3], lang: Lang) -> Option<Diagnosis> {
-    let Runs { leader, alive, needed, cures, outside, losses } = Runs::new(scenario, report, lang)?;
+    let SuggestedRuns { leader, alive, needed, fixes, outside, losses } = SuggestedRuns::new(scenario, report, lang)?;
     let summary = &report.quorum;
     let is_listed = |finding: &Finding| {
         finding.is_explanation
             && !finding.monitors.is_empty()
             && finding.monitors.iter().all(|name| outside.iter().any(|it| it.mon == *name))
     };
-    let others = report.findings.iter().filter(|finding| !is_listed(finding)).map(|finding| finding.sentences(lang));
+    let other_findings =
+        report.findings.iter().filter(|finding| !is_listed(finding)).map(|finding| finding.sentences(lang));
     let verdict = [summary.headline.clone()].into_iter().chain(summary.detail.clone());
-    let shared = shared_locations(scenario, &summary.members).into_iter().map(|note| note.text(lang));
+    let location_notes = shared_locations(scenario, &summary.members).into_iter().map(|note| note.text(lang));
     let plan = report.restart_plan.iter().map(|plan| plan.text.clone());
     Some(Diagnosis {
         quorum: summary.state == QuorumState::Shown,
         monitors: scenario.seats(),
         alive,
         needed,
-        says: verdict.chain(others).collect(),
-        cures,
+        says: verdict.chain(other_findings).collect(),
+        cures: fixes,
         losses,
-        notes: shared.chain(plan).chain(report.notes.clone()).collect(),
+        notes: location_notes.chain(plan).chain(report.notes.clone()).collect(),
         checks: checks(per_method, report.install),
         clinic: guides(report).iter().map(|guide| lang.say(*guide)).collect(),
         leader,

@@ -12,7 +12,7 @@ pub use crate::compat::views::diagnosis::{Words, diagnose, diagnose_input};
 use crate::diagnosis::{Cause, Finding, QuorumState, Report};
 use crate::text::Phrase;
 pub use outside::{Outside, Reason};
-pub(super) use runs::Runs;
+pub(super) use runs::SuggestedRuns;
 pub use runs::{Cure, Loss, Show};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::runs::{Show, show};
+use super::runs::{Show, build_replay};
 use crate::diagnosis::prediction::{self, Simulator};
 use crate::diagnosis::{Cause, Report};
 use crate::mon::MonId;
@@ -42,7 +42,7 @@ impl Reason {
     }
 
     /// Returns the reason for a cause, or `None` if the cause concerns the whole cluster.
-    const fn of(cause: Cause) -> Option<Self> {
+    const fn from_cause(cause: Cause) -> Option<Self> {
         Some(match cause {
             Cause::Isolated | Cause::NoLeader | Cause::BrokenLink | Cause::Disagreement => return None,
             Cause::Joining | Cause::NotInMonmap | Cause::Removed => Self::NotInMap,
@@ -59,20 +59,20 @@ impl Reason {
     }
 }
 
-pub(super) fn list(report: &Report, simulator: &Simulator<'_>, unheard: &[MonId], lang: Lang) -> Vec<Outside> {
+pub(super) fn list(report: &Report, simulator: &Simulator<'_>, silent_mons: &[MonId], lang: Lang) -> Vec<Outside> {
     let rows = simulator.scenario.monitors.iter().enumerate().filter_map(|(index, spec)| {
         let id = MonId(index as u8);
         let finding = report.findings.iter().find(|it| it.is_explanation && it.monitors.contains(&spec.name));
         let (reason, text) = match finding {
-            Some(finding) => (Reason::of(finding.kind)?, finding.sentences(lang)),
-            None if unheard.contains(&id) && spec.state.is_none() => {
+            Some(finding) => (Reason::from_cause(finding.kind)?, finding.sentences(lang)),
+            None if silent_mons.contains(&id) && spec.state.is_none() => {
                 (Reason::NotRunning, lang.say(Phrase::DiagnosisSilent).to_owned())
             }
             None => return None,
         };
         let run = match spec.starts {
-            Starts::Up => Show { at_ms: 0, ..show(simulator, Phrase::DiagnosisWatch, &[id], &[], lang) },
-            Starts::Down => show(simulator, Phrase::DiagnosisStart, &[id], &prediction::start(&[id]), lang),
+            Starts::Up => Show { at_ms: 0, ..build_replay(simulator, Phrase::DiagnosisWatch, &[id], &[], lang) },
+            Starts::Down => build_replay(simulator, Phrase::DiagnosisStart, &[id], &prediction::start(&[id]), lang),
         };
         let show = (reason != Reason::Synchronizing).then_some(run);
         Some(Outside { mon: spec.name.clone(), addr: spec.addr.clone(), reason, text, show })

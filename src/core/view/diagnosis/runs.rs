@@ -11,7 +11,7 @@ use crate::mon::{MonId, Span, Time};
 use crate::scenario::{Action, Origin, Scenario, Strategy};
 use crate::text::{Lang, Phrase};
 
-const MAX_CURES: usize = 3;
+const MAX_FIXES: usize = 3;
 const MAX_LOSSES: usize = 9;
 /// A replay starts this long before its first action.
 const LEAD_IN: Span = Span::from_secs(1);
@@ -54,16 +54,16 @@ pub struct Loss {
 }
 
 /// The runs that a report suggests, and what they assume about the quorum.
-pub(in crate::view) struct Runs {
+pub(in crate::view) struct SuggestedRuns {
     pub leader: Option<String>,
     pub alive: usize,
     pub needed: usize,
-    pub cures: Vec<Cure>,
+    pub fixes: Vec<Cure>,
     pub outside: Vec<Outside>,
     pub losses: Vec<Loss>,
 }
 
-impl Runs {
+impl SuggestedRuns {
     /// Returns `None` if the scenario was not imported.
     pub fn new(scenario: &Scenario, report: &Report, lang: Lang) -> Option<Self> {
         let Origin::Ceph { down, .. } = &scenario.origin else { return None };
@@ -74,13 +74,13 @@ impl Runs {
         let lowest = quorum.members.first().filter(|_| scenario.strategy == Strategy::Classic);
         let leader = quorum.leader.as_ref().or(lowest).cloned();
         let outside = outside::list(report, &simulator, down, lang);
-        let cures = cures(&simulator, report, &outside, missing, lang);
-        let losses = losses(&simulator, report, leader.as_deref(), needed, lang);
-        Some(Self { leader, alive, needed, cures, outside, losses })
+        let fixes = simulate_fixes(&simulator, report, &outside, missing, lang);
+        let losses = simulate_losses(&simulator, report, leader.as_deref(), needed, lang);
+        Some(Self { leader, alive, needed, fixes, outside, losses })
     }
 }
 
-pub(super) fn show(
+pub(super) fn build_replay(
     simulator: &Simulator<'_>,
     label: Phrase,
     monitors: &[MonId],
@@ -95,7 +95,13 @@ pub(super) fn show(
     }
 }
 
-fn cures(simulator: &Simulator<'_>, report: &Report, outside: &[Outside], missing: usize, lang: Lang) -> Vec<Cure> {
+fn simulate_fixes(
+    simulator: &Simulator<'_>,
+    report: &Report,
+    outside: &[Outside],
+    missing: usize,
+    lang: Lang,
+) -> Vec<Cure> {
     // A monitor with a full disk or a broken store would only exit again.
     let can_start = |monitor: &&Outside| {
         let mut causes = report.findings.iter().filter(|it| it.is_explanation && it.monitors.contains(&monitor.mon));
@@ -103,7 +109,7 @@ fn cures(simulator: &Simulator<'_>, report: &Report, outside: &[Outside], missin
             && causes.all(|it| matches!(it.kind, Cause::Stopped | Cause::Crashed | Cause::Absent | Cause::Hung))
     };
     let startable: Vec<MonId> = outside.iter().filter(can_start).filter_map(|it| simulator.id(&it.mon)).collect();
-    let cure = |monitors: &[MonId]| {
+    let simulate_fix = |monitors: &[MonId]| {
         let actions = prediction::start(monitors);
         let outage = simulator.outage(&actions);
         Cure {
@@ -111,13 +117,19 @@ fn cures(simulator: &Simulator<'_>, report: &Report, outside: &[Outside], missin
             takes_ms: outage.map(|outage| outage.ms),
             takes_range_ms: outage.map(|outage| outage.range_ms),
             text: simulator.describe_start(monitors, outage.as_ref()).text(lang),
-            show: show(simulator, Phrase::DiagnosisStart, monitors, &actions, lang),
+            show: build_replay(simulator, Phrase::DiagnosisStart, monitors, &actions, lang),
         }
     };
-    if missing == 0 { Vec::new() } else { startable.windows(missing).take(MAX_CURES).map(cure).collect() }
+    if missing == 0 { Vec::new() } else { startable.windows(missing).take(MAX_FIXES).map(simulate_fix).collect() }
 }
 
-fn losses(simulator: &Simulator<'_>, report: &Report, leader: Option<&str>, needed: usize, lang: Lang) -> Vec<Loss> {
+fn simulate_losses(
+    simulator: &Simulator<'_>,
+    report: &Report,
+    leader: Option<&str>,
+    needed: usize,
+    lang: Lang,
+) -> Vec<Loss> {
     let members = &report.quorum.members;
     let tolerance = report.quorum.tolerance.as_ref();
     if tolerance.is_some_and(Tolerance::is_beyond_simulation) {
@@ -134,7 +146,8 @@ fn losses(simulator: &Simulator<'_>, report: &Report, leader: Option<&str>, need
     let order: Vec<MonId> =
         peons.chain(leader).filter(|name| !is_at_risk(name)).filter_map(|name| simulator.id(name)).collect();
     let loss = |monitor: &MonId| {
-        let is_only_leader = matches!(tolerance, Some(Tolerance::OneLeader(only)) if only == simulator.name(*monitor));
+        let is_only_leader =
+            matches!(tolerance, Some(Tolerance::OneLeader(only_leader)) if only_leader == simulator.name(*monitor));
         let fatal = members.len() <= needed || is_only_leader;
         let kill = prediction::kill(*monitor);
         let restart = simulator.outage(&prediction::restart(*monitor));
@@ -153,7 +166,7 @@ fn losses(simulator: &Simulator<'_>, report: &Report, leader: Option<&str>, need
             restart_range_ms: restart.map(|outage| outage.range_ms),
             stop_range_ms: stop.map(|outage| outage.range_ms),
             text: text.text(lang),
-            show: show(simulator, Phrase::DiagnosisStop, &[*monitor], &kill, lang),
+            show: build_replay(simulator, Phrase::DiagnosisStop, &[*monitor], &kill, lang),
         }
     };
     order[order.len().saturating_sub(MAX_LOSSES)..].iter().map(loss).collect()

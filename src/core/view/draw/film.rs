@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use super::svg::{Svg, number, tenths};
+use super::svg::{SvgWriter, number, tenths};
 use super::{Form, HUES, Palette, Point, Shape};
 
 /// Linearly interpolated keyframes, with times in milliseconds. Two keyframes at the same time make a jump.
@@ -16,36 +16,36 @@ impl Track {
     /// Creates a track, dropping the keyframes that interpolation reproduces to within `tolerance`.
     pub fn new(mut values: Vec<(u32, [f32; 2])>, tolerance: f32) -> Self {
         // Of several keyframes at the same time, only the first and the last are visible.
-        let mut nth = 1;
-        while nth + 1 < values.len() {
-            if values[nth - 1].0 == values[nth + 1].0 {
-                values.remove(nth);
+        let mut index = 1;
+        while index + 1 < values.len() {
+            if values[index - 1].0 == values[index + 1].0 {
+                values.remove(index);
             } else {
-                nth += 1;
+                index += 1;
             }
         }
         // The range of slopes from the last kept keyframe that stays within tolerance of all those skipped since.
-        const ANY: [(f32, f32); 2] = [(f32::MIN, f32::MAX); 2];
-        let mut slopes = ANY;
+        const UNBOUNDED_SLOPES: [(f32, f32); 2] = [(f32::MIN, f32::MAX); 2];
+        let mut slopes = UNBOUNDED_SLOPES;
         let mut kept: Vec<(u32, [f32; 2])> = values.first().copied().into_iter().collect();
-        for (before, next) in values.iter().zip(values.iter().skip(1)) {
-            let slope = |from: (u32, [f32; 2]), axis: usize, off: f32| {
-                (next.1[axis] + off - from.1[axis]) / (next.0 - from.0) as f32
+        for (previous, next) in values.iter().zip(values.iter().skip(1)) {
+            let slope = |from: (u32, [f32; 2]), axis: usize, offset: f32| {
+                (next.1[axis] + offset - from.1[axis]) / (next.0 - from.0) as f32
             };
             let mut from = kept[kept.len() - 1];
-            let passes = |axis: usize| (slopes[axis].0..=slopes[axis].1).contains(&slope(from, axis, 0.0));
-            if next.0 > from.0 && !(passes(0) && passes(1)) {
-                kept.push(*before);
-                (from, slopes) = (*before, ANY);
+            let is_within_tolerance = |axis: usize| (slopes[axis].0..=slopes[axis].1).contains(&slope(from, axis, 0.0));
+            if next.0 > from.0 && !(is_within_tolerance(0) && is_within_tolerance(1)) {
+                kept.push(*previous);
+                (from, slopes) = (*previous, UNBOUNDED_SLOPES);
             }
             if next.0 > from.0 {
-                for (axis, (least, most)) in slopes.iter_mut().enumerate() {
-                    *least = least.max(slope(from, axis, -tolerance));
-                    *most = most.min(slope(from, axis, tolerance));
+                for (axis, (min, max)) in slopes.iter_mut().enumerate() {
+                    *min = min.max(slope(from, axis, -tolerance));
+                    *max = max.min(slope(from, axis, tolerance));
                 }
             } else if next.1 != from.1 {
                 kept.push(*next);
-                slopes = ANY;
+                slopes = UNBOUNDED_SLOPES;
             }
         }
         kept.extend(values.last().filter(|last| kept.last() != Some(*last)));
@@ -66,8 +66,8 @@ pub enum Act {
 
 impl Act {
     /// Whether both elements are stationary and visible at the same times.
-    fn rests_with(&self, other: &Self) -> bool {
-        matches!((self, other), (Self::Rests(_, seen), Self::Rests(_, too)) if seen == too)
+    fn shares_visibility(&self, other: &Self) -> bool {
+        matches!((self, other), (Self::Rests(_, spans), Self::Rests(_, other_spans)) if spans == other_spans)
     }
 }
 
@@ -100,36 +100,36 @@ pub enum Colours<'a> {
 }
 
 /// Renders an animation as a standalone SVG file, or as an element for a page.
-pub fn svg(film: &Film, colours: Colours<'_>) -> String {
-    let colour = |hue: &str| match colours {
-        Colours::Own(palette, _) => printed(palette, hue),
-        Colours::OfPage => ["var(--", hue, ")"].concat(),
+pub fn svg(film: &Film, colors: Colours<'_>) -> String {
+    let color = |color_name: &str| match colors {
+        Colours::Own(palette, _) => color_value(palette, color_name),
+        Colours::OfPage => ["var(--", color_name, ")"].concat(),
     };
-    let mut svg = Svg { out: String::from("<svg xmlns=\"http://www.w3.org/2000/svg\""), colour: &colour };
+    let mut svg = SvgWriter { out: String::from("<svg xmlns=\"http://www.w3.org/2000/svg\""), resolve_color: &color };
     let (width, height) = film.size;
-    let parts: Vec<&[Act]> = film.acts.chunk_by(Act::rests_with).collect();
-    let still = still(&film.still, &parts);
-    let mut style_ends = 0;
-    let own = match colours {
+    let groups: Vec<&[Act]> = film.acts.chunk_by(Act::shares_visibility).collect();
+    let fallback = fallback_items(&film.still, &groups);
+    let mut style_offset = 0;
+    let palettes = match colors {
         Colours::Own(palette, dark) => Some((palette, dark)),
         Colours::OfPage => None,
     };
-    if own.is_some() {
-        svg.numbers(&[("width", width), ("height", height)]);
+    if palettes.is_some() {
+        svg.number_attributes(&[("width", width), ("height", height)]);
     }
     svg.attribute("viewBox", &["0 0", &tenths(width), &tenths(height)].join(" "));
-    if let Some((palette, _)) = own {
+    if let Some((palette, _)) = palettes {
         svg.attribute("font-family", &palette.font);
         svg.out.push_str("><title>");
-        svg.escaped(&film.title);
+        svg.write_escaped(&film.title);
         svg.out.push_str("</title><style>");
-        style_ends = svg.out.len();
+        style_offset = svg.out.len();
         svg.out.push_str("@media(prefers-reduced-motion:reduce){.m{display:none}.s{display:inline}}</style><defs>");
         svg.out.push_str("<g id=\"still\">");
-        for (nth, piece) in still.iter().enumerate() {
-            match piece {
-                Piece::Own(shape) => svg.shape(shape),
-                Piece::OfFilm(_) => refer(&mut svg, PART, nth),
+        for (index, item) in fallback.iter().enumerate() {
+            match item {
+                FallbackItem::Shape(shape) => svg.shape(shape),
+                FallbackItem::Group(_) => write_use(&mut svg, GROUP_ID_PREFIX, index),
             }
         }
         svg.out.push_str("</g></defs>");
@@ -139,95 +139,111 @@ pub fn svg(film: &Film, colours: Colours<'_>) -> String {
         svg.out.push_str("<use href=\"#still\"><set attributeName=\"display\" to=\"none\"/></use>");
         svg.out.push_str("<g display=\"none\"><set attributeName=\"display\" to=\"inline\"/>");
     } else {
-        let pairs = film.clock.0.iter().map(|(shown, [at, _])| [&shown.to_string(), " ", &whole(*at)].concat());
+        let pairs = film
+            .clock
+            .0
+            .iter()
+            .map(|(screen_ms, [at, _])| [&screen_ms.to_string(), " ", &format_integer(*at)].concat());
         svg.attribute("data-clock", &pairs.collect::<Vec<_>>().join(","));
         svg.out.push_str("><title>");
-        svg.escaped(&film.title);
+        svg.write_escaped(&film.title);
         svg.out.push_str("</title>");
         for (at, note) in &film.notes {
             svg.out.push_str("<desc");
             svg.attribute("data-at", &at.to_string());
             svg.out.push('>');
-            svg.escaped(note);
+            svg.write_escaped(note);
             svg.out.push_str("</desc>");
         }
         // Invisible markers that let the page locate the monitors.
         for (x, y) in &film.discs {
             svg.out.push_str("<circle data-disc=\"\" fill=\"none\" r=\"1\"");
-            svg.numbers(&[("cx", *x), ("cy", *y)]);
+            svg.number_attributes(&[("cx", *x), ("cy", *y)]);
             svg.out.push_str("/>");
         }
         svg.out.push_str("<g><g>");
     }
-    let begins = if own.is_some() { "f.begin+" } else { "" };
-    let mut play = Play { svg, length: film.length, begins, movers: Vec::new(), moved: BTreeSet::new() };
-    play.define(&film.acts);
-    if play.repeats() {
+    let begin_prefix = if palettes.is_some() { "f.begin+" } else { "" };
+    let mut writer = AnimationWriter {
+        svg,
+        length: film.length,
+        begin_prefix,
+        sprites: Vec::new(),
+        written_motions: BTreeSet::new(),
+    };
+    writer.write_defs(&film.acts);
+    if writer.repeats() {
         // All other animations start relative to this one, so that they loop together.
-        play.svg.out.push_str("<animate id=\"f\" attributeName=\"visibility\" begin=\"0s;f.end\"");
-        play.svg.attribute("dur", &[&film.length.to_string(), "ms"].concat());
-        play.svg.out.push_str("/>");
+        writer.svg.out.push_str("<animate id=\"f\" attributeName=\"visibility\" begin=\"0s;f.end\"");
+        writer.svg.attribute("dur", &[&film.length.to_string(), "ms"].concat());
+        writer.svg.out.push_str("/>");
     }
-    for (nth, acts) in parts.into_iter().enumerate() {
-        let in_still = still.iter().position(|piece| matches!(piece, Piece::OfFilm(part) if *part == nth));
-        play.acts(acts, in_still.filter(|_| own.is_some()));
+    for (index, acts) in groups.into_iter().enumerate() {
+        let fallback_index =
+            fallback.iter().position(|item| matches!(item, FallbackItem::Group(group) if *group == index));
+        writer.write_group(acts, fallback_index.filter(|_| palettes.is_some()));
     }
-    let mut out = play.svg.out;
+    let mut out = writer.svg.out;
     out.push_str("</g></g></svg>");
-    if let Some((palette, Some(dark))) = own {
+    if let Some((palette, Some(dark))) = palettes {
         let rules = dark_rules(palette, dark, &out);
-        out.insert_str(style_ends, &rules);
+        out.insert_str(style_offset, &rules);
     }
     out
 }
 
 /// The id prefixes for groups of stationary shapes and for moving sprites.
-const PART: &str = "p";
-const MOVER: &str = "m";
+const GROUP_ID_PREFIX: &str = "p";
+const SPRITE_ID_PREFIX: &str = "m";
 
-fn refer(svg: &mut Svg<'_>, kind: &str, nth: usize) {
+fn write_use(svg: &mut SvgWriter<'_>, prefix: &str, index: usize) {
     svg.out.push_str("<use");
-    svg.attribute("href", &["#", kind, &nth.to_string()].concat());
+    svg.attribute("href", &["#", prefix, &index.to_string()].concat());
     svg.out.push_str("/>");
 }
 
 /// An item of the static fallback image.
-enum Piece<'a> {
+enum FallbackItem<'a> {
     /// A reference to the animation's group with this index.
-    OfFilm(usize),
-    Own(&'a Shape),
+    Group(usize),
+    Shape(&'a Shape),
 }
 
-fn still<'a>(mut shapes: &'a [Shape], parts: &[&[Act]]) -> Vec<Piece<'a>> {
-    let mut pieces = Vec::new();
+fn fallback_items<'a>(mut shapes: &'a [Shape], groups: &[&[Act]]) -> Vec<FallbackItem<'a>> {
+    let mut items = Vec::new();
     while let [first, rest @ ..] = shapes {
-        let begins_with = |part: &&[Act]| {
-            let same = |(act, shape): (&Act, &Shape)| matches!(act, Act::Rests(rests, _) if rests == shape);
-            part.len() <= shapes.len() && part.iter().zip(shapes).all(same)
+        let is_prefix = |group: &&[Act]| {
+            let is_same =
+                |(act, shape): (&Act, &Shape)| matches!(act, Act::Rests(stationary, _) if stationary == shape);
+            group.len() <= shapes.len() && group.iter().zip(shapes).all(is_same)
         };
-        let part = parts.iter().position(begins_with);
-        pieces.push(part.map_or(Piece::Own(first), Piece::OfFilm));
-        shapes = part.map_or(rest, |part| &shapes[parts[part].len()..]);
+        let group = groups.iter().position(is_prefix);
+        items.push(group.map_or(FallbackItem::Shape(first), FallbackItem::Group));
+        shapes = group.map_or(rest, |group| &shapes[groups[group].len()..]);
     }
-    pieces
+    items
 }
 
 /// Returns the value of a named color. A duplicate value is uppercased, so that the dark theme's selectors can
 /// distinguish two colors that are equal only in the light theme.
-fn printed(palette: &Palette, hue: &str) -> String {
-    let place = HUES.iter().position(|known| *known == hue).unwrap_or_default();
-    let colour = palette.colours.get(place).cloned().unwrap_or_default();
-    let taken = palette.colours[..place].contains(&colour);
-    if taken { colour.to_ascii_uppercase() } else { colour }
+fn color_value(palette: &Palette, color_name: &str) -> String {
+    let index = HUES.iter().position(|name| *name == color_name).unwrap_or_default();
+    let color = palette.colours.get(index).cloned().unwrap_or_default();
+    let is_duplicate = palette.colours[..index].contains(&color);
+    if is_duplicate { color.to_ascii_uppercase() } else { color }
 }
 
 /// Returns the CSS rules that replace the colors used in `markup` in dark mode.
-fn dark_rules(palette: &Palette, dark: &Palette, picture: &str) -> String {
-    let rule = |(hue, dark): (&&str, &String)| {
-        let light = printed(palette, hue);
+fn dark_rules(palette: &Palette, dark: &Palette, markup: &str) -> String {
+    let rule = |(color_name, dark): (&&str, &String)| {
+        let light = color_value(palette, color_name);
         ["fill", "stroke"].map(|name| {
-            let has = [name, "=\"", &light, "\""].concat();
-            if picture.contains(&has) { ["[", &has, "]{", name, ":", dark, "}"].concat() } else { String::new() }
+            let attribute = [name, "=\"", &light, "\""].concat();
+            if markup.contains(&attribute) {
+                ["[", &attribute, "]{", name, ":", dark, "}"].concat()
+            } else {
+                String::new()
+            }
         })
     };
     let mut rules: Vec<String> = HUES.iter().zip(&dark.colours).flat_map(rule).collect();
@@ -236,30 +252,30 @@ fn dark_rules(palette: &Palette, dark: &Palette, picture: &str) -> String {
     ["@media(prefers-color-scheme:dark){", &rules.concat(), "}"].concat()
 }
 
-struct Play<'a> {
-    svg: Svg<'a>,
+struct AnimationWriter<'a> {
+    svg: SvgWriter<'a>,
     length: u32,
     /// The prefix of `begin` attributes that ties them to the loop. Empty if the animation plays once.
-    begins: &'static str,
+    begin_prefix: &'static str,
     /// The distinct moving shapes, each defined once in `<defs>`.
-    movers: Vec<&'a [Shape]>,
-    moved: BTreeSet<String>,
+    sprites: Vec<&'a [Shape]>,
+    written_motions: BTreeSet<String>,
 }
 
-impl<'a> Play<'a> {
+impl<'a> AnimationWriter<'a> {
     /// Writes the `<defs>` element, with one definition for each distinct sprite.
-    fn define(&mut self, acts: &'a [Act]) {
+    fn write_defs(&mut self, acts: &'a [Act]) {
         self.svg.out.push_str("<defs>");
         for act in acts {
             let Act::Moves(shapes, _) = act else { continue };
-            let (drawn, _) = apart(shapes);
-            if !self.movers.contains(&drawn) {
+            let (sprite, _) = split_labels(shapes);
+            if !self.sprites.contains(&sprite) {
                 self.svg.out.push_str("<g");
-                self.svg.attribute("id", &[MOVER, &self.movers.len().to_string()].concat());
+                self.svg.attribute("id", &[SPRITE_ID_PREFIX, &self.sprites.len().to_string()].concat());
                 self.svg.out.push('>');
-                drawn.iter().for_each(|shape| self.svg.shape(shape));
+                sprite.iter().for_each(|shape| self.svg.shape(shape));
                 self.svg.out.push_str("</g>");
-                self.movers.push(drawn);
+                self.sprites.push(sprite);
             }
         }
         self.svg.out.push_str("</defs>");
@@ -267,35 +283,35 @@ impl<'a> Play<'a> {
 
     /// Writes one element, or stationary elements that are visible together. The fallback image refers to the group by
     /// `id`, if there is one.
-    fn acts(&mut self, acts: &[Act], number: Option<usize>) {
-        match acts {
+    fn write_group(&mut self, write_group: &[Act], id: Option<usize>) {
+        match write_group {
             [Act::Moves(shapes, track)] => {
-                let (drawn, words) = apart(shapes);
-                let mover = self.movers.iter().position(|mover| *mover == drawn).unwrap_or_default();
+                let (sprite, labels) = split_labels(shapes);
+                let candidate = self.sprites.iter().position(|candidate| *candidate == sprite).unwrap_or_default();
                 let start = self.svg.out.len();
                 // The sprite is off screen before and after its animation.
                 self.svg.out.push_str("<g transform=\"translate(-9999)\">");
-                refer(&mut self.svg, MOVER, mover);
-                words.iter().for_each(|shape| self.svg.shape(shape));
-                self.moves(track);
+                write_use(&mut self.svg, SPRITE_ID_PREFIX, candidate);
+                labels.iter().for_each(|shape| self.svg.shape(shape));
+                self.write_motion(track);
                 self.svg.out.push_str("</g>");
                 // Messages released by a heal overlap exactly, so write only one of them.
-                if !self.moved.insert(self.svg.out[start..].to_owned()) {
+                if !self.written_motions.insert(self.svg.out[start..].to_owned()) {
                     self.svg.out.truncate(start);
                 }
             }
-            [Act::RunsDown(circle, track)] => self.runs_down(circle, track),
-            _ => self.rest(acts, number),
+            [Act::RunsDown(circle, track)] => self.write_countdown(circle, track),
+            _ => self.write_stationary(write_group, id),
         }
     }
 
-    fn rest(&mut self, acts: &[Act], number: Option<usize>) {
-        let Some(Act::Rests(_, seen)) = acts.first() else { return };
-        let always = seen.len() == 1 && seen[0] == (0..self.length);
-        self.svg.out.push_str(if always { "<g>" } else { "<g display=\"none\">" });
-        if let Some(number) = number {
+    fn write_stationary(&mut self, acts: &[Act], id: Option<usize>) {
+        let Some(Act::Rests(_, spans)) = acts.first() else { return };
+        let is_always_visible = spans.len() == 1 && spans[0] == (0..self.length);
+        self.svg.out.push_str(if is_always_visible { "<g>" } else { "<g display=\"none\">" });
+        if let Some(id) = id {
             self.svg.out.push_str("<g");
-            self.svg.attribute("id", &[PART, &number.to_string()].concat());
+            self.svg.attribute("id", &[GROUP_ID_PREFIX, &id.to_string()].concat());
             self.svg.out.push('>');
         }
         for act in acts {
@@ -303,43 +319,44 @@ impl<'a> Play<'a> {
                 self.svg.shape(shape);
             }
         }
-        if number.is_some() {
+        if id.is_some() {
             self.svg.out.push_str("</g>");
         }
-        for span in seen {
-            let [begin, end] = rounded(span);
+        for span in spans {
+            let [begin, end] = round_span(span);
             // SVG treats a duration of zero as indefinite.
-            if always || begin == end {
+            if is_always_visible || begin == end {
                 continue;
             }
             self.svg.out.push_str("<set attributeName=\"display\" to=\"inline\"");
-            self.lasts(span);
+            self.write_timing(span);
         }
         self.svg.out.push_str("</g>");
     }
 
-    fn moves(&mut self, Track(way): &Track) {
-        let span = way[0].0..way[way.len() - 1].0;
+    fn write_motion(&mut self, Track(keyframes): &Track) {
+        let span = keyframes[0].0..keyframes[keyframes.len() - 1].0;
         self.svg.out.push_str("<animateTransform attributeName=\"transform\" type=\"translate\"");
-        let mut values: Vec<String> = way.iter().map(|(_, [x, y])| [whole(*x), whole(*y)].join(" ")).collect();
-        if way.len() == 2 {
+        let mut values: Vec<String> =
+            keyframes.iter().map(|(_, [x, y])| [format_integer(*x), format_integer(*y)].join(" ")).collect();
+        if keyframes.len() == 2 {
             // A stationary sprite needs only one value.
             values.dedup();
         }
         self.svg.attribute("values", &values.join(";"));
-        if way.len() > 2 {
-            let times: Vec<String> = way.iter().map(|(at, _)| key_time(*at, &span, 20)).collect();
+        if keyframes.len() > 2 {
+            let times: Vec<String> = keyframes.iter().map(|(at, _)| key_time(*at, &span, 20)).collect();
             self.svg.attribute("keyTimes", &times.join(";"));
         }
-        self.lasts(&span);
+        self.write_timing(&span);
     }
 
     /// Writes the timing attributes of an animation element, and closes the element.
-    fn lasts(&mut self, span: &Range<u32>) {
-        let [begin, end] = rounded(span);
+    fn write_timing(&mut self, span: &Range<u32>) {
+        let [begin, end] = round_span(span);
         // SVG reads times without a unit as seconds.
         let seconds = |ms: u32| number(ms as f32 / 1_000.0);
-        self.svg.attribute("begin", &[self.begins, &seconds(begin)].concat());
+        self.svg.attribute("begin", &[self.begin_prefix, &seconds(begin)].concat());
         self.svg.attribute("dur", &seconds(end - begin));
         if !self.repeats() && span.end == self.length {
             self.svg.attribute("fill", "freeze");
@@ -348,19 +365,19 @@ impl<'a> Play<'a> {
     }
 
     const fn repeats(&self) -> bool {
-        !self.begins.is_empty()
+        !self.begin_prefix.is_empty()
     }
 
-    fn runs_down(&mut self, circle: &Shape, Track(parts): &Track) {
+    fn write_countdown(&mut self, circle: &Shape, Track(keyframes): &Track) {
         let (Form::Circles, [[x, y, r, _]]) = (&circle.form, &circle.at[..]) else { return };
         // An SVG circle starts at its right, so rotate it to start at the top.
         self.svg.out.push_str("<circle pathLength=\"1\" fill=\"none\" stroke-dasharray=\"1 2\"");
-        let colour = (self.svg.colour)(circle.pen.stroke);
-        self.svg.attribute("stroke", &colour);
-        self.svg.numbers(&[("stroke-width", circle.pen.width), ("r", *r)]);
+        let color = (self.svg.resolve_color)(circle.pen.stroke);
+        self.svg.attribute("stroke", &color);
+        self.svg.number_attributes(&[("stroke-width", circle.pen.width), ("r", *r)]);
         self.svg.attribute("transform", &["translate(", &tenths(*x), " ", &tenths(*y), ")rotate(-90)"].concat());
         self.svg.out.push('>');
-        let mut values: Vec<(u32, f32)> = parts.iter().map(|(at, [part, _])| (*at, *part)).collect();
+        let mut values: Vec<(u32, f32)> = keyframes.iter().map(|(at, [fraction, _])| (*at, *fraction)).collect();
         let (first, last) = (values[0].0, values[values.len() - 1].0);
         if first > 0 {
             values.splice(0..0, [(0, 0.0), (first, 0.0)]);
@@ -370,12 +387,12 @@ impl<'a> Play<'a> {
         }
         let span = 0..self.length;
         // The single dash is as long as the circle, so the dash offset is the hidden fraction.
-        let keys = values.iter().map(|(at, part)| (key_time(*at, &span, 120), share(1.0 - part, 2)));
+        let keys = values.iter().map(|(at, fraction)| (key_time(*at, &span, 120), format_fraction(1.0 - fraction, 2)));
         let mut kept: Vec<(String, String)> = Vec::new();
         for key in keys {
             // A keyframe is redundant between two others with the same time or the same value.
-            if let [.., one, other] = &kept[..]
-                && ((one.0 == other.0 && other.0 == key.0) || (one.1 == other.1 && other.1 == key.1))
+            if let [.., a, b] = &kept[..]
+                && ((a.0 == b.0 && b.0 == key.0) || (a.1 == b.1 && b.1 == key.1))
             {
                 kept.pop();
             }
@@ -385,41 +402,41 @@ impl<'a> Play<'a> {
         self.svg.out.push_str("<animate attributeName=\"stroke-dashoffset\"");
         self.svg.attribute("values", &offsets.join(";"));
         self.svg.attribute("keyTimes", &times.join(";"));
-        self.lasts(&span);
+        self.write_timing(&span);
         self.svg.out.push_str("</circle>");
     }
 }
 
 /// Splits shapes into the reusable sprite and the text that follows it.
-fn apart(shapes: &[Shape]) -> (&[Shape], &[Shape]) {
-    let words = shapes.iter().position(|shape| matches!(shape.form, Form::Text(..)));
-    shapes.split_at(words.unwrap_or(shapes.len()))
+fn split_labels(shapes: &[Shape]) -> (&[Shape], &[Shape]) {
+    let first_label = shapes.iter().position(|shape| matches!(shape.form, Form::Text(..)));
+    shapes.split_at(first_label.unwrap_or(shapes.len()))
 }
 
-fn whole(value: f32) -> String {
+fn format_integer(value: f32) -> String {
     (value.round() as i32).to_string()
 }
 
 /// Rounds a range to tenths of a second. An error of 50 ms is not noticeable.
-fn rounded(span: &Range<u32>) -> [u32; 2] {
+fn round_span(span: &Range<u32>) -> [u32; 2] {
     [span.start, span.end].map(|ms| (ms + 50) / 100 * 100)
 }
 
 /// Formats a time as a fraction of `span`, with enough digits (up to four) for `precision_ms`.
-fn key_time(at: u32, span: &Range<u32>, unit: u32) -> String {
+fn key_time(at: u32, span: &Range<u32>, precision_ms: u32) -> String {
     let length = span.end - span.start;
-    let digits = (2..4).find(|digits| length / 10_u32.pow(*digits) <= unit).unwrap_or(4);
-    share((at - span.start) as f32 / length as f32, digits)
+    let digits = (2..4).find(|digits| length / 10_u32.pow(*digits) <= precision_ms).unwrap_or(4);
+    format_fraction((at - span.start) as f32 / length as f32, digits)
 }
 
 /// Formats a fraction from 0 to 1 with at most `digits` decimals and no leading zero.
-fn share(part: f32, digits: u32) -> String {
-    let whole = 10_u32.pow(digits);
-    let parts = (part * whole as f32).round() as u32;
-    if parts >= whole {
+fn format_fraction(fraction: f32, digits: u32) -> String {
+    let denominator = 10_u32.pow(digits);
+    let numerator = (fraction * denominator as f32).round() as u32;
+    if numerator >= denominator {
         return String::from("1");
     }
-    let text = format!(".{parts:0width$}", width = digits as usize);
+    let text = format!(".{numerator:0width$}", width = digits as usize);
     let text = text.trim_end_matches('0');
     String::from(if text == "." { "0" } else { text })
 }
@@ -429,11 +446,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_turns_is_kept_of_a_way() {
-        let way = |values: &[(u32, f32)]| values.iter().map(|(at, x)| (*at, [*x, 0.0])).collect::<Vec<_>>();
+    fn track_drops_collinear_keyframes() {
+        let keys = |values: &[(u32, f32)]| values.iter().map(|(at, x)| (*at, [*x, 0.0])).collect::<Vec<_>>();
         let straight: Vec<_> = (0..100).map(|at| (at, at as f32 / 3.0)).collect();
-        assert_eq!(Track::new(way(&straight), 0.1).0, way(&[straight[0], straight[99]]));
+        assert_eq!(Track::new(keys(&straight), 0.1).0, keys(&[straight[0], straight[99]]));
         let jumps = [(0, 0.0), (10, 5.0), (10, 1.0), (20, 1.0), (20, 1.0), (30, 1.0)];
-        assert_eq!(Track::new(way(&jumps), 0.1).0, way(&[(0, 0.0), (10, 5.0), (10, 1.0), (30, 1.0)]));
+        assert_eq!(Track::new(keys(&jumps), 0.1).0, keys(&[(0, 0.0), (10, 5.0), (10, 1.0), (30, 1.0)]));
     }
 }

@@ -153,30 +153,30 @@ impl Shape {
         Self::new(Form::Lines, pen, vec![[a.0, a.1, b.0, b.1]])
     }
 
-    pub fn circle(pen: Pen, (x, y): Point, r: f32) -> Self {
-        Self::new(Form::Circles, pen, vec![[x, y, r, 1.0]])
+    pub fn circle(pen: Pen, (x, y): Point, radius: f32) -> Self {
+        Self::new(Form::Circles, pen, vec![[x, y, radius, 1.0]])
     }
 
-    pub fn path(pen: Pen, d: impl Into<Cow<'static, str>>, at: [f32; 4]) -> Self {
-        Self::new(Form::Path(d.into()), pen, vec![at])
+    pub fn path(pen: Pen, data: impl Into<Cow<'static, str>>, instance: [f32; 4]) -> Self {
+        Self::new(Form::Path(data.into()), pen, vec![instance])
     }
 
-    pub fn filled_box(fill: &'static str, at: [f32; 4]) -> Self {
-        Self::new(Form::Boxes(0.0), Pen::fill(fill), vec![at])
+    pub fn filled_box(fill: &'static str, instance: [f32; 4]) -> Self {
+        Self::new(Form::Boxes(0.0), Pen::fill(fill), vec![instance])
     }
 
-    pub fn text(line: Line, (x, y): Point, look: Type) -> Self {
-        let form = Form::Text(line, look.weight, look.anchor);
-        Self::new(form, Pen::fill(look.hue), vec![[x, y, look.size, 0.0]])
+    pub fn text(line: Line, (x, y): Point, font: Type) -> Self {
+        let form = Form::Text(line, font.weight, font.anchor);
+        Self::new(form, Pen::fill(font.hue), vec![[x, y, font.size, 0.0]])
     }
 
     pub fn move_by(&mut self, dx: f32, dy: f32) {
-        for at in &mut self.at {
-            at[0] += dx;
-            at[1] += dy;
+        for instance in &mut self.at {
+            instance[0] += dx;
+            instance[1] += dy;
             if self.form == Form::Lines {
-                at[2] += dx;
-                at[3] += dy;
+                instance[2] += dx;
+                instance[3] += dy;
             }
         }
     }
@@ -210,10 +210,10 @@ impl Type {
 }
 
 /// Returns the color and font weight of a text run, given those of the surrounding text.
-const fn accent(role: Role, hue: &'static str, weight: u16) -> (&'static str, u16) {
-    let hue = match role {
-        Role::Plain => return (hue, weight),
-        Role::Strong => hue,
+const fn run_style(role: Role, color: &'static str, weight: u16) -> (&'static str, u16) {
+    let color = match role {
+        Role::Plain => return (color, weight),
+        Role::Strong => color,
         Role::Dim => return ("ink-3", 400),
         Role::Tone(Tone::Leader) => "leader-ink",
         Role::Tone(Tone::Peon) => "peon-ink",
@@ -223,38 +223,38 @@ const fn accent(role: Role, hue: &'static str, weight: u16) -> (&'static str, u1
         Role::Tone(Tone::Down) => "down-ink",
         Role::Tone(Tone::Fault) => "fault-ink",
     };
-    (hue, 600)
+    (color, 600)
 }
 
 /// Returns the unit vector at a fraction of a full turn, clockwise from the top.
-pub(super) fn hand(turn: f32) -> Point {
+pub(super) fn unit_vector(turn: f32) -> Point {
     (sine(turn), -sine(turn + 0.25))
 }
 
 /// Returns the sine of a fraction of a turn, accurate to 1e-5. `f32::sin` would add kilobytes to the page's wasm.
 fn sine(turn: f32) -> f32 {
-    let part = turn - turn.floor();
-    let part = match part {
-        ..=0.25 => part,
-        ..=0.75 => 0.5 - part,
-        _ => part - 1.0,
+    let fraction = turn - turn.floor();
+    let fraction = match fraction {
+        ..=0.25 => fraction,
+        ..=0.75 => 0.5 - fraction,
+        _ => fraction - 1.0,
     };
-    let a = part * std::f32::consts::TAU;
+    let a = fraction * std::f32::consts::TAU;
     let a2 = a * a;
     a * (1.0 - a2 / 6.0 * (1.0 - a2 / 20.0 * (1.0 - a2 / 42.0 * (1.0 - a2 / 72.0))))
 }
 
 /// Whether a point is inside the polygon formed by closing `outline`.
 pub fn encloses(outline: &[Point], (x, y): Point) -> bool {
-    let mut before = outline.last().copied().unwrap_or_default();
+    let mut previous = outline.last().copied().unwrap_or_default();
     let mut inside = false;
     for corner in outline {
-        let ((x1, y1), (x2, y2)) = (before, *corner);
+        let ((x1, y1), (x2, y2)) = (previous, *corner);
         // Ray casting: count the edges crossed by a ray from the point to the right.
         if (y1 > y) != (y2 > y) && x < x1 + (y - y1) / (y2 - y1) * (x2 - x1) {
             inside = !inside;
         }
-        before = *corner;
+        previous = *corner;
     }
     inside
 }
@@ -264,18 +264,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_outline_goes_round_what_is_inside() {
-        let bay = [(0.0, 0.0), (10.0, 0.0), (10.0, 10.0), (5.0, 2.0), (0.0, 10.0)];
-        assert!(encloses(&bay, (1.0, 5.0)) && encloses(&bay, (9.0, 5.0)));
-        assert!(!encloses(&bay, (5.0, 5.0)), "in the bay");
-        assert!(!encloses(&bay, (-1.0, 5.0)) && !encloses(&bay, (11.0, 5.0)));
-        assert!(!encloses(&bay[..2], (5.0, 0.0)) && !encloses(&[], (0.0, 0.0)));
+    fn concave_outline_encloses_only_interior_points() {
+        let concave = [(0.0, 0.0), (10.0, 0.0), (10.0, 10.0), (5.0, 2.0), (0.0, 10.0)];
+        assert!(encloses(&concave, (1.0, 5.0)) && encloses(&concave, (9.0, 5.0)));
+        assert!(!encloses(&concave, (5.0, 5.0)), "in the bay");
+        assert!(!encloses(&concave, (-1.0, 5.0)) && !encloses(&concave, (11.0, 5.0)));
+        assert!(!encloses(&concave[..2], (5.0, 0.0)) && !encloses(&[], (0.0, 0.0)));
     }
 
     #[test]
-    fn a_hand_begins_at_the_top_and_goes_clockwise() {
+    fn unit_vector_starts_at_top_and_turns_clockwise() {
         for (turn, (x, y)) in [(0.0, (0.0, -1.0)), (0.25, (1.0, 0.0)), (0.5, (0.0, 1.0))] {
-            let (a, b) = hand(turn);
+            let (a, b) = unit_vector(turn);
             assert!((a - x).abs() < 1e-4 && (b - y).abs() < 1e-4, "{turn}");
         }
     }

@@ -6,25 +6,25 @@ use crate::view::wording::{Line, Role};
 
 /// Returns the width of `text` in CSS pixels at font size `size`, multiplied by `scale`.
 pub fn text_width(text: &str, size: f32, bold: bool, scale: f32) -> f32 {
-    let em: f32 = text.chars().map(em).sum();
-    em * size * scale * if bold { 1.1 } else { 1.0 }
+    let width_em: f32 = text.chars().map(char_width_em).sum();
+    width_em * size * scale * if bold { 1.1 } else { 1.0 }
 }
 
 /// Wraps a line at spaces to fit `width`. A longer word is not split.
 pub fn wrapped(line: &Line, width: f32, size: f32, scale: f32) -> Vec<Line> {
-    let (mut lines, mut used) = (Vec::new(), 0.0);
+    let (mut lines, mut line_width) = (Vec::new(), 0.0);
     for run in &line.0 {
         for word in run.text.split_inclusive(' ') {
             let bold = run.role != Role::Plain;
-            let wide = |text| text_width(text, size, bold, scale);
-            if lines.is_empty() || used > 0.0 && used + wide(word.trim_end()) > width {
+            let measure = |text| text_width(text, size, bold, scale);
+            if lines.is_empty() || line_width > 0.0 && line_width + measure(word.trim_end()) > width {
                 lines.push(Line::default());
-                used = 0.0;
+                line_width = 0.0;
             }
             if let Some(last) = lines.last_mut() {
                 last.push(run.role, word);
             }
-            used += wide(word);
+            line_width += measure(word);
         }
     }
     lines
@@ -33,7 +33,7 @@ pub fn wrapped(line: &Line, width: f32, size: f32, scale: f32) -> Vec<Line> {
 /// The text that the page measures to compare its font with this table.
 pub const SAMPLE: &str = "candidate · epoch 9, 1 of 3 votes · decides in 5.0 s";
 
-fn em(c: char) -> f32 {
+fn char_width_em(c: char) -> f32 {
     match c {
         'i' | 'l' | 'j' | '.' | ',' | ':' | ';' | '|' | '\'' | '·' | ' ' => 0.31,
         'f' | 't' | 'r' | '(' | ')' | '[' | ']' | '-' | '/' => 0.4,
@@ -51,13 +51,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lines_break_between_words_and_keep_their_marks() {
+    fn wrapping_breaks_at_spaces_and_keeps_roles() {
         let mut line = Line::plain("Nobody has noticed yet: ");
         line.push(Role::Strong, "the peons of mon.a still hold its lease.");
         let lines = wrapped(&line, 200.0, 13.0, 0.9);
         assert_eq!(lines.len(), 3, "{lines:?}");
-        let whole: String = lines.iter().map(Line::text).collect();
-        assert_eq!(whole, line.text());
+        let joined: String = lines.iter().map(Line::text).collect();
+        assert_eq!(joined, line.text());
         assert!(lines.iter().all(|line| text_width(line.text().trim_end(), 13.0, true, 0.9) <= 220.0));
         assert_eq!(lines[2].0[0].role, Role::Strong);
         assert!(wrapped(&Line::default(), 200.0, 13.0, 0.9).is_empty());

@@ -39,32 +39,33 @@ pub struct Shot {
 }
 
 /// How long to keep simulating after the last action or note.
-const AFTERWARDS: Span = Span::from_secs(30);
+const MAX_SETTLE_TIME: Span = Span::from_secs(30);
 
 /// How long before its first action the animation of a run without notes starts.
-const BEFORE: Span = Span::from_secs(1);
+const LEAD_IN: Span = Span::from_secs(1);
 /// The maximum simulated time that is shown of a run without notes.
-const LONGEST: Span = Span::from_secs(300);
+const MAX_DURATION: Span = Span::from_secs(300);
 
 /// Returns the default time range: from the first note, or just before the first action, until the cluster settles
 /// after the last note or action.
 pub fn whole_story(scenario: &Scenario) -> (Time, Time) {
-    let told = || scenario.notes.iter().map(|note| note.at);
-    let done = || scenario.script.iter().filter(|deed| !matches!(deed.action, Action::Boot(_))).map(|deed| deed.at);
-    let last = told().chain(done()).max().unwrap_or_default();
+    let note_times = || scenario.notes.iter().map(|note| note.at);
+    let action_times =
+        || scenario.script.iter().filter(|entry| !matches!(entry.action, Action::Boot(_))).map(|entry| entry.at);
+    let last = note_times().chain(action_times()).max().unwrap_or_default();
     let mut player = Player::new(scenario.clone());
     player.advance_to(last);
-    let mut rest = last;
-    while let Some(next) = player.next_at().filter(|next| *next <= last + AFTERWARDS) {
+    let mut settled_at = last;
+    while let Some(next) = player.next_at().filter(|next| *next <= last + MAX_SETTLE_TIME) {
         if player.world().wire().flying().any(|flight| flight.due.is_some() && is_notable(flight.message.body.kind())) {
-            rest = next;
+            settled_at = next;
         }
         player.advance_to(next);
     }
-    let to = rest + Span::from_secs(1);
-    let from = match (told().next(), done().min()) {
+    let to = settled_at + Span::from_secs(1);
+    let from = match (note_times().next(), action_times().min()) {
         (Some(first), _) => first,
-        (None, Some(first)) => Time(first.0.saturating_sub(BEFORE.0).max(to.0.saturating_sub(LONGEST.0))),
+        (None, Some(first)) => Time(first.0.saturating_sub(LEAD_IN.0).max(to.0.saturating_sub(MAX_DURATION.0))),
         (None, None) => Time::ZERO,
     };
     (from, to)
@@ -87,7 +88,7 @@ pub fn film(scenario: &Scenario, shot: &Shot) -> Film {
         let next_note = scenario.notes.iter().map(|note| note.at).find(|at| *at > player.now());
         let next = [player.next_at(), next_note].into_iter().flatten().min();
         let next = next.unwrap_or(shot.to).min(shot.to);
-        pace.pass(next.since(player.now()), &player, recorder.phases());
+        pace.advance(next.since(player.now()), &player, recorder.phases());
         player.advance_to(next);
         recorder.record(&player);
         if shot.notes && next_note == Some(next) {
@@ -95,5 +96,5 @@ pub fn film(scenario: &Scenario, shot: &Shot) -> Film {
             pace.hold(player.note_in(shot.lang).map_or(0, reading_ms));
         }
     }
-    recorder.develop(&pace.times(!shot.as_on_page))
+    recorder.finish(&pace.times(!shot.as_on_page))
 }

@@ -6,37 +6,37 @@ use crate::scenario::{Action, Scenario};
 use crate::view::gather;
 
 /// How long to keep searching after the script's last action.
-const AFTERWARDS: Span = Span::from_secs(30);
+const SEARCH_WINDOW: Span = Span::from_secs(30);
 
 /// Returns the time with the most messages in flight during the first election after an action, or during startup if
 /// there is no action. The time is halfway between two events, so that the messages are spread out.
 pub fn busiest(scenario: &Scenario) -> Time {
-    let deeds = || {
-        let starts = |action: &Action| matches!(action, Action::Boot(_));
-        scenario.script.iter().filter(move |deed| !starts(&deed.action))
+    let actions = || {
+        let is_boot = |action: &Action| matches!(action, Action::Boot(_));
+        scenario.script.iter().filter(move |entry| !is_boot(&entry.action))
     };
-    let from = deeds().map(|deed| deed.at).min().unwrap_or(Time::ZERO);
-    let until = deeds().map(|deed| deed.at).max().unwrap_or(Time::ZERO) + AFTERWARDS;
+    let from = actions().map(|entry| entry.at).min().unwrap_or(Time::ZERO);
+    let until = actions().map(|entry| entry.at).max().unwrap_or(Time::ZERO) + SEARCH_WINDOW;
     let mut player = Player::new(scenario.clone());
     player.advance_to(from);
-    let (mut most, mut moment) = (0, from);
+    let (mut max_in_flight, mut busiest_at) = (0, from);
     while let Some(next) = player.next_at().filter(|next| *next <= until) {
         let now = player.now();
         if next > now {
             let scene = gather(&player);
-            if most > 0 && scene.leader.is_some() {
+            if max_in_flight > 0 && scene.leader.is_some() {
                 break;
             }
-            let flying = scene.flights.iter().filter(|flight| of_an_election(flight.kind)).count();
-            if flying > most {
-                (most, moment) = (flying, now + Span(next.since(now).0 / 2));
+            let in_flight = scene.flights.iter().filter(|flight| is_election_message(flight.kind)).count();
+            if in_flight > max_in_flight {
+                (max_in_flight, busiest_at) = (in_flight, now + Span(next.since(now).0 / 2));
             }
         }
         player.advance_to(next);
     }
-    moment
+    busiest_at
 }
 
-const fn of_an_election(kind: Kind) -> bool {
+const fn is_election_message(kind: Kind) -> bool {
     matches!(kind, Kind::Propose | Kind::Ack | Kind::Victory | Kind::Nak)
 }

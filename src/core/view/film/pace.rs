@@ -5,7 +5,7 @@ use crate::player::Player;
 use crate::player::phases::Phases;
 
 /// Unless the animation has to keep the page's time, a steady period takes at most this many microseconds.
-const LONGEST_STEADY_US: u64 = 1_600_000;
+const MAX_STEADY_US: u64 = 1_600_000;
 
 /// The speedup for the repeated rounds of an election storm, whose messages would make the file much larger.
 const STORM_SPEEDUP: u64 = 8;
@@ -31,7 +31,7 @@ pub(super) struct Pace(Vec<Interval>);
 
 impl Pace {
     /// Adds `span` of simulated time, which starts at the player's position.
-    pub fn pass(&mut self, span: Span, player: &Player, phases: &Phases) {
+    pub fn advance(&mut self, span: Span, player: &Player, phases: &Phases) {
         let index = phases.current(player);
         let phase = phases.all()[index];
         self.0.push(match phase.end.zip(phases.screen_us(index)) {
@@ -52,11 +52,11 @@ impl Pace {
     pub fn times(&self, is_shortened: bool) -> Vec<u32> {
         let mut at_us = 0;
         let mut times = vec![0];
-        for period in self.0.chunk_by(|one, other| one.kind == other.kind) {
+        for period in self.0.chunk_by(|a, b| a.kind == b.kind) {
             let total = period.iter().map(|interval| interval.us).sum::<u64>().max(1);
             for &Interval { us, kind } in period {
                 at_us += match kind {
-                    Kind::Steady if is_shortened => us * total.min(LONGEST_STEADY_US) / total,
+                    Kind::Steady if is_shortened => us * total.min(MAX_STEADY_US) / total,
                     Kind::Storm if is_shortened => us / STORM_SPEEDUP,
                     _ => us,
                 };

@@ -16,45 +16,45 @@ use crate::view::stage::emphasis::Emphasis;
 use crate::view::stage::headline::stage_verdict;
 use crate::view::stage::in_motion::{MessageLabel, Moving, Queue};
 use crate::view::stage::partition::queue_label;
-use crate::view::still::{HEAD, room_of, title};
+use crate::view::still::{HEADLINE_STYLE, text_bounds, title};
 use crate::view::wording::Line;
 use crate::view::{Layout, Room, Scene, StagePicture, gather, note};
 
 /// Messages with less screen time are omitted, because they would not be noticed.
-const FLIGHT_LEAST_MS: u32 = 300;
+const MIN_FLIGHT_MS: u32 = 300;
 /// Dimmed messages take longer to notice, and they make up much of a file.
-const DIMMED_FLIGHT_LEAST_MS: u32 = 900;
+const MIN_DIMMED_FLIGHT_MS: u32 = 900;
 
 /// Monitors, labels and links change only at multiples of this time.
 const TICK_MS: u32 = 200;
 
 /// How long the last frame is shown before the animation repeats.
-const END_MS: u32 = 2_500;
+const FINAL_PAUSE_MS: u32 = 2_500;
 
-const NOTE: Type = Type::new("ink", 16.0);
-const NOTE_LINE: f32 = 23.0;
+const NOTE_FONT: Type = Type::new("ink", 16.0);
+const NOTE_LINE_HEIGHT: f32 = 23.0;
 const MARGIN: f32 = 20.0;
-const PROGRESS: f32 = 3.0;
+const PROGRESS_BAR_HEIGHT: f32 = 3.0;
 
 type Steps<T> = Vec<(usize, T)>;
 /// The ranges of steps in which a shape is visible.
-type Seen = Vec<Range<usize>>;
+type StepRanges = Vec<Range<usize>>;
 
-struct Flown {
+struct RecordedFlight {
     scale: f32,
     /// The message's appearance at each step. An animation uses one for the whole flight.
-    looks: Vec<(Emphasis, Option<MessageLabel>)>,
-    way: Steps<Point>,
+    styles: Vec<(Emphasis, Option<MessageLabel>)>,
+    path: Steps<Point>,
 }
 
-struct Ring {
+struct Frame {
     scene: Scene,
     /// The scene without its moving parts.
-    rests: Scene,
+    static_scene: Scene,
     layout: Layout,
-    below: Vec<Shape>,
-    follows: Vec<Shape>,
-    above: Vec<Shape>,
+    background: Vec<Shape>,
+    leader_arrows: Vec<Shape>,
+    foreground: Vec<Shape>,
 }
 
 pub(super) struct Recorder<'a> {
@@ -63,27 +63,27 @@ pub(super) struct Recorder<'a> {
     /// Precedes each headline.
     label: Line,
     notes: Vec<(u64, String)>,
-    discs: Vec<Point>,
-    stage: Point,
+    monitor_centers: Vec<Point>,
+    stage_size: Point,
     height: f32,
     steps: Vec<Time>,
-    ring: Option<Ring>,
+    frame: Option<Frame>,
     phases: Phases,
     moving: Moving,
     /// The count of messages at the wall of a partition.
-    queued: Layers,
-    below: Layers,
-    follows: Layers,
-    above: Layers,
+    queue_labels: Layers,
+    background: Layers,
+    leader_arrows: Layers,
+    foreground: Layers,
     /// The paths of messages, ordered by kind as the page draws them, and then by send order.
-    flown: BTreeMap<(Kind, u32), Flown>,
+    flights: BTreeMap<(Kind, u32), RecordedFlight>,
     /// The steps in which held messages are shown at each position, whichever message represents the queue.
-    held: BTreeMap<HeldKey, (Vec<Shape>, Seen)>,
+    held_messages: BTreeMap<HeldKey, (Vec<Shape>, StepRanges)>,
     /// The timer arcs, keyed by their monitor's position and their color.
     timers: BTreeMap<(u32, u32, &'static str), (f32, Steps<f32>)>,
     /// The time of the note that is currently shown.
-    told: Option<Time>,
-    still: Option<Vec<Shape>>,
+    note_time: Option<Time>,
+    fallback_image: Option<Vec<Shape>>,
 }
 
 /// The bits of a held message's coordinates, its kind and its queue.
@@ -94,33 +94,33 @@ impl<'a> Recorder<'a> {
         let scenario = player.scenario();
         let texts =
             scenario.notes.iter().enumerate().map(|(index, note)| (note.at, scenario.note_in(index, shot.lang)));
-        let shown = texts.clone().filter(|(at, _)| shot.notes && *at <= shot.to);
-        let lines = shown.map(|(_, text)| note_lines(text, shot).len()).max();
-        let notes = lines.map_or(0.0, |lines| lines as f32 * NOTE_LINE + 1.5 * MARGIN);
-        let ring = (shot.width * 0.6).clamp(240.0, 480.0);
-        let height = shot.height.map_or(ring, |height| (height - notes - PROGRESS).max(240.0));
+        let shown_notes = texts.clone().filter(|(at, _)| shot.notes && *at <= shot.to);
+        let lines = shown_notes.map(|(_, text)| note_lines(text, shot).len()).max();
+        let notes_height = lines.map_or(0.0, |lines| lines as f32 * NOTE_LINE_HEIGHT + 1.5 * MARGIN);
+        let ring_height = (shot.width * 0.6).clamp(240.0, 480.0);
+        let height = shot.height.map_or(ring_height, |height| (height - notes_height - PROGRESS_BAR_HEIGHT).max(240.0));
 
         Self {
             shot,
             title: title(player.scenario(), shot.lang).to_owned(),
             label: image_label(scenario, shot.lang).map(Line::plain).unwrap_or_default(),
             notes: texts.map(|(at, text)| (at.0 / 1_000, text.to_owned())).collect(),
-            discs: Vec::new(),
-            stage: (shot.width, height),
-            height: height + notes + PROGRESS,
+            monitor_centers: Vec::new(),
+            stage_size: (shot.width, height),
+            height: height + notes_height + PROGRESS_BAR_HEIGHT,
             steps: Vec::new(),
-            ring: None,
-            phases: Phases::of(player),
+            frame: None,
+            phases: Phases::new(player),
             moving: Moving::default(),
-            queued: Layers::default(),
-            below: Layers::default(),
-            follows: Layers::default(),
-            above: Layers::default(),
-            flown: BTreeMap::new(),
-            held: BTreeMap::new(),
+            queue_labels: Layers::default(),
+            background: Layers::default(),
+            leader_arrows: Layers::default(),
+            foreground: Layers::default(),
+            flights: BTreeMap::new(),
+            held_messages: BTreeMap::new(),
             timers: BTreeMap::new(),
-            told: None,
-            still: None,
+            note_time: None,
+            fallback_image: None,
         }
     }
 
@@ -128,99 +128,101 @@ impl<'a> Recorder<'a> {
     pub fn record(&mut self, player: &Player) {
         let (step, now) = (self.steps.len(), player.now());
         self.steps.push(now);
-        if let Some(ring) = &self.ring {
-            self.moving.update(&ring.scene, &ring.layout, now, false);
-            self.follow(step);
+        if let Some(frame) = &self.frame {
+            self.moving.update(&frame.scene, &frame.layout, now, false);
+            self.record_motion(step);
         }
         self.phases.update(player);
         let scene = Scene { focus: self.phases.focus(player), ..gather(player) };
-        let rests = resting(&scene);
-        let (ring, is_new) = match self.ring.take().filter(|ring| ring.rests == rests) {
-            Some(ring) => (Ring { scene, ..ring }, false),
-            None => (self.draw(scene, rests), true),
+        let static_scene = without_motion(&scene);
+        let (frame, is_new) = match self.frame.take().filter(|frame| frame.static_scene == static_scene) {
+            Some(frame) => (Frame { scene, ..frame }, false),
+            None => (self.draw(scene, static_scene), true),
         };
         if step == 0 {
-            self.discs = ring.layout.spots.iter().map(|spot| (spot.x, spot.y)).collect();
+            self.monitor_centers = frame.layout.spots.iter().map(|spot| (spot.x, spot.y)).collect();
         }
-        self.moving.update(&ring.scene, &ring.layout, now, false);
-        let queued = queue_label(&ring.scene, &ring.layout, self.shot.lang);
-        self.queued.show_in_any_order(step, queued.as_slice());
-        let told = player.note().map(|note| note.at);
-        let is_still = self.still.is_none() && now >= self.shot.still;
-        if is_new || is_still || told != self.told {
-            self.told = told;
-            let above = [&ring.above[..], &self.note(player)].concat();
-            if is_still {
+        self.moving.update(&frame.scene, &frame.layout, now, false);
+        let wall_label = queue_label(&frame.scene, &frame.layout, self.shot.lang);
+        self.queue_labels.show_in_any_order(step, wall_label.as_slice());
+        let note_time = player.note().map(|note| note.at);
+        let needs_fallback = self.fallback_image.is_none() && now >= self.shot.still;
+        if is_new || needs_fallback || note_time != self.note_time {
+            self.note_time = note_time;
+            let foreground = [&frame.foreground[..], &self.note_shapes(player)].concat();
+            if needs_fallback {
                 let moving = self.moving.shapes();
-                self.still = Some([&ring.below[..], &ring.follows, queued.as_slice(), &moving, &above].concat());
+                self.fallback_image = Some(
+                    [&frame.background[..], &frame.leader_arrows, wall_label.as_slice(), &moving, &foreground].concat(),
+                );
             }
-            self.below.show(step, &ring.below);
-            self.follows.show_in_any_order(step, &ring.follows);
-            self.above.show(step, &above);
+            self.background.show(step, &frame.background);
+            self.leader_arrows.show_in_any_order(step, &frame.leader_arrows);
+            self.foreground.show(step, &foreground);
         }
-        self.ring = Some(ring);
-        self.follow(step);
-        self.hold(step);
+        self.frame = Some(frame);
+        self.record_motion(step);
+        self.record_held(step);
     }
 
-    fn draw(&self, scene: Scene, rests: Scene) -> Ring {
+    fn draw(&self, scene: Scene, static_scene: Scene) -> Frame {
         let mut headline = self.label.clone();
         headline.append(&stage_verdict(&scene, scene.now, self.shot.lang).headline);
-        let headline = Shape::text(headline, (MARGIN, 34.0), HEAD);
-        let room = Room {
-            width: self.stage.0,
-            height: self.stage.1,
+        let headline = Shape::text(headline, (MARGIN, 34.0), HEADLINE_STYLE);
+        let viewport = Room {
+            width: self.stage_size.0,
+            height: self.stage_size.1,
             text: self.shot.text,
-            clear: vec![room_of(&headline, self.shot.text)],
+            clear: vec![text_bounds(&headline, self.shot.text)],
         };
-        let layout = Layout::new(&room, &scene, self.shot.lang);
-        let picture = StagePicture::new(&rests, &layout, self.shot.lang);
+        let layout = Layout::new(&viewport, &scene, self.shot.lang);
+        let picture = StagePicture::new(&static_scene, &layout, self.shot.lang);
         let links = picture.links.into_iter().flat_map(|link| link.shapes);
-        let below = picture.back.into_iter().chain(links).collect();
+        let background = picture.back.into_iter().chain(links).collect();
         let discs = picture.discs.into_iter().flat_map(|disc| disc.shapes.into_iter().chain(disc.words));
-        let above = std::iter::once(headline).chain(discs).collect();
-        Ring { below, follows: picture.follows, above, scene, rests, layout }
+        let foreground = std::iter::once(headline).chain(discs).collect();
+        Frame { background, leader_arrows: picture.follows, foreground, scene, static_scene, layout }
     }
 
-    fn note(&self, player: &Player) -> Vec<Shape> {
+    fn note_shapes(&self, player: &Player) -> Vec<Shape> {
         let Some(note) = player.note_in(self.shot.lang).filter(|_| self.shot.notes) else {
             return Vec::new();
         };
         let lines = note_lines(note, self.shot).into_iter().zip(1_u8..);
-        let base = |nth: u8| self.stage.1 + f32::from(nth) * NOTE_LINE;
-        lines.map(|(line, nth)| Shape::text(line, (MARGIN, base(nth)), NOTE)).collect()
+        let baseline = |row: u8| self.stage_size.1 + f32::from(row) * NOTE_LINE_HEIGHT;
+        lines.map(|(line, row)| Shape::text(line, (MARGIN, baseline(row)), NOTE_FONT)).collect()
     }
 
     /// Records the positions of messages and timer arcs at this step.
-    fn follow(&mut self, step: usize) {
-        for mark in self.moving.marks.iter().filter(|mark| !mark.held) {
+    fn record_motion(&mut self, step: usize) {
+        for message in self.moving.marks.iter().filter(|message| !message.held) {
             let scale = self.moving.scale;
-            let flown = self.flown.entry((mark.kind, mark.id));
-            let flown = flown.or_insert_with(|| Flown { scale, looks: Vec::new(), way: Vec::new() });
-            let label = mark.label.filter(|_| !self.shot.as_on_page || mark.emphasis == Emphasis::Strong);
-            flown.looks.push((mark.emphasis, label));
-            flown.way.push((step, (mark.x, mark.y)));
+            let flight = self.flights.entry((message.kind, message.id));
+            let flight = flight.or_insert_with(|| RecordedFlight { scale, styles: Vec::new(), path: Vec::new() });
+            let label = message.label.filter(|_| !self.shot.as_on_page || message.emphasis == Emphasis::Strong);
+            flight.styles.push((message.emphasis, label));
+            flight.path.push((step, (message.x, message.y)));
         }
-        for sweep in &self.moving.sweeps {
-            let key = (sweep.at.0.to_bits(), sweep.at.1.to_bits(), sweep.hue);
-            let (_, parts) = self.timers.entry(key).or_insert((self.moving.arc, Vec::new()));
-            parts.push((step, sweep.part));
+        for timer in &self.moving.timer_arcs {
+            let key = (timer.center.0.to_bits(), timer.center.1.to_bits(), timer.color);
+            let (_, fractions) = self.timers.entry(key).or_insert((self.moving.arc_radius, Vec::new()));
+            fractions.push((step, timer.remaining));
         }
     }
 
     /// Records the messages that are held at this step.
-    fn hold(&mut self, step: usize) {
-        for mark in self.moving.marks.iter().filter(|mark| mark.held) {
-            let key = (mark.x.to_bits(), mark.y.to_bits(), mark.kind, mark.queue);
+    fn record_held(&mut self, step: usize) {
+        for message in self.moving.marks.iter().filter(|message| message.held) {
+            let key = (message.x.to_bits(), message.y.to_bits(), message.kind, message.queue);
             let glyph = || {
-                let mut shapes = message(mark.kind, self.moving.scale, Emphasis::Normal, None);
-                shapes.extend(mark.queue.label((0.0, 0.0), self.moving.scale));
+                let mut shapes = message_shapes(message.kind, self.moving.scale, Emphasis::Normal, None);
+                shapes.extend(message.queue.label((0.0, 0.0), self.moving.scale));
                 shapes
             };
-            let (_, seen) = self.held.entry(key).or_insert_with(|| (glyph(), Vec::new()));
-            match seen.last_mut().filter(|last| last.end >= step) {
+            let (_, ranges) = self.held_messages.entry(key).or_insert_with(|| (glyph(), Vec::new()));
+            match ranges.last_mut().filter(|last| last.end >= step) {
                 Some(last) => last.end = step + 1,
-                None => seen.push(step..step + 1),
+                None => ranges.push(step..step + 1),
             }
         }
     }
@@ -231,16 +233,16 @@ impl<'a> Recorder<'a> {
     }
 
     /// Builds the animation. `times` gives each step's start in milliseconds.
-    pub fn develop(self, times: &[u32]) -> Film {
+    pub fn finish(self, times: &[u32]) -> Film {
         let end = times.last().copied().unwrap_or_default();
-        let length = end + END_MS;
+        let length = end + FINAL_PAUSE_MS;
         let time = |step: usize| times.get(step).copied().unwrap_or(length);
         // Rounding drops states that are too brief to read, which keeps the file small.
         let rounded =
             |step: usize| if time(step) < length { (time(step) + TICK_MS / 2) / TICK_MS * TICK_MS } else { length };
-        let rest = |(shape, seen): (Shape, Seen)| {
+        let stationary_act = |(shape, ranges): (Shape, StepRanges)| {
             let mut spans: Vec<Range<u32>> = Vec::new();
-            for span in seen.into_iter().map(|steps| rounded(steps.start)..rounded(steps.end)) {
+            for span in ranges.into_iter().map(|steps| rounded(steps.start)..rounded(steps.end)) {
                 match spans.last_mut().filter(|last| last.end == span.start) {
                     Some(last) => last.end = span.end,
                     None if span.is_empty() => {}
@@ -249,20 +251,22 @@ impl<'a> Recorder<'a> {
             }
             Act::Rests(shape, spans)
         };
-        let layers = [self.below, self.follows, self.queued];
-        let mut acts: Vec<Act> = layers.into_iter().flat_map(Layers::into_shapes).map(rest).collect();
-        for ((x, y, hue), (radius, parts)) in self.timers {
-            let circle = Shape::circle(Pen::line(hue, 2.0), (f32::from_bits(x), f32::from_bits(y)), radius);
+        let layers = [self.background, self.leader_arrows, self.queue_labels];
+        let mut acts: Vec<Act> = layers.into_iter().flat_map(Layers::into_shapes).map(stationary_act).collect();
+        for ((x, y, color), (radius, fractions)) in self.timers {
+            let circle = Shape::circle(Pen::line(color, 2.0), (f32::from_bits(x), f32::from_bits(y)), radius);
             let mut values = Vec::new();
-            for running in parts.chunk_by(|one, next| next.0 <= one.0 + 1) {
-                let (from, to) = (time(running[0].0), time(running[running.len() - 1].0));
+            for period in fractions.chunk_by(|previous, next| next.0 <= previous.0 + 1) {
+                let (from, to) = (time(period[0].0), time(period[period.len() - 1].0));
                 if to > from + 150 {
                     values.push((from, [0.0; 2]));
                     // A timer that restarts in quick succession would flicker, so it is shown as full.
-                    for cycle in running.chunk_by(|one, next| next.1 <= one.1) {
+                    for cycle in period.chunk_by(|previous, next| next.1 <= previous.1) {
                         let is_brief = time(cycle[cycle.len() - 1].0) < time(cycle[0].0) + 2 * TICK_MS;
-                        let shown = |part: f32| if is_brief { cycle[0].1 } else { part };
-                        values.extend(cycle.iter().map(|(step, part)| (time(*step), [shown(*part), 0.0])));
+                        let shown_fraction = |fraction: f32| if is_brief { cycle[0].1 } else { fraction };
+                        values.extend(
+                            cycle.iter().map(|(step, fraction)| (time(*step), [shown_fraction(*fraction), 0.0])),
+                        );
                     }
                     values.push((to, [0.0; 2]));
                 }
@@ -271,37 +275,38 @@ impl<'a> Recorder<'a> {
                 acts.push(Act::RunsDown(circle, Track::new(values, 0.05)));
             }
         }
-        for ((x, y, ..), (shapes, seen)) in self.held {
-            let at = [f32::from_bits(x), f32::from_bits(y)];
-            let stays = |steps: Range<usize>| Track(vec![(time(steps.start), at), (time(steps.end), at)]);
-            acts.extend(seen.into_iter().map(|steps| Act::Moves(shapes.clone(), stays(steps))));
+        for ((x, y, ..), (shapes, ranges)) in self.held_messages {
+            let position = [f32::from_bits(x), f32::from_bits(y)];
+            let fixed_track =
+                |steps: Range<usize>| Track(vec![(time(steps.start), position), (time(steps.end), position)]);
+            acts.extend(ranges.into_iter().map(|steps| Act::Moves(shapes.clone(), fixed_track(steps))));
         }
-        for ((kind, _), flown) in self.flown {
-            let Some(&(emphasis, label)) = flown.looks.get(flown.looks.len() / 2) else { continue };
-            let least_ms = if emphasis == Emphasis::Dimmed { DIMMED_FLIGHT_LEAST_MS } else { FLIGHT_LEAST_MS };
+        for ((kind, _), flight) in self.flights {
+            let Some(&(emphasis, label)) = flight.styles.get(flight.styles.len() / 2) else { continue };
+            let min_ms = if emphasis == Emphasis::Dimmed { MIN_DIMMED_FLIGHT_MS } else { MIN_FLIGHT_MS };
             // A gap in the steps means that the message was held.
-            for way in flown.way.chunk_by(|one, next| next.0 <= one.0 + 1) {
-                let way: Vec<_> = way.iter().map(|(step, (x, y))| (time(*step), [*x, *y])).collect();
-                if way[way.len() - 1].0 >= way[0].0 + least_ms {
-                    acts.push(Act::Moves(message(kind, flown.scale, emphasis, label), Track::new(way, 1.5)));
+            for path in flight.path.chunk_by(|previous, next| next.0 <= previous.0 + 1) {
+                let path: Vec<_> = path.iter().map(|(step, (x, y))| (time(*step), [*x, *y])).collect();
+                if path[path.len() - 1].0 >= path[0].0 + min_ms {
+                    acts.push(Act::Moves(message_shapes(kind, flight.scale, emphasis, label), Track::new(path, 1.5)));
                 }
             }
         }
-        acts.extend(self.above.into_shapes().into_iter().map(rest));
-        let (width, foot) = (self.shot.width, self.height - PROGRESS);
+        acts.extend(self.foreground.into_shapes().into_iter().map(stationary_act));
+        let (width, bar_top) = (self.shot.width, self.height - PROGRESS_BAR_HEIGHT);
         if !self.shot.as_on_page {
-            let bar = Shape::filled_box("ink-3", [0.0, 0.0, width, PROGRESS]);
-            acts.push(Act::Moves(vec![bar], Track(vec![(0, [-width, foot]), (length, [0.0, foot])])));
+            let bar = Shape::filled_box("ink-3", [0.0, 0.0, width, PROGRESS_BAR_HEIGHT]);
+            acts.push(Act::Moves(vec![bar], Track(vec![(0, [-width, bar_top]), (length, [0.0, bar_top])])));
         }
-        acts.retain(|act| !matches!(act, Act::Rests(_, seen) if seen.is_empty()));
+        acts.retain(|act| !matches!(act, Act::Rests(_, ranges) if ranges.is_empty()));
         let clock = self.steps.iter().enumerate().map(|(step, at)| (time(step), [at.0 as f32 / 1_000.0, 0.0]));
         Film {
             size: (width, self.height),
             title: self.title,
             length,
-            still: self.still.unwrap_or_default(),
+            still: self.fallback_image.unwrap_or_default(),
             notes: self.notes,
-            discs: self.discs,
+            discs: self.monitor_centers,
             clock: Track::new(clock.collect(), 2.0),
             acts,
         }
@@ -309,7 +314,7 @@ impl<'a> Recorder<'a> {
 }
 
 /// Returns a copy of the scene without countdowns and messages in flight.
-fn resting(scene: &Scene) -> Scene {
+fn without_motion(scene: &Scene) -> Scene {
     let now = scene.now;
     let mut scene = Scene {
         now: Time::ZERO,
@@ -328,11 +333,11 @@ fn resting(scene: &Scene) -> Scene {
 }
 
 fn note_lines(text: &str, shot: &Shot) -> Vec<Line> {
-    wrapped(&note::line(text), shot.width - 2.0 * MARGIN, NOTE.size, shot.text)
+    wrapped(&note::line(text), shot.width - 2.0 * MARGIN, NOTE_FONT.size, shot.text)
 }
 
 /// A message, drawn around the origin.
-fn message(kind: Kind, scale: f32, emphasis: Emphasis, label: Option<MessageLabel>) -> Vec<Shape> {
+fn message_shapes(kind: Kind, scale: f32, emphasis: Emphasis, label: Option<MessageLabel>) -> Vec<Shape> {
     let scale = scale * emphasis.scale();
     let halo = (emphasis != Emphasis::Dimmed).then(|| Shape::circle(Pen::fill("bg"), (0.0, 0.0), 10.5 * scale));
     let glyph = Shape::path(emphasis.pen(kind), glyph::of(kind).path, [0.0, 0.0, 0.0, scale]);

@@ -8,10 +8,10 @@ use crate::scenario::Scenario;
 use crate::view::still::Picture;
 
 /// The width and height of a slide, in pixels.
-const SIDES: (f32, f32) = (800.0, 450.0);
+const SLIDE_SIZE: (f32, f32) = (800.0, 450.0);
 
 /// The maximum number of slides for a run without notes.
-const SLIDES: usize = 100;
+const MAX_SLIDES: usize = 100;
 
 /// Returns a slide for each note in the shot's range. A run without notes gets one for each action and each elected
 /// leader.
@@ -19,20 +19,20 @@ pub fn slides(scenario: &Scenario, shot: &Shot) -> Vec<Picture> {
     let mut player = Player::new(scenario.clone());
     let mut steps: Vec<Time> = player.steps().collect();
     if steps.is_empty() {
-        while player.next_of(Target::Mark).is_some() && player.now() <= shot.to && steps.len() < SLIDES {
+        while player.next_of(Target::Mark).is_some() && player.now() <= shot.to && steps.len() < MAX_SLIDES {
             steps.push(player.now());
         }
         player.restart();
     }
     steps.dedup();
     steps.retain(|at| (shot.from..=shot.to).contains(at));
-    let (width, height) = SIDES;
+    let (width, height) = SLIDE_SIZE;
     let slide = |at| {
         player.advance_to(at);
         let shot = Shot { still: at, notes: true, width, height: Some(height), ..*shot };
         let mut recorder = Recorder::new(&player, &shot);
         recorder.record(&player);
-        let film = recorder.develop(&[0]);
+        let film = recorder.finish(&[0]);
         Picture::new(film.size, film.title, film.still)
     };
     steps.into_iter().map(slide).collect()

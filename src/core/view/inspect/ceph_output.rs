@@ -49,39 +49,39 @@ pub struct Printed {
     pub strong: bool,
 }
 
-const FSID: &str = "6d6f6e73-636f-7065-8000-000000000001";
+const DEFAULT_FSID: &str = "6d6f6e73-636f-7065-8000-000000000001";
 
-const STRONG: [&str; 4] = ["state", "election_epoch", "quorum_leader_name", "rank"];
+const HIGHLIGHTED_KEYS: [&str; 4] = ["state", "election_epoch", "quorum_leader_name", "rank"];
 
 /// Returns the command's output, or `None` if the monitor is down.
 pub fn print(player: &Player, mon: MonId, command: Command) -> Option<Vec<Printed>> {
-    let m = player.world().monitor(mon);
-    if m.state == State::Down {
+    let monitor = player.world().monitor(mon);
+    if monitor.state == State::Down {
         return None;
     }
-    let release = match m.edition {
+    let release = match monitor.edition {
         Edition::Luminous => Release::LUMINOUS,
-        Edition::Modern => m.settings.release,
+        Edition::Modern => monitor.settings.release,
     };
-    let printer = Printer { player, m, release };
-    let answer = Value::from(match command {
+    let printer = Printer { player, monitor, release };
+    let response = Value::from(match command {
         Command::MonStatus => printer.mon_status(),
         Command::QuorumStatus => printer.quorum_status(),
         Command::HealthDetail => return Some(printer.health_detail()),
     });
     let mut text = Vec::new();
     let format = PrettyFormatter::with_indent(b"    ");
-    answer.serialize(&mut Serializer::with_formatter(&mut text, format)).ok()?;
+    response.serialize(&mut Serializer::with_formatter(&mut text, format)).ok()?;
     let line = |line: &str| {
         let member = line.strip_prefix("    \"");
         let key = member.and_then(|member| member.split('"').next());
-        Printed { text: line.to_owned(), strong: key.is_some_and(|key| STRONG.contains(&key)) }
+        Printed { text: line.to_owned(), strong: key.is_some_and(|key| HIGHLIGHTED_KEYS.contains(&key)) }
     };
     Some(String::from_utf8(text).ok()?.lines().map(line).collect())
 }
 
 /// The `required_con` and `quorum_con` feature bits recorded from real monitors.
-const BITS: [(Release, [&str; 2]); 2] = [
+const RECORDED_FEATURE_BITS: [(Release, [&str; 2]); 2] = [
     (Release::LUMINOUS, ["153140804152475648", "4611087853745930235"]),
     (Release::PACIFIC, ["2449958747317026820", "4540138314316775423"]),
 ];
@@ -94,17 +94,17 @@ struct HealthCheck {
 
 struct Printer<'a> {
     player: &'a Player,
-    m: &'a Monitor,
+    monitor: &'a Monitor,
     /// The release whose output format is used.
     release: Release,
 }
 
 impl<'a> Printer<'a> {
     fn names(&self, set: NameSet) -> Vec<&'a str> {
-        let ids = RankSet(set.0).iter().map(|one| MonId(one.0));
+        let ids = RankSet(set.0).iter().map(|bit| MonId(bit.0));
         let mut names: Vec<&str> = ids.map(|id| name(self.player, id)).collect();
-        let all = names.clone();
-        names.sort_by_cached_key(|name| all.iter().filter(|other| *other < name).count() as u64);
+        let unsorted = names.clone();
+        names.sort_by_cached_key(|name| unsorted.iter().filter(|other| *other < name).count() as u64);
         names
     }
 
@@ -114,21 +114,21 @@ impl<'a> Printer<'a> {
         let Some(spec) = owner.and_then(|owner| monitors.get(owner.index())) else {
             return Vec::new();
         };
-        let old = ("v1", spec.addr.clone());
+        let v1 = ("v1", spec.addr.clone());
         let (host, port) = spec.addr.rsplit_once(':').unwrap_or((&spec.addr, ""));
-        let new = ("v2", [host, ":3300"].concat());
+        let v2 = ("v2", [host, ":3300"].concat());
         match (protocols, port) {
-            (Protocols::V2, _) | (Protocols::Both, "3300") => vec![new],
-            (Protocols::Both, "6789") => vec![new, old],
-            _ => vec![old],
+            (Protocols::V2, _) | (Protocols::Both, "3300") => vec![v2],
+            (Protocols::Both, "6789") => vec![v2, v1],
+            _ => vec![v1],
         }
     }
 
     /// Returns the single address that older clients read.
     fn addr(&self, addr: Addr, protocols: Protocols) -> String {
         let addrs = self.addrs(addr, protocols);
-        let plain = addrs.last().map_or(":", |(_, addr)| addr.as_str());
-        [plain, "/0"].concat()
+        let host_port = addrs.last().map_or(":", |(_, addr)| addr.as_str());
+        [host_port, "/0"].concat()
     }
 
     /// Returns a monitor's addresses as `{"addrvec": […]}`.
@@ -143,77 +143,77 @@ impl<'a> Printer<'a> {
     /// Formats a peer as `[v2:10.0.0.1:3300/0,v1:10.0.0.1:6789/0]`, or as `mon.0 10.0.0.1:6789/0` before Nautilus.
     fn peer(&self, addr: Addr) -> String {
         if self.release < Release::NAUTILUS {
-            let rank = self.m.monmap.rank_of_addr(addr);
+            let rank = self.monitor.monmap.rank_of_addr(addr);
             let rank = rank.map_or_else(|| String::from("?"), |rank| rank.0.to_string());
             return ["mon.", &rank, " ", &self.addr(addr, Protocols::V1)].concat();
         }
         let addrs = self.addrs(addr, Protocols::Both).into_iter();
         let addrs: Vec<String> = addrs.map(|(kind, addr)| [kind, ":", &addr, "/0"].concat()).collect();
         match addrs.as_slice() {
-            [one] => one.clone(),
-            all => ["[", &all.join(","), "]"].concat(),
+            [single] => single.clone(),
+            addrs => ["[", &addrs.join(","), "]"].concat(),
         }
     }
 
     fn mon_status(&self) -> Vec<Field> {
-        let m = self.m;
-        let rank = m.rank.map(|rank| Number::whole(rank.0.into()));
+        let monitor = self.monitor;
+        let rank = monitor.rank.map(|rank| Number::whole(rank.0.into()));
         let mut status = vec![
-            Field::new("name", name(self.player, m.id)),
+            Field::new("name", name(self.player, monitor.id)),
             Field::new("rank", rank.unwrap_or(Number::MINUS_ONE)),
-            Field::new("state", m.state.name()),
-            Field::new("election_epoch", m.elector.epoch()),
+            Field::new("state", monitor.state.name()),
+            Field::new("election_epoch", monitor.elector.epoch()),
         ];
         if self.release >= Release::SQUID {
-            let uptime = self.player.now().since(m.started);
+            let uptime = self.player.now().since(monitor.started);
             status.push(Field::new("uptime", uptime.0 / 1_000_000));
         }
         status.push(self.quorum());
         status.extend(self.quorum_age());
         status.push(self.features(true));
-        let outside = self.names(m.outside_quorum).into_iter();
-        status.push(Field::new("outside_quorum", outside.collect::<Value>()));
-        let extra = m.extra_probe_peers.iter().map(|addr| {
+        let outside_quorum = self.names(monitor.outside_quorum).into_iter();
+        status.push(Field::new("outside_quorum", outside_quorum.collect::<Value>()));
+        let extra_peers = monitor.extra_probe_peers.iter().map(|addr| {
             if self.release < Release::NAUTILUS {
                 self.addr(addr, Protocols::V1).into()
             } else {
                 self.addrvec(addr, Protocols::Both)
             }
         });
-        status.push(Field::new("extra_probe_peers", extra.collect::<Value>()));
+        status.push(Field::new("extra_probe_peers", extra_peers.collect::<Value>()));
         status.extend(self.sync());
-        status.push(self.monmap(&m.monmap));
+        status.push(self.monmap(&monitor.monmap));
         if self.release >= Release::PACIFIC {
-            let engaged = m.monmap.rules.tiebreaker.is_some();
-            status.push(Field::new("stretch_mode", engaged));
+            let is_stretch_mode = monitor.monmap.rules.tiebreaker.is_some();
+            status.push(Field::new("stretch_mode", is_stretch_mode));
         }
         status
     }
 
     fn quorum_status(&self) -> Vec<Field> {
-        let m = self.m;
+        let monitor = self.monitor;
         let name = |rank| {
-            let owner = m.monmap.addr(rank).and_then(|addr| self.player.world().owner(addr));
+            let owner = monitor.monmap.addr(rank).and_then(|addr| self.player.world().owner(addr));
             owner.map_or("", |owner| name(self.player, owner))
         };
-        let leader = m.leader.filter(|_| m.state.in_quorum());
+        let leader = monitor.leader.filter(|_| monitor.state.in_quorum());
         let mut status = vec![
-            Field::new("election_epoch", m.elector.epoch()),
+            Field::new("election_epoch", monitor.elector.epoch()),
             self.quorum(),
-            Field::new("quorum_names", m.quorum.iter().map(name).collect::<Value>()),
+            Field::new("quorum_names", monitor.quorum.iter().map(name).collect::<Value>()),
             Field::new("quorum_leader_name", leader.map_or("", name)),
         ];
         status.extend(self.quorum_age());
         if self.release >= Release::OCTOPUS {
             status.push(self.features(false));
         }
-        status.push(self.monmap(&m.monmap));
+        status.push(self.monmap(&monitor.monmap));
         status
     }
 
     fn health_detail(&self) -> Vec<Printed> {
         let plain = |text: String| Printed { text, strong: false };
-        if !self.m.state.in_quorum() {
+        if !self.monitor.state.in_quorum() {
             return vec![plain("[errno 110] RADOS timed out (error connecting to the cluster)".into())];
         }
         let checks: Vec<HealthCheck> = [self.clock_skew(), self.mons_down()].into_iter().flatten().collect();
@@ -234,7 +234,7 @@ impl<'a> Printer<'a> {
         let skews = self.player.world().clock_warning();
         let seconds = |span: Span| Number::millionths(span.0);
         let mon = |skew: &Skew| ["mon.", name(self.player, skew.mon)].concat();
-        let limit = seconds(self.m.options.mon_clock_drift_allowed);
+        let limit = seconds(self.monitor.options.mon_clock_drift_allowed);
         let detail = |skew: &Skew| format!("{} clock skew {}s > max {limit}s", mon(skew), seconds(skew.amount));
         (!skews.is_empty()).then(|| HealthCheck {
             code: "MON_CLOCK_SKEW",
@@ -245,74 +245,80 @@ impl<'a> Printer<'a> {
 
     fn mons_down(&self) -> Option<HealthCheck> {
         let (mut quorum, mut details) = (Vec::new(), Vec::new());
-        for (rank, member) in (0..).zip(&self.m.monmap.members) {
+        for (rank, member) in (0..).zip(&self.monitor.monmap.members) {
             let id = MonId(member.name.0);
             let name = name(self.player, id);
-            if self.m.quorum.contains(Rank(rank)) {
+            if self.monitor.quorum.contains(Rank(rank)) {
                 quorum.push(name);
-            } else if !is_in_grace_period(self.player, self.m, id) {
+            } else if !is_in_grace_period(self.player, self.monitor, id) {
                 let is_old = self.release < Release::NAUTILUS;
                 let addr = if is_old { self.addr(member.addr, Protocols::V1) } else { self.peer(member.addr) };
                 details.push(format!("mon.{name} (rank {rank}) addr {addr} is down (out of quorum)"));
             }
         }
         // The count includes monitors that are still in their grace period.
-        let size = self.m.monmap.members.len();
+        let size = self.monitor.monmap.members.len();
         let summary = format!("{}/{size} mons down, quorum {}", size - quorum.len(), quorum.join(","));
         (!details.is_empty()).then_some(HealthCheck { code: "MON_DOWN", summary, details })
     }
 
     fn quorum(&self) -> Field {
-        let ranks = self.m.quorum.iter().map(|rank| u32::from(rank.0));
+        let ranks = self.monitor.quorum.iter().map(|rank| u32::from(rank.0));
         Field::new("quorum", ranks.collect::<Value>())
     }
 
     /// Returns the number of whole seconds for which the monitor has been in its quorum.
     fn quorum_age(&self) -> Option<Field> {
-        let (since, _) = self.m.latest_quorum?;
+        let (since, _) = self.monitor.latest_quorum?;
         let age = self.player.now().since(since).0 / 1_000_000;
-        let is_said = !self.m.quorum.is_empty() && self.release >= Release::NAUTILUS;
-        is_said.then(|| Field::new("quorum_age", age))
+        let is_printed = !self.monitor.quorum.is_empty() && self.release >= Release::NAUTILUS;
+        is_printed.then(|| Field::new("quorum_age", age))
     }
 
     /// Returns the `features` object. The required features are empty until the cluster's first quorum, and the quorum
     /// features until this process first joins one.
-    fn features(&self, required: bool) -> Field {
-        let m = self.m;
+    fn features(&self, include_required: bool) -> Field {
+        let monitor = self.monitor;
         let mut features = Vec::new();
-        if required {
-            let known = (m.monmap.epoch > 0).then_some(m.required);
-            self.feature_set(["required_con", "required_mon"], 0, known, &mut features);
+        if include_required {
+            let feature_set = (monitor.monmap.epoch > 0).then_some(monitor.required);
+            self.push_feature_set(["required_con", "required_mon"], 0, feature_set, &mut features);
         }
-        let known = m.latest_quorum.map(|(_, features)| features);
-        self.feature_set(["quorum_con", "quorum_mon"], 1, known, &mut features);
+        let feature_set = monitor.latest_quorum.map(|(_, features)| features);
+        self.push_feature_set(["quorum_con", "quorum_mon"], 1, feature_set, &mut features);
         Field::new("features", features)
     }
 
-    fn feature_set(&self, [con, mon]: [&str; 2], place: usize, features: Option<Features>, all: &mut Vec<Field>) {
-        let whole = self.m.edition.features();
-        let recorded = BITS.iter().find(|(release, _)| *release == self.release);
+    fn push_feature_set(
+        &self,
+        [con_key, mon_key]: [&str; 2],
+        bits_index: usize,
+        features: Option<Features>,
+        fields: &mut Vec<Field>,
+    ) {
+        let supported = self.monitor.edition.features();
+        let recorded = RECORDED_FEATURE_BITS.iter().find(|(release, _)| *release == self.release);
         match (features, recorded) {
-            (None, _) => all.push(Field::new(con, "0")),
-            (Some(features), Some((_, bits))) if features == whole => {
-                all.push(Field::new(con, bits[place]));
+            (None, _) => fields.push(Field::new(con_key, "0")),
+            (Some(features), Some((_, bits))) if features == supported => {
+                fields.push(Field::new(con_key, bits[bits_index]));
             }
             _ => {}
         }
         let names = features.map_or_else(Vec::new, |features| self.feature_names(features));
-        all.push(Field::new(mon, names.into_iter().collect::<Value>()));
+        fields.push(Field::new(mon_key, names.into_iter().collect::<Value>()));
     }
 
     /// Returns Ceph's names for the monitor features that exist in this release.
     fn feature_names(&self, features: Features) -> Vec<&'static str> {
-        let number = |name| match name {
+        let first_release = |name| match name {
             "elector-pinging" => Release::PACIFIC,
             name => Release::find(name).unwrap_or_default(),
         };
         let mut names = Vec::new();
         for feature in FEATURES.iter().filter(|feature| feature.bit.mon > 0) {
-            let has = features.and(feature.bit) == feature.bit;
-            if has && number(feature.name) <= self.release {
+            let is_set = features.and(feature.bit) == feature.bit;
+            if is_set && first_release(feature.name) <= self.release {
                 names.push(feature.name);
                 // `osdmap-prune` was introduced in Mimic, so the two features always appear together.
                 names.extend((feature.name == "mimic").then_some("osdmap-prune"));
@@ -320,7 +326,7 @@ impl<'a> Printer<'a> {
         }
         if features == Features::ALL {
             names.extend(RELEASES.iter().filter(|name| {
-                let release = number(name);
+                let release = first_release(name);
                 release > Release::PACIFIC && release <= self.release
             }));
         }
@@ -330,7 +336,7 @@ impl<'a> Printer<'a> {
     /// Returns the synchronization fields: the monitor's clients as a flat list of values, and its own provider.
     fn sync(&self) -> Vec<Field> {
         let mut clients: Vec<Value> = Vec::new();
-        for client in &self.m.sync_clients {
+        for client in &self.monitor.sync_clients {
             let mut expires = String::new();
             push_fixed(&mut expires, client.expires.0, 6);
             clients.extend([
@@ -346,52 +352,52 @@ impl<'a> Printer<'a> {
                 ",".into(),
             ]);
         }
-        let mut all = vec![Field::new("sync_provider", clients)];
-        all.extend(self.m.syncing.as_ref().map(|copy| {
-            let copy = vec![
-                Field::new("sync_provider", self.peer(copy.provider)),
-                Field::new("sync_cookie", copy.cookie.map_or(0, |cookie| cookie.0)),
+        let mut fields = vec![Field::new("sync_provider", clients)];
+        fields.extend(self.monitor.syncing.as_ref().map(|sync| {
+            let sync_fields = vec![
+                Field::new("sync_provider", self.peer(sync.provider)),
+                Field::new("sync_cookie", sync.cookie.map_or(0, |cookie| cookie.0)),
             ];
-            Field::new("sync", copy)
+            Field::new("sync", sync_fields)
         }));
-        all
+        fields
     }
 
     fn monmap(&self, map: &MonMap) -> Field {
         let fsid = self.player.scenario().fsid.as_deref();
-        let mut all = vec![Field::new("epoch", map.epoch), Field::new("fsid", fsid.unwrap_or(FSID))];
+        let mut fields = vec![Field::new("epoch", map.epoch), Field::new("fsid", fsid.unwrap_or(DEFAULT_FSID))];
         let is_new = map.epoch == 0;
         if self.release >= Release::NAUTILUS {
-            let least = map.rules.min_release;
-            let (number, name) = if is_new { (0, "unknown") } else { (least.0, least.name()) };
-            all.push(Field::new("min_mon_release", u32::from(number)));
-            all.push(Field::new("min_mon_release_name", name));
+            let min_release = map.rules.min_release;
+            let (number, name) = if is_new { (0, "unknown") } else { (min_release.0, min_release.name()) };
+            fields.push(Field::new("min_mon_release", u32::from(number)));
+            fields.push(Field::new("min_mon_release_name", name));
         }
         if self.release >= Release::PACIFIC {
-            all.extend(self.rules(map));
+            fields.extend(self.rules(map));
         }
-        let persistent = if is_new { Vec::new() } else { self.feature_names(self.m.required) };
+        let persistent = if is_new { Vec::new() } else { self.feature_names(self.monitor.required) };
         let features = vec![
             Field::new("persistent", persistent.into_iter().collect::<Value>()),
             Field::new("optional", Vec::<Value>::new()),
         ];
-        all.push(Field::new("features", features));
+        fields.push(Field::new("features", features));
         let members = (0..).zip(&map.members);
         let members = members.map(|(rank, member)| self.member(rank, member));
-        all.push(Field::new("mons", members.collect::<Value>()));
-        Field::new("monmap", all)
+        fields.push(Field::new("mons", members.collect::<Value>()));
+        Field::new("monmap", fields)
     }
 
     /// Returns the monmap's election settings.
     fn rules(&self, map: &MonMap) -> [Field; 5] {
         let rules = &map.rules;
         // Before Reef, these two keys end in a colon and a space.
-        let old = self.release < Release::REEF;
-        let key = |plain, with_colon| if old { with_colon } else { plain };
+        let is_before_reef = self.release < Release::REEF;
+        let key = |plain, with_colon| if is_before_reef { with_colon } else { plain };
         let disallowed = key("disallowed_leaders", "disallowed_leaders: ");
         let removed = key("removed_ranks", "removed_ranks: ");
-        let tiebreaker = rules.tiebreaker.map(|one| name(self.player, MonId(one.0)));
-        let ranks: Vec<String> = rules.removed.iter().map(|r| r.0.to_string()).collect();
+        let tiebreaker = rules.tiebreaker.map(|entry| name(self.player, MonId(entry.0)));
+        let ranks: Vec<String> = rules.removed.iter().map(|rank| rank.0.to_string()).collect();
         [
             Field::new("election_strategy", rules.strategy as u64),
             Field::new(disallowed, self.names(rules.barred()).join(",")),
@@ -404,25 +410,25 @@ impl<'a> Printer<'a> {
     fn member(&self, rank: u32, member: &Member) -> Vec<Field> {
         let id = MonId(member.name.0);
         let addr = self.addr(member.addr, member.protocols);
-        let mut all = vec![Field::new("rank", rank), Field::new("name", name(self.player, id))];
+        let mut fields = vec![Field::new("rank", rank), Field::new("name", name(self.player, id))];
         if self.release >= Release::NAUTILUS {
             let addrs = self.addrvec(member.addr, member.protocols);
-            all.push(Field::new("public_addrs", addrs));
+            fields.push(Field::new("public_addrs", addrs));
         }
-        all.push(Field::new("addr", addr.as_str()));
-        all.push(Field::new("public_addr", addr));
+        fields.push(Field::new("addr", addr.as_str()));
+        fields.push(Field::new("public_addr", addr));
         let monitors = &self.player.scenario().monitors;
         if self.release >= Release::OCTOPUS {
             let spec = monitors.get(id.index());
             let (priority, weight) = spec.map_or((0, 0), |spec| (spec.priority, spec.weight));
-            all.push(Field::new("priority", u32::from(priority)));
-            all.push(Field::new("weight", u32::from(weight)));
+            fields.push(Field::new("priority", u32::from(priority)));
+            fields.push(Field::new("weight", u32::from(weight)));
         }
         if self.release >= Release::PACIFIC {
             let site = member.site.and_then(|site| self.player.world().location(site));
-            all.push(Field::new("crush_location", self.location(site)));
+            fields.push(Field::new("crush_location", self.location(site)));
         }
-        all
+        fields
     }
 
     /// Formats a CRUSH location: a string, or since 19.2.4 a list of key-value pairs.

@@ -67,17 +67,17 @@ impl Names<'_> {
 
     /// Describes the action behind an event as a clause: `you killed mon.a`.
     pub fn deed(&self, event: &Event) -> String {
-        let done = self.player.action(event);
-        done.map_or_else(String::new, |scripted| self.did(scripted))
+        let scripted = self.player.action(event);
+        scripted.map_or_else(String::new, |scripted| self.did(scripted))
     }
 
     pub fn did(&self, scripted: &Scripted) -> String {
-        let who = self.lang.say(match scripted.by {
+        let actor = self.lang.say(match scripted.by {
             By::User => Phrase::WhoYou,
             By::Author => Phrase::WhoScript,
         });
         let name = |id: &MonId| name(self.player, *id);
-        action(&scripted.action, &name, Telling::Past { who }, self.lang)
+        action(&scripted.action, &name, Telling::Past { who: actor }, self.lang)
     }
 }
 
@@ -103,69 +103,72 @@ pub struct Story {
     pub words: Line,
 }
 
-pub fn fields(names: Names<'_>, m: &Monitor) -> Vec<Field> {
-    let mut teller = FieldWriter { names, m, fields: Vec::new() };
-    teller.disk();
-    teller.elector();
-    teller.monitor();
-    teller.paxos();
-    teller.fields
+pub fn fields(names: Names<'_>, monitor: &Monitor) -> Vec<Field> {
+    let mut writer = FieldWriter { names, monitor, fields: Vec::new() };
+    writer.write_store();
+    writer.write_elector();
+    writer.write_monitor();
+    writer.write_paxos();
+    writer.fields
 }
 
 /// Describes the fields and timers that differ between two states of a monitor. `at` is the time of the later state.
 pub fn changes(names: Names<'_>, before: &Monitor, after: &Monitor, at: Time) -> Vec<Story> {
     let lang = names.lang;
-    let (old, new) = (fields(names, before), fields(names, after));
-    let same = |name: &str, home: Home| new.iter().find(|field| field.name == name && field.home == home);
-    let mut stories = Vec::new();
-    for was in &old {
-        let Some(is) = same(was.name, was.home).filter(|is| is.value != was.value) else {
+    let (old_fields, new_fields) = (fields(names, before), fields(names, after));
+    let find_new = |name: &str, home: Home| new_fields.iter().find(|field| field.name == name && field.home == home);
+    let mut changes = Vec::new();
+    for old in &old_fields {
+        let Some(new) = find_new(old.name, old.home).filter(|new| new.value != old.value) else {
             continue;
         };
         // The stored epoch follows the one in memory, so both changes are reported in one line.
-        if was.home == Home::Disk && was.name == STORED_EPOCH && before.elector.epoch() != after.elector.epoch() {
+        if old.home == Home::Disk && old.name == STORED_EPOCH_FIELD && before.elector.epoch() != after.elector.epoch() {
             continue;
         }
-        let mut words = told(lang, was, is);
-        if was.home == Home::Memory && was.name == EPOCH && after.store.election_epoch == after.elector.epoch() {
-            words.push(Role::Plain, lang.say(Phrase::WhyAlsoOnDisk));
+        let mut line = format_change(lang, old, new);
+        if old.home == Home::Memory && old.name == EPOCH_FIELD && after.store.election_epoch == after.elector.epoch() {
+            line.push(Role::Plain, lang.say(Phrase::WhyAlsoOnDisk));
         }
-        stories.push(Story { name: is.name, words });
+        changes.push(Story { name: new.name, words: line });
     }
     for timer in Timer::ALL {
-        stories.extend(timer_story(lang, timer, before, after, at));
+        changes.extend(timer_change(lang, timer, before, after, at));
     }
-    stories
+    changes
 }
 
 /// Formats a changed field: `3 (mon.d) → 2 (mon.c)`.
-fn told(lang: Lang, was: &Field, is: &Field) -> Line {
-    let with = |field: &Field| match field.who.as_str() {
+fn format_change(lang: Lang, old: &Field, new: &Field) -> Line {
+    let format_value = |field: &Field| match field.who.as_str() {
         "" => field.value.clone(),
-        who => [&field.value, " (", who, ")"].concat(),
+        owner => [&field.value, " (", owner, ")"].concat(),
     };
-    Phrase::WhyChange.with("before", with(was)).with("after", with(is)).line(lang)
+    Phrase::WhyChange.with("before", format_value(old)).with("after", format_value(new)).line(lang)
 }
 
-fn timer_story(lang: Lang, timer: Timer, before: &Monitor, after: &Monitor, at: Time) -> Option<Story> {
-    let (was, is) = (before.armed(timer), after.armed(timer));
-    if was == is {
+fn timer_change(lang: Lang, timer: Timer, before: &Monitor, after: &Monitor, at: Time) -> Option<Story> {
+    let (old, new) = (before.armed(timer), after.armed(timer));
+    if old == new {
         return None;
     }
-    let left = |armed: crate::mon::monitor::Armed| {
-        let left = Span(armed.at.0.saturating_sub(at.0));
-        let span = Phrase::Seconds.with("n", hundredths(left.0)).text(lang);
-        (left, span)
+    let time_left = |armed: crate::mon::monitor::Armed| {
+        let remaining = Span(armed.at.0.saturating_sub(at.0));
+        let span = Phrase::Seconds.with("n", hundredths(remaining.0)).text(lang);
+        (remaining, span)
     };
-    let was = was.map(left).map_or_else(
+    let old = old.map(time_left).map_or_else(
         || lang.owned(Phrase::WhyTimerOff),
-        |(left, span)| match left {
+        |(remaining, span)| match remaining {
             Span::ZERO => lang.owned(Phrase::WhyTimerOut),
             _ => Phrase::WhyTimerLeft.with("span", &span).text(lang),
         },
     );
-    let is = is.map(left).map_or_else(|| lang.owned(Phrase::WhyTimerOff), |(_, span)| span);
-    Some(Story { name: timer_name(timer), words: Phrase::WhyChange.with("before", &was).with("after", &is).line(lang) })
+    let new = new.map(time_left).map_or_else(|| lang.owned(Phrase::WhyTimerOff), |(_, span)| span);
+    Some(Story {
+        name: timer_name(timer),
+        words: Phrase::WhyChange.with("before", &old).with("after", &new).line(lang),
+    })
 }
 
 pub const fn timer_name(timer: Timer) -> &'static str {
@@ -183,55 +186,61 @@ pub const fn timer_name(timer: Timer) -> &'static str {
     }
 }
 
-const STORED_EPOCH: &str = "election_epoch";
-const EPOCH: &str = "epoch";
+const STORED_EPOCH_FIELD: &str = "election_epoch";
+const EPOCH_FIELD: &str = "epoch";
 
 struct FieldWriter<'a> {
     names: Names<'a>,
-    m: &'a Monitor,
+    monitor: &'a Monitor,
     fields: Vec<Field>,
 }
 
 impl FieldWriter<'_> {
-    fn say(&mut self, home: Home, name: &'static str, value: String, note: String) {
+    fn push(&mut self, home: Home, name: &'static str, value: String, note: String) {
         self.fields.push(Field { home, name, value, who: String::new(), note });
     }
 
-    fn on_disk(&mut self, name: &'static str, value: impl Into<u64>) {
-        self.say(Home::Disk, name, decimal(value.into()), String::new());
+    fn push_disk(&mut self, name: &'static str, value: impl Into<u64>) {
+        self.push(Home::Disk, name, decimal(value.into()), String::new());
     }
 
-    fn in_memory(&mut self, name: &'static str, value: String) {
-        self.say(Home::Memory, name, value, String::new());
+    fn push_memory(&mut self, name: &'static str, value: String) {
+        self.push(Home::Memory, name, value, String::new());
     }
 
-    fn flag(&mut self, home: Home, name: &'static str, value: bool) {
+    fn push_flag(&mut self, home: Home, name: &'static str, value: bool) {
         let value = if value { "true" } else { "false" };
-        self.say(home, name, value.to_owned(), String::new());
+        self.push(home, name, value.to_owned(), String::new());
     }
 
-    fn ranks(&mut self, name: &'static str, set: RankSet) {
-        self.in_memory(name, braces(&set.to_string()));
+    fn push_ranks(&mut self, name: &'static str, set: RankSet) {
+        self.push_memory(name, wrap_in_braces(&set.to_string()));
     }
 
     /// Adds a rank field, annotated with the monitor that has the rank.
     fn rank(&mut self, name: &'static str, rank: Option<Rank>) {
         let value = rank.map_or_else(|| String::from("-1"), |rank| decimal(rank.0.into()));
-        let who = match rank {
-            Some(rank) => self.names.rank(&self.m.monmap, rank),
+        let owner = match rank {
+            Some(rank) => self.names.rank(&self.monitor.monmap, rank),
             // A monitor's own rank of -1 only means that it is not in the monmap, so it gets no annotation.
             None if name == "rank" => None,
             None => Some(self.phrase(Phrase::WhyNobody)),
         };
-        self.fields.push(Field { home: Home::Memory, name, value, who: who.unwrap_or_default(), note: String::new() });
+        self.fields.push(Field {
+            home: Home::Memory,
+            name,
+            value,
+            who: owner.unwrap_or_default(),
+            note: String::new(),
+        });
     }
 
     fn phrase(&self, phrase: Phrase) -> String {
         self.names.lang.owned(phrase)
     }
 
-    fn disk(&mut self) {
-        let store = &self.m.store;
+    fn write_store(&mut self) {
+        let store = &self.monitor.store;
         let parity = match store.election_epoch {
             0 => Phrase::FieldAbsent,
             epoch if epoch % 2 == 1 => Phrase::FieldOdd,
@@ -239,36 +248,36 @@ impl FieldWriter<'_> {
         };
         let parity = self.phrase(parity);
         let epoch = decimal(store.election_epoch.into());
-        self.say(Home::Disk, STORED_EPOCH, epoch, parity);
-        self.flag(Home::Disk, "joined", store.joined);
+        self.push(Home::Disk, STORED_EPOCH_FIELD, epoch, parity);
+        self.push_flag(Home::Disk, "joined", store.joined);
         let map = store.latest_map();
         let with_values = |phrase: Phrase| phrase.with("epoch", u64::from(map.epoch)).with("n", map.len() as u64);
         let members = with_values(Phrase::FieldMap).text(self.names.lang);
-        self.say(Home::Disk, "monmap", members, String::new());
+        self.push(Home::Disk, "monmap", members, String::new());
         let paxos = &store.paxos;
-        self.on_disk("first_committed", paxos.first_committed);
-        self.on_disk("last_committed", paxos.last_committed);
-        self.on_disk("last_pn", paxos.last_pn);
-        let promised = promised_to(paxos.accepted_pn);
-        let promised = promised.and_then(|rank| self.names.rank(&self.m.monmap, rank));
+        self.push_disk("first_committed", paxos.first_committed);
+        self.push_disk("last_committed", paxos.last_committed);
+        self.push_disk("last_pn", paxos.last_pn);
+        let proposer_rank = rank_of_proposal(paxos.accepted_pn);
+        let proposer = proposer_rank.and_then(|rank| self.names.rank(&self.monitor.monmap, rank));
         let note =
-            promised.map_or_else(String::new, |mon| Phrase::FieldPromised.with("mon", &mon).text(self.names.lang));
-        self.say(Home::Disk, "accepted_pn", decimal(paxos.accepted_pn), note);
+            proposer.map_or_else(String::new, |mon| Phrase::FieldPromised.with("mon", &mon).text(self.names.lang));
+        self.push(Home::Disk, "accepted_pn", decimal(paxos.accepted_pn), note);
         if let Some(accepted) = &paxos.accepted {
-            self.on_disk("pending_v", accepted.version);
-            self.on_disk("pending_pn", accepted.pn);
+            self.push_disk("pending_v", accepted.version);
+            self.push_disk("pending_pn", accepted.pn);
         }
     }
 
-    fn elector(&mut self) {
-        let m = self.m;
-        let state = self.names.lang.state(m.state).to_owned();
-        self.in_memory("state", state);
-        let elector = &m.elector;
-        self.in_memory(EPOCH, decimal(elector.epoch().into()));
-        self.flag(Home::Memory, "participating", elector.participating());
-        self.flag(Home::Memory, "electing_me", elector.electing_me());
-        self.ranks("acked_me", elector.voters());
+    fn write_elector(&mut self) {
+        let monitor = self.monitor;
+        let state = self.names.lang.state(monitor.state).to_owned();
+        self.push_memory("state", state);
+        let elector = &monitor.elector;
+        self.push_memory(EPOCH_FIELD, decimal(elector.epoch().into()));
+        self.push_flag(Home::Memory, "participating", elector.participating());
+        self.push_flag(Home::Memory, "electing_me", elector.electing_me());
+        self.push_ranks("acked_me", elector.voters());
         self.rank("leader_acked", elector.leader_acked());
         if let AnyElector::Modern(owner) = elector {
             let logic = &owner.logic;
@@ -277,64 +286,64 @@ impl FieldWriter<'_> {
         }
     }
 
-    fn monitor(&mut self) {
-        let m = self.m;
-        let stale = m.leader.is_some() && !m.state.in_quorum() && m.state != State::Down;
-        self.rank("rank", m.rank);
-        self.rank("leader", m.leader);
-        if stale && let Some(field) = self.fields.last_mut() {
+    fn write_monitor(&mut self) {
+        let monitor = self.monitor;
+        let is_leader_stale = monitor.leader.is_some() && !monitor.state.in_quorum() && monitor.state != State::Down;
+        self.rank("rank", monitor.rank);
+        self.rank("leader", monitor.leader);
+        if is_leader_stale && let Some(field) = self.fields.last_mut() {
             field.note = self.names.lang.owned(Phrase::FieldStale);
         }
-        self.ranks("quorum", m.quorum);
-        let short = |mon: MonId| name(self.names.player, mon).to_owned();
-        let outside = RankSet(m.outside_quorum.0).iter();
-        let outside: Vec<String> = outside.map(|name| short(MonId(name.0))).collect();
-        self.in_memory("outside_quorum", braces(&outside.join(" ")));
+        self.push_ranks("quorum", monitor.quorum);
+        let short_name = |mon: MonId| name(self.names.player, mon).to_owned();
+        let outside_quorum = RankSet(monitor.outside_quorum.0).iter();
+        let outside_quorum: Vec<String> = outside_quorum.map(|name| short_name(MonId(name.0))).collect();
+        self.push_memory("outside_quorum", wrap_in_braces(&outside_quorum.join(" ")));
         let world = self.names.player.world();
-        let extra = m.extra_probe_peers.iter();
-        let extra: Vec<String> = extra.filter_map(|addr| world.owner(addr)).map(short).collect();
-        self.in_memory("extra_probe_peers", braces(&extra.join(" ")));
-        self.in_memory("monmap epoch", decimal(m.monmap.epoch.into()));
-        self.flag(Home::Memory, "has_ever_joined", m.has_ever_joined);
-        if let Some(sync) = &m.syncing {
+        let extra_peers = monitor.extra_probe_peers.iter();
+        let extra_peers: Vec<String> = extra_peers.filter_map(|addr| world.owner(addr)).map(short_name).collect();
+        self.push_memory("extra_probe_peers", wrap_in_braces(&extra_peers.join(" ")));
+        self.push_memory("monmap epoch", decimal(monitor.monmap.epoch.into()));
+        self.push_flag(Home::Memory, "has_ever_joined", monitor.has_ever_joined);
+        if let Some(sync) = &monitor.syncing {
             let provider = world.owner(sync.provider).map(|mon| self.names.mon(mon));
-            self.in_memory("sync_provider", provider.unwrap_or_default());
+            self.push_memory("sync_provider", provider.unwrap_or_default());
         }
     }
 
-    fn paxos(&mut self) {
-        let paxos = &self.m.paxos;
-        self.in_memory("paxos state", phase(paxos.phase).to_owned());
-        self.in_memory("paxos accepted_pn", decimal(paxos.accepted_pn));
+    fn write_paxos(&mut self) {
+        let paxos = &self.monitor.paxos;
+        self.push_memory("paxos state", phase(paxos.phase).to_owned());
+        self.push_memory("paxos accepted_pn", decimal(paxos.accepted_pn));
         if paxos.num_last > 0 {
-            self.in_memory("num_last", decimal(paxos.num_last as u64));
+            self.push_memory("num_last", decimal(paxos.num_last as u64));
         }
         if !paxos.accepted.is_empty() {
-            self.ranks("accepted", paxos.accepted);
+            self.push_ranks("accepted", paxos.accepted);
         }
-        self.ranks("acked_lease", paxos.acked_lease);
+        self.push_ranks("acked_lease", paxos.acked_lease);
         let lease = match paxos.lease_expire {
             Time::ZERO => self.phrase(Phrase::FieldNoLease),
             end => {
-                let end = self.m.lease_end().unwrap_or(end);
+                let end = self.monitor.lease_end().unwrap_or(end);
                 Phrase::FieldUntil.with("at", thousandths(end.0)).text(self.names.lang)
             }
         };
-        let is_expired = self.m.lease_state(self.names.player.now()) == Some(LeaseState::Expired);
+        let is_expired = self.monitor.lease_state(self.names.player.now()) == Some(LeaseState::Expired);
         let note = if is_expired { self.phrase(Phrase::FieldLeaseExpired) } else { String::new() };
-        self.say(Home::Memory, "lease_expire", lease, note);
-        if self.m.clock != ClockOffset::ZERO {
-            self.in_memory("clock", self.names.lang.clock_offset(self.m.clock));
+        self.push(Home::Memory, "lease_expire", lease, note);
+        if self.monitor.clock != ClockOffset::ZERO {
+            self.push_memory("clock", self.names.lang.clock_offset(self.monitor.clock));
         }
     }
 }
 
 /// Returns the rank that issued a proposal number, which is encoded in its last two digits.
-fn promised_to(pn: u64) -> Option<Rank> {
+fn rank_of_proposal(pn: u64) -> Option<Rank> {
     (pn >= 100).then_some(Rank((pn % 100) as u8))
 }
 
-fn braces(inner: &str) -> String {
+fn wrap_in_braces(inner: &str) -> String {
     ["{", inner, "}"].concat()
 }
 

@@ -34,32 +34,32 @@ pub struct Coming {
 /// Returns the in-flight message sent by event `id`. If it was duplicated, returns the copy that arrives first.
 pub fn find(player: &Player, id: u32) -> Option<&Flight> {
     let flights = player.world().wire().flights();
-    let same = flights.filter(|flight| flight.sent_by.get() == id);
-    same.min_by_key(|flight| flight.due.unwrap_or(Time(u64::MAX)))
+    let copies = flights.filter(|flight| flight.sent_by.get() == id);
+    copies.min_by_key(|flight| flight.due.unwrap_or(Time(u64::MAX)))
 }
 
 pub fn told(player: &Player, id: u32, lang: Lang) -> Option<Told> {
     let flight = find(player, id)?;
-    let message = name(flight, lang);
-    let what = Phrase::FlightWhat
+    let message = message_label(flight, lang);
+    let description = Phrase::FlightWhat
         .with("message", &message)
         .with("mon", super::fields::name(player, flight.message.from))
         .with("peer", super::fields::name(player, flight.to))
         .line(lang);
-    let (lands, branches) = landing(player, flight, lang);
-    Some(Told { icon: glyph::of(flight.message.body.kind()), what, lands, branches })
+    let (arrival, branches) = describe_arrival(player, flight, lang);
+    Some(Told { icon: glyph::of(flight.message.body.kind()), what: description, lands: arrival, branches })
 }
 
 /// Returns up to `limit` in-flight messages in order of arrival, with held messages last, and the number omitted.
-pub fn coming(player: &Player, most: usize, lang: Lang) -> (Vec<Coming>, usize) {
+pub fn coming(player: &Player, limit: usize, lang: Lang) -> (Vec<Coming>, usize) {
     let mut flights: Vec<&Flight> = player.world().wire().flights().collect();
     flights.sort_by_cached_key(|flight| u64::from(flight.sent_by.get()));
     flights.sort_by_cached_key(|flight| flight.due.map_or(u64::MAX, |due| due.0));
     // Duplicates share an ID, so only the first can be selected.
     let mut seen = std::collections::BTreeSet::new();
     flights.retain(|flight| seen.insert(flight.sent_by));
-    let told = |flight: &&Flight| {
-        let message = name(flight, lang);
+    let to_row = |flight: &&Flight| {
+        let message = message_label(flight, lang);
         Coming {
             id: flight.sent_by.get(),
             icon: glyph::of(flight.message.body.kind()),
@@ -74,8 +74,8 @@ pub fn coming(player: &Player, most: usize, lang: Lang) -> (Vec<Coming>, usize) 
             },
         }
     };
-    let more = flights.len().saturating_sub(most);
-    (flights.iter().take(most).map(told).collect(), more)
+    let omitted = flights.len().saturating_sub(limit);
+    (flights.iter().take(limit).map(to_row).collect(), omitted)
 }
 
 /// Whether the message has arrived and is waiting for a paused receiver. Such a message can no longer be manipulated.
@@ -83,7 +83,7 @@ pub fn has_arrived(player: &Player, flight: &Flight) -> bool {
     flight.due.is_some_and(|due| due <= player.now())
 }
 
-fn name(flight: &Flight, lang: Lang) -> String {
+fn message_label(flight: &Flight, lang: Lang) -> String {
     let kind = flight.message.body.kind();
     let epoch = flight.message.body.epoch();
     let epoch = epoch.filter(|_| glyph::shows_epoch(kind));
@@ -95,32 +95,36 @@ fn name(flight: &Flight, lang: Lang) -> String {
 }
 
 /// Describes a message's arrival time and effect, and lists the branches that the receiver will take.
-fn landing(player: &Player, flight: &Flight, lang: Lang) -> (String, String) {
-    let alone =
+fn describe_arrival(player: &Player, flight: &Flight, lang: Lang) -> (String, String) {
+    let without_branches =
         |phrase: Phrase| (phrase.with("peer", super::fields::name(player, flight.to)).text(lang), String::new());
     let Some(due) = flight.due else {
         let link = player.world().wire().link(flight.message.from, flight.to);
-        let keeps = player.world().wire().session() == Session::Lossless;
-        return alone(if keeps && link.cut_by.is_some() { Phrase::FlightHeldByCut } else { Phrase::FlightHeld });
+        let is_lossless = player.world().wire().session() == Session::Lossless;
+        return without_branches(if is_lossless && link.cut_by.is_some() {
+            Phrase::FlightHeldByCut
+        } else {
+            Phrase::FlightHeld
+        });
     };
     if has_arrived(player, flight) {
-        return alone(Phrase::FlightArrived);
+        return without_branches(Phrase::FlightArrived);
     }
-    let foreseen = player.foresee(due);
-    let its = |event: &&Event| {
-        let ends = matches!(event.kind, EventKind::Deliver | EventKind::Drop);
-        ends && event.cause == Some(flight.sent_by)
+    let future_events = player.foresee(due);
+    let ends_flight = |event: &&Event| {
+        let is_final = matches!(event.kind, EventKind::Deliver | EventKind::Drop);
+        is_final && event.cause == Some(flight.sent_by)
     };
-    let Some(end) = foreseen.iter().find(its) else {
+    let Some(end) = future_events.iter().find(ends_flight) else {
         // Before the message arrives, it will be held or its receiver will be paused.
-        return alone(Phrase::FlightWillWait);
+        return without_branches(Phrase::FlightWillWait);
     };
-    let left = lang.span_fine(end.at.since(player.now()));
-    let outcome = log::outcome(player, end, &foreseen, lang);
+    let remaining = lang.span_fine(end.at.since(player.now()));
+    let outcome = log::outcome(player, end, &future_events, lang);
     let phrase = match (end.kind, outcome.is_empty()) {
         (EventKind::Drop, _) => Phrase::FlightLost,
         (_, true) => Phrase::FlightLands,
         (_, false) => Phrase::FlightLandsAnd,
     };
-    (phrase.with("left", &left).with("what", &outcome).text(lang), log::branches(end))
+    (phrase.with("left", &remaining).with("what", &outcome).text(lang), log::branches(end))
 }

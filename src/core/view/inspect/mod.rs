@@ -98,48 +98,48 @@ impl Before {
     /// Takes the snapshot before an event that a monitor handled. This replays part of the run, so cache the result.
     pub fn of(player: &Player, id: EventId, lang: Lang) -> Option<Self> {
         let at = player.known_event(id)?.at;
-        let watched = player.look(id)?;
-        let fields = fields::fields(Names { player, lang }, &watched.before);
+        let transition = player.look(id)?;
+        let fields = fields::fields(Names { player, lang }, &transition.before);
         Some(Self { at, fields })
     }
 }
 
 /// Returns the latest event that a monitor handled, ignoring routine traffic.
 pub fn latest(player: &Player, mon: MonId) -> Option<EventId> {
-    let own = |event: &&Event| event.mon == Some(mon) && event.kind.is_handled() && is_essential(event);
-    let events = player.events().iter().rev().take(EVENTS_MOST);
-    events.into_iter().find(own).map(|event| event.id)
+    let is_relevant = |event: &&Event| event.mon == Some(mon) && event.kind.is_handled() && is_essential(event);
+    let events = player.events().iter().rev().take(MAX_SCANNED_EVENTS);
+    events.into_iter().find(is_relevant).map(|event| event.id)
 }
 
-const EVENTS_MOST: usize = 20_000;
+const MAX_SCANNED_EVENTS: usize = 20_000;
 
 /// Inspects a monitor at the player's current time. Fields that differ from `before` are marked as changed.
 pub fn inspect(player: &Player, mon: MonId, before: Option<&Before>, lang: Lang) -> Inspect {
-    let teller = Inspector { names: Names { player, lang }, m: player.world().monitor(mon), before, lang };
-    let fields = teller.known();
+    let inspector = Inspector { names: Names { player, lang }, monitor: player.world().monitor(mon), before, lang };
+    let fields = inspector.field_rows();
     let home = |home: Home| {
-        let own = fields.iter().filter(|(place, _)| *place == home);
-        own.map(|(_, known)| known.clone()).collect()
+        let matching = fields.iter().filter(|(field_home, _)| *field_home == home);
+        matching.map(|(_, row)| row.clone()).collect()
     };
-    let (wire, wire_count) = teller.wire();
+    let (wire, wire_count) = inspector.in_flight_messages();
     Inspect {
-        name: teller.names.mon(mon),
-        rank: teller.rank_words(),
-        state: teller.m.state,
-        about: teller.about(),
-        beliefs: teller.beliefs(),
+        name: inspector.names.mon(mon),
+        rank: inspector.rank_label(),
+        state: inspector.monitor.state,
+        about: inspector.summary(),
+        beliefs: inspector.beliefs(),
         disk: home(Home::Disk),
         memory: home(Home::Memory),
-        timers: teller.timers(),
+        timers: inspector.timers(),
         wire,
         wire_count,
-        scores: teller.scores(),
+        scores: inspector.scores(),
     }
 }
 
 struct Inspector<'a> {
     names: Names<'a>,
-    m: &'a Monitor,
+    monitor: &'a Monitor,
     before: Option<&'a Before>,
     lang: Lang,
 }
@@ -154,224 +154,227 @@ impl Inspector<'_> {
     }
 
     fn is_up(&self) -> bool {
-        self.m.state != State::Down
+        self.monitor.state != State::Down
     }
 
-    fn rank_words(&self) -> String {
+    fn rank_label(&self) -> String {
         // A monitor that is down keeps its rank in the monmap.
-        let seat = if self.is_up() { self.m.rank } else { self.player().world().seat_of(self.m.id) };
-        seat.map_or_else(String::new, |rank| decimal(rank.0.into()))
+        let rank = if self.is_up() { self.monitor.rank } else { self.player().world().seat_of(self.monitor.id) };
+        rank.map_or_else(String::new, |rank| decimal(rank.0.into()))
     }
 
-    fn about(&self) -> Line {
-        let spec = self.player().scenario().monitors.get(self.m.id.index());
-        let state = if self.m.elector.electing_me() && self.m.state == State::Electing {
+    fn summary(&self) -> Line {
+        let spec = self.player().scenario().monitors.get(self.monitor.id.index());
+        let state = if self.monitor.elector.electing_me() && self.monitor.state == State::Electing {
             self.lang.say(Phrase::StateCandidate)
         } else {
-            self.lang.state(self.m.state)
+            self.lang.state(self.monitor.state)
         };
         Phrase::InspectAbout
-            .with("rank", self.rank_words())
+            .with("rank", self.rank_label())
             .with("addr", spec.map_or("", |spec| &spec.addr))
             .with("state", state)
-            .toned_line(Tone::of(self.m.state), self.lang)
+            .toned_line(Tone::of(self.monitor.state), self.lang)
     }
-
 
     fn beliefs(&self) -> Vec<Belief> {
         if !self.is_up() {
             return Vec::new();
         }
         let mut beliefs = vec![self.leader(), self.quorum(), self.newest_epoch()];
-        if self.m.elector.electing_me() {
+        if self.monitor.elector.electing_me() {
             beliefs.push(self.votes());
         }
         beliefs
     }
 
-    fn belief(&self, what: Phrase, believes: String, truth: &str, more: &str) -> Belief {
+    fn belief(&self, label: Phrase, believed: String, actual: &str, suffix: &str) -> Belief {
         let mut line = Line::default();
-        let role = if truth == believes { Role::Plain } else { Role::Strong };
-        line.push(role, truth);
-        line.push(Role::Dim, more);
-        Belief { what: self.lang.say(what), believes, truth: line }
+        let role = if actual == believed { Role::Plain } else { Role::Strong };
+        line.push(role, actual);
+        line.push(Role::Dim, suffix);
+        Belief { what: self.lang.say(label), believes: believed, truth: line }
     }
 
     fn leader(&self) -> Belief {
         let none = || self.lang.owned(Phrase::InspectNone);
-        let m = self.m;
-        let believed = m.leader.filter(|_| m.state.in_quorum());
-        let believed = believed.and_then(|rank| self.names.rank(&m.monmap, rank));
+        let monitor = self.monitor;
+        let believed = monitor.leader.filter(|_| monitor.state.in_quorum());
+        let believed = believed.and_then(|rank| self.names.rank(&monitor.monmap, rank));
         let leader = self.player().world().leader();
-        let truth = leader.map_or_else(none, |leader| self.names.mon(leader));
-        self.belief(Phrase::InspectLeader, believed.unwrap_or_else(none), &truth, "")
+        let actual = leader.map_or_else(none, |leader| self.names.mon(leader));
+        self.belief(Phrase::InspectLeader, believed.unwrap_or_else(none), &actual, "")
     }
 
     fn quorum(&self) -> Belief {
-        let say = |m: Option<&Monitor>| match m.filter(|m| !m.quorum.is_empty()) {
-            Some(m) => self.names.ranks(&m.monmap, m.quorum),
+        let format_quorum = |monitor: Option<&Monitor>| match monitor.filter(|monitor| !monitor.quorum.is_empty()) {
+            Some(monitor) => self.names.ranks(&monitor.monmap, monitor.quorum),
             None => self.lang.owned(Phrase::InspectNone),
         };
         let world = self.player().world();
         let leader = world.leader().map(|leader| world.monitor(leader));
-        self.belief(Phrase::InspectQuorum, say(Some(self.m)), &say(leader), "")
+        self.belief(Phrase::InspectQuorum, format_quorum(Some(self.monitor)), &format_quorum(leader), "")
     }
 
     fn newest_epoch(&self) -> Belief {
-        let living = || {
-            let all = self.player().world().monitors().iter();
-            all.filter(|m| m.state != State::Down)
+        let running = || {
+            let monitors = self.player().world().monitors().iter();
+            monitors.filter(|monitor| monitor.state != State::Down)
         };
-        let newest = living().map(|m| m.elector.epoch()).max().unwrap_or(0);
-        let own = self.m.elector.epoch();
-        let at: Vec<String> = living().filter(|m| m.elector.epoch() == newest).map(|m| self.names.mon(m.id)).collect();
-        let at = Phrase::InspectAt.with("mons", self.lang.list(&at)).text(self.lang);
+        let newest = running().map(|monitor| monitor.elector.epoch()).max().unwrap_or(0);
+        let own_epoch = self.monitor.elector.epoch();
+        let newest_mons: Vec<String> = running()
+            .filter(|monitor| monitor.elector.epoch() == newest)
+            .map(|monitor| self.names.mon(monitor.id))
+            .collect();
+        let suffix = Phrase::InspectAt.with("mons", self.lang.list(&newest_mons)).text(self.lang);
         self.belief(
             Phrase::InspectEpoch,
-            decimal(own.into()),
+            decimal(own_epoch.into()),
             &decimal(newest.into()),
-            if newest == own { "" } else { &at },
+            if newest == own_epoch { "" } else { &suffix },
         )
     }
 
     fn votes(&self) -> Belief {
-        let m = self.m;
+        let monitor = self.monitor;
         let world = self.player().world();
-        let voters = m.elector.voters();
-        let mut moved = Vec::new();
-        for rank in voters.iter().filter(|rank| Some(*rank) != m.rank) {
-            let owner = m.monmap.addr(rank).and_then(|addr| world.owner(addr));
+        let voters = monitor.elector.voters();
+        let mut former_voters = Vec::new();
+        for rank in voters.iter().filter(|rank| Some(*rank) != monitor.rank) {
+            let owner = monitor.monmap.addr(rank).and_then(|addr| world.owner(addr));
             let Some(voter) = owner.map(|owner| world.monitor(owner)) else {
                 continue;
             };
-            let stays = voter.elector.leader_acked() == m.rank
-                && voter.elector.epoch() == m.elector.epoch()
+            let is_still_voter = voter.elector.leader_acked() == monitor.rank
+                && voter.elector.epoch() == monitor.elector.epoch()
                 && voter.state == State::Electing;
-            if !stays {
-                moved.push(self.names.mon(voter.id));
+            if !is_still_voter {
+                former_voters.push(self.names.mon(voter.id));
             }
         }
-        let need = m.monmap.majority() as u64;
-        let with_values = |phrase: Phrase| phrase.with("votes", voters.len() as u64).with("need", need);
-        let believes = with_values(Phrase::InspectVotesOf).text(self.lang);
-        let kept = voters.len() - moved.len();
-        let truth = if moved.is_empty() {
-            believes.clone()
+        let majority = monitor.monmap.majority() as u64;
+        let with_values = |phrase: Phrase| phrase.with("votes", voters.len() as u64).with("need", majority);
+        let believed = with_values(Phrase::InspectVotesOf).text(self.lang);
+        let remaining_votes = voters.len() - former_voters.len();
+        let actual = if former_voters.is_empty() {
+            believed.clone()
         } else {
-            Phrase::InspectMoved.with("votes", kept as u64).with("mons", self.lang.list(&moved)).text(self.lang)
+            Phrase::InspectMoved
+                .with("votes", remaining_votes as u64)
+                .with("mons", self.lang.list(&former_voters))
+                .text(self.lang)
         };
-        self.belief(Phrase::InspectVotes, believes, &truth, "")
+        self.belief(Phrase::InspectVotes, believed, &actual, "")
     }
 
-
-    fn known(&self) -> Vec<(Home, Known)> {
-        let now = fields::fields(self.names, self.m);
-        let ago = self.before.map(|before| self.lang.span_fine(self.now().since(before.at)));
-        let ago = ago.unwrap_or_default();
-        let was = |field: &Field| {
+    fn field_rows(&self) -> Vec<(Home, Known)> {
+        let current_fields = fields::fields(self.names, self.monitor);
+        let elapsed = self.before.map(|before| self.lang.span_fine(self.now().since(before.at)));
+        let elapsed = elapsed.unwrap_or_default();
+        let changed_from = |field: &Field| {
             let mut before = self.before?.fields.iter();
-            let same = before.find(|b| b.home == field.home && b.name == field.name);
-            same.filter(|was| was.value != field.value)
+            let matching = before.find(|b| b.home == field.home && b.name == field.name);
+            matching.filter(|previous| previous.value != field.value)
         };
-        let known = |field: Field| {
-            let was = was(&field);
-            let note = match was {
-                Some(was) => Phrase::InspectWas.with("was", &was.value).with("ago", &ago).text(self.lang),
+        let to_row = |field: Field| {
+            let previous = changed_from(&field);
+            let note = match previous {
+                Some(previous) => Phrase::InspectWas.with("was", &previous.value).with("ago", &elapsed).text(self.lang),
                 None if field.note.is_empty() => field.who,
                 None => field.note,
             };
-            (field.home, Known { name: field.name, value: field.value, note, changed: was.is_some() })
+            (field.home, Known { name: field.name, value: field.value, note, changed: previous.is_some() })
         };
-        now.into_iter().map(known).collect()
+        current_fields.into_iter().map(to_row).collect()
     }
 
     fn timers(&self) -> Vec<Countdown> {
         let countdown = |timer: &Timer| {
-            let armed = self.m.armed(*timer);
-            let left = armed.map(|armed| armed.at.since(self.now()));
-            let words = match (armed, left) {
-                (Some(armed), Some(left)) => {
+            let armed = self.monitor.armed(*timer);
+            let remaining = armed.map(|armed| armed.at.since(self.now()));
+            let text = match (armed, remaining) {
+                (Some(armed), Some(remaining)) => {
                     let length = self.lang.span_whole(armed.length);
-                    Phrase::InspectLeft.with("left", hundredths(left.0)).with("length", &length).text(self.lang)
+                    Phrase::InspectLeft.with("left", hundredths(remaining.0)).with("length", &length).text(self.lang)
                 }
                 _ => self.lang.owned(Phrase::InspectOff),
             };
-            let milli = |left: Span, length: Span| (left.0 * 1_000 / length.0.max(1)).min(1_000);
+            let to_permille = |remaining: Span, length: Span| (remaining.0 * 1_000 / length.0.max(1)).min(1_000);
             Countdown {
                 name: timer_name(*timer),
-                left: armed.zip(left).map(|(armed, left)| milli(left, armed.length) as u16),
-                words,
+                left: armed.zip(remaining).map(|(armed, remaining)| to_permille(remaining, armed.length) as u16),
+                words: text,
             }
         };
         let (running, idle): (Vec<Timer>, Vec<Timer>) =
-            Timer::ALL.into_iter().partition(|timer| self.m.armed(*timer).is_some());
+            Timer::ALL.into_iter().partition(|timer| self.monitor.armed(*timer).is_some());
         // The other timers are listed only while they are armed.
-        let usual = [Timer::Election, Timer::Probe, Timer::LeaseTimeout];
-        let idle = idle.into_iter().filter(|timer| usual.contains(timer));
-        let all: Vec<Timer> = running.into_iter().chain(idle).collect();
-        all.iter().map(countdown).collect()
+        let always_shown = [Timer::Election, Timer::Probe, Timer::LeaseTimeout];
+        let idle = idle.into_iter().filter(|timer| always_shown.contains(timer));
+        let timers: Vec<Timer> = running.into_iter().chain(idle).collect();
+        timers.iter().map(countdown).collect()
     }
 
-
-    fn wire(&self) -> (Vec<Coming>, String) {
-        let me = self.m.id;
+    fn in_flight_messages(&self) -> (Vec<Coming>, String) {
+        let mon = self.monitor.id;
         let mut flights: Vec<_> = self
             .player()
             .world()
             .wire()
             .flights()
-            .filter(|flight| flight.to == me || flight.message.from == me)
+            .filter(|flight| flight.to == mon || flight.message.from == mon)
             .collect();
         flights.sort_by_cached_key(|flight| {
-            let own = u64::from(flight.to != me);
-            own << 60 | flight.due.map_or(1 << 59, |due| due.0)
+            let outgoing_bit = u64::from(flight.to != mon);
+            outgoing_bit << 60 | flight.due.map_or(1 << 59, |due| due.0)
         });
-        let to_me = flights.iter().filter(|flight| flight.to == me).count();
-        let last = flights.iter().filter_map(|flight| flight.due).max();
-        let foreseen = last.map_or_else(Vec::new, |last| self.player().foresee(last));
-        let coming = |flight: &&crate::sim::network::Flight| {
+        let incoming_count = flights.iter().filter(|flight| flight.to == mon).count();
+        let last_due = flights.iter().filter_map(|flight| flight.due).max();
+        let future_events = last_due.map_or_else(Vec::new, |last_due| self.player().foresee(last_due));
+        let to_row = |flight: &&crate::sim::network::Flight| {
             let kind = flight.message.body.kind();
-            let mine = flight.to != me;
-            let other = if mine { flight.to } else { flight.message.from };
+            let is_outgoing = flight.to != mon;
+            let peer = if is_outgoing { flight.to } else { flight.message.from };
             let epoch = flight.message.body.epoch().filter(|_| glyph::shows_epoch(kind));
             let epoch = epoch.map_or_else(String::new, |epoch| decimal(epoch.into()));
-            let phrase = if mine { Phrase::InspectGoing } else { Phrase::InspectComing };
-            let words = phrase
+            let phrase = if is_outgoing { Phrase::InspectGoing } else { Phrase::InspectComing };
+            let text = phrase
                 .with("kind", self.lang.kind(kind))
                 .with("epoch", &epoch)
-                .with("mon", self.names.mon(other))
+                .with("mon", self.names.mon(peer))
                 .text(self.lang);
-            let lands =
-                foreseen.iter().find(|event| event.kind == EventKind::Deliver && event.cause == Some(flight.sent_by));
+            let delivery = future_events
+                .iter()
+                .find(|event| event.kind == EventKind::Deliver && event.cause == Some(flight.sent_by));
             let due = match flight.due {
                 Some(due) => {
-                    let left = self.lang.span_fine(due.since(self.now()));
-                    Phrase::InspectDue.with("left", &left).text(self.lang)
+                    let remaining = self.lang.span_fine(due.since(self.now()));
+                    Phrase::InspectDue.with("left", &remaining).text(self.lang)
                 }
                 None => self.lang.owned(Phrase::InspectHeld),
             };
             Coming {
                 icon: glyph::of(kind),
-                words: words.replace("  ", " "),
-                branch: lands.and_then(Event::branch),
+                words: text.replace("  ", " "),
+                branch: delivery.and_then(Event::branch),
                 due,
             }
         };
         let count = Phrase::InspectWireCount
-            .with("n", to_me as u64)
-            .with("mon", self.names.mon(me))
-            .with("own", (flights.len() - to_me) as u64)
+            .with("n", incoming_count as u64)
+            .with("mon", self.names.mon(mon))
+            .with("own", (flights.len() - incoming_count) as u64)
             .text(self.lang);
-        (flights.iter().map(coming).collect(), count)
+        (flights.iter().map(to_row).collect(), count)
     }
 
-
     fn scores(&self) -> Option<Scores> {
-        let logic = &self.m.elector.modern()?.logic;
+        let logic = &self.monitor.elector.modern()?.logic;
         let tracker = &logic.peer_tracker;
-        let ranks: Vec<Rank> = RankSet::below(self.m.monmap.len()).iter().collect();
-        let cell = |of: &Rank, to: &Rank| {
-            let report = tracker.peer_reports.get(*of)?;
+        let ranks: Vec<Rank> = RankSet::below(self.monitor.monmap.len()).iter().collect();
+        let cell = |from: &Rank, to: &Rank| {
+            let report = tracker.peer_reports.get(*from)?;
             Some(Cell { score: ten_thousandths(report.score(*to)?.billionths()) as u16, alive: report.alive(*to)? })
         };
         let totals = |tracker: &ConnectionTracker| {
@@ -380,7 +383,7 @@ impl Inspector<'_> {
         };
         Some(Scores {
             decide: logic.strategy == Strategy::Connectivity,
-            cells: ranks.iter().map(|of| ranks.iter().map(|to| cell(of, to)).collect()).collect(),
+            cells: ranks.iter().map(|from| ranks.iter().map(|to| cell(from, to)).collect()).collect(),
             live: totals(tracker),
             frozen: logic.stable_tracker.as_ref().map_or_else(Vec::new, totals),
             ranks,
@@ -395,11 +398,11 @@ pub(super) fn ten_thousandths(billionths: i64) -> u32 {
 /// Returns the monitor to inspect by default: the leader, or else the running monitor with the lowest rank.
 pub fn first(player: &Player) -> MonId {
     let world = player.world();
-    let rank = |m: &&Monitor| {
-        let seat = world.seat_of(m.id).map_or(u8::MAX, |rank| rank.0);
-        (m.state == State::Down, seat)
+    let sort_key = |monitor: &&Monitor| {
+        let rank = world.seat_of(monitor.id).map_or(u8::MAX, |rank| rank.0);
+        (monitor.state == State::Down, rank)
     };
-    let lowest = || world.monitors().iter().min_by_key(rank);
-    let lowest = || lowest().map_or(MonId(0), |m| m.id);
+    let lowest = || world.monitors().iter().min_by_key(sort_key);
+    let lowest = || lowest().map_or(MonId(0), |monitor| monitor.id);
     world.leader().unwrap_or_else(lowest)
 }

@@ -52,20 +52,20 @@ impl Kinds {
         }
     }
 
-    fn passes(self, event: &Event) -> bool {
-        let message = |kinds: &[Kind]| event.message.is_some_and(|kind| kinds.contains(&kind));
+    fn includes(self, event: &Event) -> bool {
+        let has_message = |kinds: &[Kind]| event.message.is_some_and(|kind| kinds.contains(&kind));
         match self {
             Self::All => true,
             Self::Essential => is_essential(event),
             Self::Elections => {
-                message(&[Kind::Propose, Kind::Ack, Kind::Victory, Kind::Nak])
+                has_message(&[Kind::Propose, Kind::Ack, Kind::Victory, Kind::Nak])
                     || event.kind == EventKind::Victory
                     || event.timer == Some(Timer::Election)
             }
-            Self::Probes => message(&[Kind::Probe, Kind::ProbeReply]) || event.timer == Some(Timer::Probe),
+            Self::Probes => has_message(&[Kind::Probe, Kind::ProbeReply]) || event.timer == Some(Timer::Probe),
             Self::Paxos => {
                 let timers = [Timer::Collect, Timer::Accept, Timer::LeaseRenew, Timer::LeaseAck, Timer::LeaseTimeout];
-                message(&[
+                has_message(&[
                     Kind::Collect,
                     Kind::Last,
                     Kind::Begin,
@@ -76,7 +76,7 @@ impl Kinds {
                 ]) || event.kind == EventKind::Write
                     || event.timer.is_some_and(|timer| timers.contains(&timer))
             }
-            Self::Sync => message(&[Kind::Sync]) || event.timer == Some(Timer::Sync),
+            Self::Sync => has_message(&[Kind::Sync]) || event.timer == Some(Timer::Sync),
             Self::Timers => event.kind == EventKind::Timer,
             Self::Dropped => is_dropped(event),
             Self::Epochs => event.kind.is_handled() && event.epoch != event.epoch_before,
@@ -100,14 +100,14 @@ impl Filter {
     pub fn passes(&self, event: &Event) -> bool {
         // Actions are shown regardless of the selected monitor.
         let mon = |mon: MonId| event.mon == Some(mon) || event.kind == EventKind::User;
-        self.kinds.passes(event)
+        self.kinds.includes(event)
             && self.mon.is_none_or(mon)
-            && (self.branch.is_empty() || event.branches().any(|branch| self.names(branch)))
+            && (self.branch.is_empty() || event.branches().any(|branch| self.matches_branch(branch)))
     }
 
-    fn names(&self, branch: Branch) -> bool {
-        let head = branch.id().get(..self.branch.len());
-        head.is_some_and(|head| head.eq_ignore_ascii_case(&self.branch))
+    fn matches_branch(&self, branch: Branch) -> bool {
+        let prefix = branch.id().get(..self.branch.len());
+        prefix.is_some_and(|prefix| prefix.eq_ignore_ascii_case(&self.branch))
     }
 }
 

@@ -21,7 +21,7 @@ use crate::sim::trace::Loss;
 use crate::sim::{Event, EventId, EventKind};
 
 /// A gap between events of at least this length gets its own row.
-const QUIET: Span = Span::from_secs(1);
+const MIN_QUIET_GAP: Span = Span::from_secs(1);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LogRow {
@@ -37,7 +37,7 @@ impl LogRow {
     /// Returns the event to seek to when this row is selected.
     pub fn event(&self) -> Option<EventId> {
         match self {
-            Self::Event(place) | Self::Earlier(place) => NonZeroU32::new(place + 1).map(EventId),
+            Self::Event(index) | Self::Earlier(index) => NonZeroU32::new(index + 1).map(EventId),
             Self::Quiet(_) => None,
         }
     }
@@ -46,12 +46,12 @@ impl LogRow {
 #[derive(Clone, Debug, Default)]
 pub struct Log {
     rows: Vec<LogRow>,
-    lines: u32,
-    all: u32,
+    line_count: u32,
+    unfiltered_count: u32,
     /// The ID of the first available event. The log is rebuilt when this changes.
-    begin: u32,
-    read: u32,
-    last_at: Option<Time>,
+    first_event_id: u32,
+    last_read_id: u32,
+    last_line_time: Option<Time>,
     filter: Filter,
 }
 
@@ -72,12 +72,12 @@ impl Log {
     }
 
     pub const fn lines(&self) -> u32 {
-        self.lines
+        self.line_count
     }
 
     /// Returns the number of lines that the log would have without its filter.
     pub const fn all(&self) -> u32 {
-        self.all
+        self.unfiltered_count
     }
 
     /// Appends rows for the events added since the last call.
@@ -85,46 +85,46 @@ impl Log {
     /// `events` must be consecutive, but its oldest entries may have been discarded. `marks` covers the whole run. If
     /// any other events were discarded, create a new log instead.
     pub fn read(&mut self, events: &[Event], marks: &[Event]) {
-        let Some(first) = events.first().map(|first| first.id.get()) else {
+        let Some(first_id) = events.first().map(|first_id| first_id.id.get()) else {
             return;
         };
-        if self.begin != first {
+        if self.first_event_id != first_id {
             *self = Self::new(std::mem::take(&mut self.filter));
-            (self.begin, self.read) = (first, first - 1);
-            let older = marks.partition_point(|mark| mark.id.get() < first);
-            if let Some(mark) = older.checked_sub(1).map(|last| &marks[last]) {
+            (self.first_event_id, self.last_read_id) = (first_id, first_id - 1);
+            let earlier_mark_count = marks.partition_point(|mark| mark.id.get() < first_id);
+            if let Some(mark) = earlier_mark_count.checked_sub(1).map(|last| &marks[last]) {
                 self.rows.push(LogRow::Earlier(mark.id.get() - 1));
             }
         }
-        for event in events.iter().skip((self.read + 1 - first) as usize) {
-            self.read = event.id.get();
-            if !is_told(event) {
+        for event in events.iter().skip((self.last_read_id + 1 - first_id) as usize) {
+            self.last_read_id = event.id.get();
+            if !has_log_line(event) {
                 continue;
             }
-            self.all += 1;
+            self.unfiltered_count += 1;
             if !self.filter.passes(event) {
                 continue;
             }
-            if let Some(last) = self.last_at
-                && event.at.since(last) >= QUIET
+            if let Some(last) = self.last_line_time
+                && event.at.since(last) >= MIN_QUIET_GAP
             {
                 self.rows.push(LogRow::Quiet(event.at.since(last)));
             }
-            self.last_at = Some(event.at);
-            self.rows.push(LogRow::Event(self.read - 1));
-            self.lines += 1;
+            self.last_line_time = Some(event.at);
+            self.rows.push(LogRow::Event(self.last_read_id - 1));
+            self.line_count += 1;
         }
     }
 
     /// Returns the number of rows that belong to the run's first `events` events.
     pub fn rows_upto(&self, events: u32) -> usize {
-        let after = |row: &LogRow| matches!(row, LogRow::Event(place) if *place >= events);
+        let is_later = |row: &LogRow| matches!(row, LogRow::Event(index) if *index >= events);
         // A gap row belongs to the event that ends the gap.
         let (mut low, mut high) = (0, self.rows.len());
         while low < high {
             let middle = (low + high) / 2;
-            let tells = self.rows[middle..].iter().take(2).find(|row| matches!(row, LogRow::Event(_)));
-            if tells.is_some_and(after) {
+            let event_row = self.rows[middle..].iter().take(2).find(|row| matches!(row, LogRow::Event(_)));
+            if event_row.is_some_and(is_later) {
                 high = middle;
             } else {
                 low = middle + 1;
@@ -135,7 +135,7 @@ impl Log {
 }
 
 /// Whether an event gets its own line. Sends and state changes are covered by the event that caused them.
-fn is_told(event: &Event) -> bool {
+fn has_log_line(event: &Event) -> bool {
     !matches!(event.kind, EventKind::Send | EventKind::State | EventKind::Epoch)
 }
 
@@ -154,14 +154,14 @@ pub struct LogLine {
 }
 
 pub fn line(player: &Player, event: &Event, lang: Lang) -> LogLine {
-    let teller = LineWriter { player, event, foreseen: &[], lang };
-    let mut words = teller.words();
-    let outcome = teller.outcome();
+    let writer = LineWriter { player, event, future_events: &[], lang };
+    let mut description = writer.description();
+    let outcome = writer.outcome();
     if !outcome.is_empty() {
-        words.append(&Phrase::LogOutcome.with("what", &outcome).line(lang));
+        description.append(&Phrase::LogOutcome.with("what", &outcome).line(lang));
     }
     if event.kind.is_handled() && event.epoch != event.epoch_before && event.epoch_before > 0 {
-        words.push(
+        description.push(
             Role::Dim,
             &Phrase::LogEpoch
                 .with("before", u64::from(event.epoch_before))
@@ -174,7 +174,7 @@ pub fn line(player: &Player, event: &Event, lang: Lang) -> LogLine {
         event: event.id,
         mon: event.mon.map(|mon| (short_name(player, mon), state_after(event))),
         icon: icon(event),
-        words,
+        words: description,
         branches: branches(event),
         by_hand: event.kind == EventKind::User,
     }
@@ -182,25 +182,25 @@ pub fn line(player: &Player, event: &Event, lang: Lang) -> LogLine {
 
 /// Briefly describes an event's outcome. For an event that has not happened yet, `future_events` must contain the
 /// events from now until then.
-pub fn outcome(player: &Player, event: &Event, foreseen: &[Event], lang: Lang) -> String {
-    let teller = LineWriter { player, event, foreseen, lang };
-    teller.outcome()
+pub fn outcome(player: &Player, event: &Event, future_events: &[Event], lang: Lang) -> String {
+    let writer = LineWriter { player, event, future_events, lang };
+    writer.outcome()
 }
 
 /// The longest name that fits the log's column.
-const NAME_MAX: usize = 9;
+const MAX_NAME_LEN: usize = 9;
 
 /// Shortens a monitor's name for a narrow column by dropping its domain and leading characters, unless the result would
 /// be ambiguous.
 pub fn short_name(player: &Player, mon: MonId) -> String {
     let monitors = &player.scenario().monitors;
     let Some(MonSpec { name, .. }) = monitors.get(mon.index()) else { return String::from("?") };
-    if name.len() <= NAME_MAX {
+    if name.len() <= MAX_NAME_LEN {
         return name.clone();
     }
     let shorten = |name: &str| {
         let host = name.split('.').next().unwrap_or(name);
-        match host.char_indices().nth_back(NAME_MAX - 2) {
+        match host.char_indices().nth_back(MAX_NAME_LEN - 2) {
             Some((start @ 2.., _)) => format!("…{}", &host[start..]),
             _ => host.to_owned(),
         }
@@ -219,36 +219,36 @@ pub fn message(lang: Lang, event: &Event) -> String {
     let Some(kind) = event.message else {
         return String::new();
     };
-    let epoch = glyph::shows_epoch(kind) && event.message_epoch > 0;
-    let phrase = if epoch { Phrase::LogMessage } else { Phrase::LogMessageAlone };
+    let shows_epoch = glyph::shows_epoch(kind) && event.message_epoch > 0;
+    let phrase = if shows_epoch { Phrase::LogMessage } else { Phrase::LogMessageAlone };
     phrase.with("kind", lang.kind(kind)).with("epoch", u64::from(event.message_epoch)).text(lang)
 }
 
 pub fn icon(event: &Event) -> Option<Glyph> {
-    let drawn = |path, paint, hue| Glyph { path, paint, hue };
+    let new_glyph = |path, paint, hue| Glyph { path, paint, hue };
     match event.kind {
         EventKind::Deliver | EventKind::Send | EventKind::Drop => event.message.map(glyph::of),
         EventKind::Victory => Some(glyph::of(Kind::Victory)),
-        EventKind::Timer | EventKind::Timecheck => Some(drawn(glyph::CLOCK, Paint::Hollow, "clock")),
+        EventKind::Timer | EventKind::Timecheck => Some(new_glyph(glyph::CLOCK, Paint::Hollow, "clock")),
         // A mouse pointer, because an action can be a fix as well as a fault.
-        EventKind::User => Some(drawn("M-5-7V7L-.5 3H6Z", Paint::Hollow, "clock")),
-        EventKind::Violation | EventKind::Abort => Some(drawn("M-6-6L6 6M6-6L-6 6", Paint::Bold, "fault")),
+        EventKind::User => Some(new_glyph("M-5-7V7L-.5 3H6Z", Paint::Hollow, "clock")),
+        EventKind::Violation | EventKind::Abort => Some(new_glyph("M-6-6L6 6M6-6L-6 6", Paint::Bold, "fault")),
         _ => None,
     }
 }
 
 /// Lists the IDs of the branches taken, without repeating a procedure's name: `PROPOSE-4 7a`.
 pub fn branches(event: &Event) -> String {
-    let (mut out, mut said) = (String::new(), "");
+    let (mut out, mut previous_procedure) = (String::new(), "");
     for branch in event.branches() {
         let id = branch.id();
         let (procedure, number) = id.rsplit_once('-').unwrap_or(("", id));
-        let numbered = number.starts_with(|c: char| c.is_ascii_digit());
+        let is_numbered = number.starts_with(|c: char| c.is_ascii_digit());
         if !out.is_empty() {
             out.push(' ');
         }
-        out.push_str(if numbered && procedure == said { number } else { id });
-        said = if numbered { procedure } else { "" };
+        out.push_str(if is_numbered && procedure == previous_procedure { number } else { id });
+        previous_procedure = if is_numbered { procedure } else { "" };
     }
     out
 }
@@ -257,7 +257,7 @@ struct LineWriter<'a> {
     player: &'a Player,
     event: &'a Event,
     /// The events from now until `event`, if it has not happened yet.
-    foreseen: &'a [Event],
+    future_events: &'a [Event],
     lang: Lang,
 }
 
@@ -266,10 +266,10 @@ impl LineWriter<'_> {
         self.event.peer.map_or("", |peer| name(self.player, peer))
     }
 
-    fn words(&self) -> Line {
+    fn description(&self) -> Line {
         let event = self.event;
         let phrase = match event.kind {
-            EventKind::User => return self.deed(),
+            EventKind::User => return self.describe_action(),
             EventKind::Timer => return self.timer(),
             EventKind::Boot => Phrase::LogBoots,
             EventKind::Command => self.command(),
@@ -296,52 +296,52 @@ impl LineWriter<'_> {
     }
 
     fn command(&self) -> Phrase {
-        let took = |branch| event_path_has(self.event, branch);
-        if took(Branch::Exit1) {
+        let took_branch = |branch| has_branch(self.event, branch);
+        if took_branch(Branch::Exit1) {
             Phrase::LogExit
-        } else if took(Branch::Enter2) {
+        } else if took_branch(Branch::Enter2) {
             Phrase::LogEnter
-        } else if took(Branch::Shutdown) {
+        } else if took_branch(Branch::Shutdown) {
             Phrase::LogShutdown
         } else {
             Phrase::LogAsked
         }
     }
 
-    fn deed(&self) -> Line {
+    fn describe_action(&self) -> Line {
         let Some(scripted) = self.player.action(self.event) else {
             return Line::default();
         };
         let monitors = &self.player.scenario().monitors;
         let name = |id: &MonId| monitors.get(id.index()).map_or("?", |spec| spec.name.as_str());
-        let what = action(&scripted.action, &name, Telling::Command, self.lang);
+        let description = action(&scripted.action, &name, Telling::Command, self.lang);
         let phrase = match scripted.by {
             By::User => Phrase::LogYou,
             By::Author => Phrase::LogScript,
         };
-        phrase.with("what", &what).line(self.lang)
+        phrase.with("what", &description).line(self.lang)
     }
 
     fn timer(&self) -> Line {
         let Some(timer) = self.event.timer else {
             return Line::default();
         };
-        let armed = self.event.cause.and_then(|cause| self.player.known_event(cause));
-        let length = armed.map(|armed| self.lang.span_whole(self.event.at.since(armed.at)));
+        let arm_event = self.event.cause.and_then(|cause| self.player.known_event(cause));
+        let length = arm_event.map(|arm_event| self.lang.span_whole(self.event.at.since(arm_event.at)));
         let length = length.unwrap_or_default();
         self.lang.timer(timer).with("length", &length).line(self.lang)
     }
 
     fn violation(&self) -> Line {
         let property = Property::ALL.get(self.event.index as usize);
-        let (what, why) = property.map_or(("?", ""), |property| (property.id(), self.lang.broken(*property)));
-        Phrase::LogViolation.with("what", what).with("why", why).line(self.lang)
+        let (id, explanation) = property.map_or(("?", ""), |property| (property.id(), self.lang.broken(*property)));
+        Phrase::LogViolation.with("what", id).with("why", explanation).line(self.lang)
     }
 
     /// Briefly describes the event's outcome.
     fn outcome(&self) -> String {
         if let Some(loss) = self.event.loss {
-            return self.lang.owned(lost(loss));
+            return self.lang.owned(loss_phrase(loss));
         }
         if !self.event.kind.is_handled() {
             return String::new();
@@ -359,24 +359,24 @@ impl LineWriter<'_> {
     /// Describes the candidate's vote count, as reconstructed from the trace: `vote 2 of 3`.
     fn vote(&self) -> String {
         let event = self.event;
-        let all = self.player.scenario().seats();
+        let member_count = self.player.scenario().seats();
         let mut voters = RankSet::EMPTY;
-        let known = self.player.known_between(0, event.id.get());
-        let ahead = self.foreseen.iter().rev();
-        let past = ahead.skip_while(|e| e.id > event.id).chain(known.iter().rev());
-        let own = past.filter(|e| e.mon == event.mon);
-        for earlier in own.take_while(|e| e.epoch_before == event.epoch_before || e.id == event.id) {
+        let known_events = self.player.known_between(0, event.id.get());
+        let future = self.future_events.iter().rev();
+        let history = future.skip_while(|e| e.id > event.id).chain(known_events.iter().rev());
+        let own_events = history.filter(|e| e.mon == event.mon);
+        for earlier in own_events.take_while(|e| e.epoch_before == event.epoch_before || e.id == event.id) {
             if earlier.branch().is_some_and(|branch| branch.outcome() == VOTE) {
                 voters.0 |= earlier.peer.map_or(0, |peer| 1 << peer.0);
             }
         }
-        let (votes, need) = (voters.len() + 1, all / 2 + 1);
+        let (votes, majority) = (voters.len() + 1, member_count / 2 + 1);
         let phrase = match votes {
-            v if v == all => Phrase::OutcomeVoteAll,
-            v if v > need => Phrase::OutcomeVoteMore,
+            v if v == member_count => Phrase::OutcomeVoteAll,
+            v if v > majority => Phrase::OutcomeVoteMore,
             _ => Phrase::OutcomeVote,
         };
-        phrase.with("votes", votes as u64).with("need", need as u64).text(self.lang)
+        phrase.with("votes", votes as u64).with("need", majority as u64).text(self.lang)
     }
 }
 
@@ -387,11 +387,11 @@ pub fn timecheck(player: &Player, event: &Event, lang: Lang) -> Line {
     phrase.with("mons", lang.list(&names)).line(lang)
 }
 
-fn event_path_has(event: &Event, branch: Branch) -> bool {
+fn has_branch(event: &Event, branch: Branch) -> bool {
     event.branches().any(|taken| taken == branch)
 }
 
-const fn lost(loss: Loss) -> Phrase {
+const fn loss_phrase(loss: Loss) -> Phrase {
     match loss {
         Loss::PeerDown => Phrase::LostPeerDown,
         Loss::EndDied => Phrase::LostEndDied,

@@ -2,9 +2,9 @@
 //!
 //! Unavailable actions are listed too, with the reason.
 
-mod place;
+mod placement;
 
-pub use place::beside_link;
+pub use placement::beside_link;
 
 use super::draw::glyph::Glyph;
 use super::inspect::fields::name;
@@ -27,12 +27,12 @@ const LATENCIES: [(Span, Span); 4] = [
     (Span::from_secs(1), Span::from_secs(2)),
 ];
 
-const LOSSES: [Share; 4] = [Share::NONE, Share(10_000), Share(100_000), Share(500_000)];
+const LOSS_RATES: [Share; 4] = [Share::NONE, Share(10_000), Share(100_000), Share(500_000)];
 
 /// Clock offset presets. 8 s is longer than a lease, and a jump of that size triggers the lease timeout.
-const CLOCKS: [ClockOffset; 3] = [ClockOffset::from_ms(-8_000), ClockOffset::ZERO, ClockOffset::from_ms(8_000)];
+const CLOCK_OFFSETS: [ClockOffset; 3] = [ClockOffset::from_ms(-8_000), ClockOffset::ZERO, ClockOffset::from_ms(8_000)];
 
-const COMMITS: [u32; 3] = [1, 100, 1_000];
+const COMMIT_COUNTS: [u32; 3] = [1, 100, 1_000];
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Menu {
@@ -71,99 +71,105 @@ pub enum Does {
 }
 
 impl Item {
-    fn new(words: impl Into<String>, does: Does) -> Self {
-        Self { words: words.into(), does, in_force: false, refused: String::new() }
+    fn new(label: impl Into<String>, does: Does) -> Self {
+        Self { words: label.into(), does, in_force: false, refused: String::new() }
     }
 
     /// Disables the item with `reason`, unless `reason` is empty or the item is already disabled.
-    fn unless(mut self, refused: &str) -> Self {
+    fn with_refusal(mut self, reason: &str) -> Self {
         if self.refused.is_empty() {
-            self.refused.push_str(refused);
+            self.refused.push_str(reason);
         }
         self
     }
 }
 
-fn plain(items: Vec<Item>) -> Group {
+fn untitled_group(items: Vec<Item>) -> Group {
     Group { items, ..Group::default() }
 }
 
-struct Look<'a> {
+struct MenuBuilder<'a> {
     player: &'a Player,
     lang: Lang,
 }
 
 pub fn monitor(player: &Player, id: MonId, lang: Lang) -> Option<Menu> {
-    let look = Look { player, lang };
-    let m = player.world().monitors().get(id.index())?;
+    let builder = MenuBuilder { player, lang };
+    let monitor = player.world().monitors().get(id.index())?;
     let with_values = |phrase: Phrase| phrase.with("mon", name(player, id));
     let mut title = with_values(Phrase::MenuMonTitle).line(lang);
-    title.append(&state_line(&mon_scene(player, m), lang));
-    let groups = [look.process(m), look.quorum(m), look.commits(m), look.clocks(m), look.links(id)];
+    title.append(&state_line(&mon_scene(player, monitor), lang));
+    let groups = [
+        builder.process_group(monitor),
+        builder.quorum_group(monitor),
+        builder.commit_group(monitor),
+        builder.clock_group(monitor),
+        builder.link_group(id),
+    ];
     Some(Menu {
         name: with_values(Phrase::MenuMonitor).text(lang),
         title,
-        groups: groups.into_iter().chain(look.what_if(&[id])).collect(),
+        groups: groups.into_iter().chain(builder.what_if(&[id])).collect(),
         ..Menu::default()
     })
 }
 
 pub fn link(player: &Player, a: MonId, b: MonId, lang: Lang) -> Menu {
-    let look = Look { player, lang };
+    let builder = MenuBuilder { player, lang };
     let (a, b) = (a.min(b), a.max(b));
-    let with_ends = |phrase| look.with_ends(phrase, Some(a), Some(b));
+    let format_with_names = |phrase| builder.format_with_names(phrase, Some(a), Some(b));
     let mut title = Line::default();
-    title.push(Role::Strong, &with_ends(Phrase::PageLink));
-    let groups = [look.cuts(a, b), look.latencies(a, b), look.losses(a, b)];
+    title.push(Role::Strong, &format_with_names(Phrase::PageLink));
+    let groups = [builder.cut_group(a, b), builder.latency_group(a, b), builder.loss_group(a, b)];
     Menu {
-        name: with_ends(Phrase::MenuLink),
+        name: format_with_names(Phrase::MenuLink),
         title,
-        groups: groups.into_iter().chain(look.what_if(&[a, b])).collect(),
+        groups: groups.into_iter().chain(builder.what_if(&[a, b])).collect(),
         ..Menu::default()
     }
 }
 
 /// Returns the menu for the message sent by event `id`, or `None` if the message is no longer in flight.
 pub fn message(player: &Player, id: u32, lang: Lang) -> Option<Menu> {
-    let told = flight::told(player, id, lang)?;
+    let details = flight::told(player, id, lang)?;
     Some(Menu {
-        name: Phrase::MenuMessage.with("message", told.what.text()).text(lang),
-        icon: Some(told.icon),
-        title: told.what,
-        about: told.lands,
-        branches: told.branches,
-        groups: Look { player, lang }.deeds(id)?,
+        name: Phrase::MenuMessage.with("message", details.what.text()).text(lang),
+        icon: Some(details.icon),
+        title: details.what,
+        about: details.lands,
+        branches: details.branches,
+        groups: MenuBuilder { player, lang }.message_groups(id)?,
     })
 }
 
 pub fn several(player: &Player, mons: &[MonId], lang: Lang) -> Menu {
-    let look = Look { player, lang };
-    let full = |id: &MonId| Phrase::Mon.with("mon", name(player, *id)).text(lang);
-    let names = lang.list(&mons.iter().map(full).collect::<Vec<_>>());
+    let builder = MenuBuilder { player, lang };
+    let full_name = |id: &MonId| Phrase::Mon.with("mon", name(player, *id)).text(lang);
+    let names = lang.list(&mons.iter().map(full_name).collect::<Vec<_>>());
     let mut title = Line::default();
     title.push(Role::Strong, &names);
-    let run = |id: &MonId| player.world().process(*id).up;
-    let stopped = |id: &MonId| player.world().process(*id).paused_by.is_some();
-    let idle = if mons.iter().any(run) { "" } else { lang.say(Phrase::RefusedNoneRuns) };
-    let all = || mons.to_vec();
+    let is_running = |id: &MonId| player.world().process(*id).up;
+    let is_paused = |id: &MonId| player.world().process(*id).paused_by.is_some();
+    let down_refusal = if mons.iter().any(is_running) { "" } else { lang.say(Phrase::RefusedNoneRuns) };
+    let targets = || mons.to_vec();
     let cut = cut_off(player, mons);
-    let everybody = cut.is_none().then(|| lang.say(Phrase::RefusedEverybody));
+    let cut_refusal = cut.is_none().then(|| lang.say(Phrase::RefusedEverybody));
     let cut = cut.unwrap_or(Action::Partition { groups: Vec::new(), how: How::Drop });
-    let pause = if mons.iter().filter(|id| run(id)).all(stopped) && idle.is_empty() {
-        look.act(Action::Resume(all()))
+    let pause = if mons.iter().filter(|id| is_running(id)).all(is_paused) && down_refusal.is_empty() {
+        builder.item(Action::Resume(targets()))
     } else {
-        look.act(Action::Pause(all())).unless(idle)
+        builder.item(Action::Pause(targets())).with_refusal(down_refusal)
     };
-    let acts = plain(vec![
-        look.act(cut).unless(everybody.unwrap_or_default()),
-        look.act(Action::Kill(all())).unless(idle),
-        look.act(Action::Restart(all())),
+    let actions = untitled_group(vec![
+        builder.item(cut).with_refusal(cut_refusal.unwrap_or_default()),
+        builder.item(Action::Kill(targets())).with_refusal(down_refusal),
+        builder.item(Action::Restart(targets())),
         pause,
     ]);
     Menu {
         name: Phrase::MenuSeveral.with("mons", &names).text(lang),
         title,
-        groups: std::iter::once(acts).chain(look.what_if(mons)).collect(),
+        groups: std::iter::once(actions).chain(builder.what_if(mons)).collect(),
         ..Menu::default()
     }
 }
@@ -172,195 +178,204 @@ pub fn several(player: &Player, mons: &[MonId], lang: Lang) -> Menu {
 /// if `side` includes every monitor or the result would be a single group.
 pub fn cut_off(player: &Player, side: &[MonId]) -> Option<Action> {
     let world = player.world();
-    let all: Vec<MonId> = world.monitors().iter().map(|m| m.id).collect();
+    let all_mons: Vec<MonId> = world.monitors().iter().map(|monitor| monitor.id).collect();
     let mut groups = Vec::new();
-    let before = match world.partition() {
-        [] => std::slice::from_ref(&all),
+    let current_groups = match world.partition() {
+        [] => std::slice::from_ref(&all_mons),
         groups => groups,
     };
-    for group in before {
+    for group in current_groups {
         let (inside, outside): (Vec<_>, Vec<_>) = group.iter().partition(|id| side.contains(id));
         groups.extend([inside, outside].into_iter().filter(|part| !part.is_empty()));
     }
-    let parts = side.len() < all.len() && groups.len() > 1;
-    parts.then_some(Action::Partition { groups, how: How::Drop })
+    let is_split = side.len() < all_mons.len() && groups.len() > 1;
+    is_split.then_some(Action::Partition { groups, how: How::Drop })
 }
 
-impl Look<'_> {
+impl MenuBuilder<'_> {
     /// Returns the What if item for the failure of one or two monitors.
     fn what_if(&self, mons: &[MonId]) -> Option<Group> {
         let scenario = self.player.scenario();
-        let is_there = |id: &MonId| {
+        let is_live_member = |id: &MonId| {
             let spec = scenario.monitors.get(id.index());
             spec.is_some_and(|spec| spec.seat && spec.starts == Starts::Up)
         };
         // A monitor that is down from the start cannot fail.
-        let there = mons.iter().all(is_there);
+        let are_all_live = mons.iter().all(is_live_member);
         let phrase = match mons.len() {
-            1 if there => Phrase::MenuWhatIf,
-            2 if there => Phrase::MenuWhatIfBoth,
+            1 if are_all_live => Phrase::MenuWhatIf,
+            2 if are_all_live => Phrase::MenuWhatIfBoth,
             _ => return None,
         };
-        let asks = Item::new(self.say(phrase), Does::WhatIf(mons.to_vec()));
-        Some(plain(vec![asks]))
+        let item = Item::new(self.translate(phrase), Does::WhatIf(mons.to_vec()));
+        Some(untitled_group(vec![item]))
     }
 
-    fn say(&self, phrase: Phrase) -> &'static str {
+    fn translate(&self, phrase: Phrase) -> &'static str {
         self.lang.say(phrase)
     }
 
-    fn with_ends(&self, phrase: Phrase, mon: Option<MonId>, peer: Option<MonId>) -> String {
+    fn format_with_names(&self, phrase: Phrase, mon: Option<MonId>, peer: Option<MonId>) -> String {
         let name = |mon: Option<MonId>| mon.map_or("", |mon| name(self.player, mon));
         phrase.with("mon", name(mon)).with("peer", name(peer)).text(self.lang)
     }
 
     /// Creates an item for an action, with the action's standard label.
-    fn act(&self, action: Action) -> Item {
-        let [.., words] = action.told();
+    fn item(&self, action: Action) -> Item {
+        let [.., phrase] = action.told();
         let (mon, peer) = action.about();
-        let words = self.with_ends(words, mon, peer);
-        Item::new(words, Does::Act(action))
+        let label = self.format_with_names(phrase, mon, peer);
+        Item::new(label, Does::Act(action))
     }
 
     /// Creates a group that offers one action with several values, titled with the action's name.
-    fn measures(&self, choice: bool, measures: Vec<(String, Action)>) -> Group {
-        let title = measures.first().map(|(_, action)| action.told()[2]);
-        let item = |(words, action)| Item::new(words, Does::Act(action));
+    fn presets(&self, is_choice: bool, presets: Vec<(String, Action)>) -> Group {
+        let title = presets.first().map(|(_, action)| action.told()[2]);
+        let item = |(label, action)| Item::new(label, Does::Act(action));
         Group {
-            title: title.map_or("", |title| self.say(title)),
-            choice,
-            items: measures.into_iter().map(item).collect(),
+            title: title.map_or("", |title| self.translate(title)),
+            choice: is_choice,
+            items: presets.into_iter().map(item).collect(),
         }
     }
 
-    fn choice<T: Copy + PartialEq>(&self, now: T, usual: &[T], measure: impl Fn(T) -> (String, Action)) -> Group {
-        let other = (!usual.contains(&now)).then_some(now);
-        let all: Vec<T> = other.into_iter().chain(usual.iter().copied()).collect();
-        let mut group = self.measures(true, all.iter().map(|one| measure(*one)).collect());
-        for (item, one) in group.items.iter_mut().zip(all) {
-            item.in_force = one == now;
+    fn radio_group<T: Copy + PartialEq>(
+        &self,
+        current: T,
+        presets: &[T],
+        to_option: impl Fn(T) -> (String, Action),
+    ) -> Group {
+        let custom = (!presets.contains(&current)).then_some(current);
+        let values: Vec<T> = custom.into_iter().chain(presets.iter().copied()).collect();
+        let mut group = self.presets(true, values.iter().map(|value| to_option(*value)).collect());
+        for (item, value) in group.items.iter_mut().zip(values) {
+            item.in_force = value == current;
         }
         group
     }
 
     /// Returns the reason why a monitor cannot accept commands, or an empty string if it can.
-    fn deaf(&self, m: &Monitor) -> String {
-        let process = self.player.world().process(m.id);
+    fn command_refusal(&self, monitor: &Monitor) -> String {
+        let process = self.player.world().process(monitor.id);
         let phrase = match (process.up, process.paused_by) {
             (false, _) => Phrase::RefusedDown,
             (true, Some(_)) => Phrase::RefusedPaused,
             (true, None) => return String::new(),
         };
-        self.with_ends(phrase, Some(m.id), None)
+        self.format_with_names(phrase, Some(monitor.id), None)
     }
 
-
-    fn process(&self, m: &Monitor) -> Group {
-        let process = self.player.world().process(m.id);
-        let one = || vec![m.id];
-        let dead = if process.up { String::new() } else { self.deaf(m) };
+    fn process_group(&self, monitor: &Monitor) -> Group {
+        let process = self.player.world().process(monitor.id);
+        let target = || vec![monitor.id];
+        let down_refusal = if process.up { String::new() } else { self.command_refusal(monitor) };
         let pause = match process.paused_by {
-            Some(_) => Action::Resume(one()),
-            None => Action::Pause(one()),
+            Some(_) => Action::Resume(target()),
+            None => Action::Pause(target()),
         };
-        plain(vec![
-            self.act(Action::Kill(one())).unless(&dead),
-            self.act(Action::Restart(one())),
-            self.act(pause).unless(&dead),
-            self.act(Action::Wipe(one())),
+        untitled_group(vec![
+            self.item(Action::Kill(target())).with_refusal(&down_refusal),
+            self.item(Action::Restart(target())),
+            self.item(pause).with_refusal(&down_refusal),
+            self.item(Action::Wipe(target())),
         ])
     }
 
-    fn quorum(&self, m: &Monitor) -> Group {
-        let part = if m.elector.participating() { Action::QuorumExit(m.id) } else { Action::QuorumEnter(m.id) };
+    fn quorum_group(&self, monitor: &Monitor) -> Group {
+        let participation = if monitor.elector.participating() {
+            Action::QuorumExit(monitor.id)
+        } else {
+            Action::QuorumEnter(monitor.id)
+        };
         let map = self.player.world().newest_map();
-        let disallowed = map.is_some_and(|map| map.rules.disallowed.contains(m.name));
-        let lead = if disallowed { Action::Allow(m.id) } else { Action::Disallow(m.id) };
+        let is_disallowed = map.is_some_and(|map| map.rules.disallowed.contains(monitor.name));
+        let eligibility = if is_disallowed { Action::Allow(monitor.id) } else { Action::Disallow(monitor.id) };
         // Mirrors the checks in `Monitor::changed_map`.
-        let last = map.is_some_and(|map| map.rules.disallowed.len() + 1 >= map.len());
-        let refused = if !self.player.scenario().edition.has_rules() {
-            self.say(Phrase::RefusedNoRules)
+        let is_last_eligible = map.is_some_and(|map| map.rules.disallowed.len() + 1 >= map.len());
+        let refusal = if !self.player.scenario().edition.has_rules() {
+            self.translate(Phrase::RefusedNoRules)
         } else if map.is_some_and(|map| map.rules.strategy == Strategy::Classic) {
-            self.say(Phrase::RefusedClassic)
-        } else if !map.is_some_and(|map| map.has_name(m.name)) {
-            self.say(Phrase::RefusedNoSeat)
-        } else if last && !disallowed {
-            self.say(Phrase::RefusedLast)
+            self.translate(Phrase::RefusedClassic)
+        } else if !map.is_some_and(|map| map.has_name(monitor.name)) {
+            self.translate(Phrase::RefusedNoSeat)
+        } else if is_last_eligible && !is_disallowed {
+            self.translate(Phrase::RefusedLast)
         } else {
             ""
         };
-        plain(vec![self.act(part).unless(&self.deaf(m)), self.act(lead).unless(refused)])
+        untitled_group(vec![
+            self.item(participation).with_refusal(&self.command_refusal(monitor)),
+            self.item(eligibility).with_refusal(refusal),
+        ])
     }
 
-    fn commits(&self, m: &Monitor) -> Group {
-        let mon = Some(m.id);
+    fn commit_group(&self, monitor: &Monitor) -> Group {
+        let mon = Some(monitor.id);
         let commit = |count: u32| (count.to_string(), Action::Commit { count, mon });
-        let mut group = self.measures(false, COMMITS.map(commit).into());
-        let deaf = self.deaf(m);
-        group.items = group.items.into_iter().map(|item| item.unless(&deaf)).collect();
+        let mut group = self.presets(false, COMMIT_COUNTS.map(commit).into());
+        let refusal = self.command_refusal(monitor);
+        group.items = group.items.into_iter().map(|item| item.with_refusal(&refusal)).collect();
         group
     }
 
-    fn clocks(&self, m: &Monitor) -> Group {
-        self.choice(m.clock, &CLOCKS, |offset| {
-            (self.lang.signed_clock_offset(offset), Action::Clock { mon: m.id, offset })
+    fn clock_group(&self, monitor: &Monitor) -> Group {
+        self.radio_group(monitor.clock, &CLOCK_OFFSETS, |offset| {
+            (self.lang.signed_clock_offset(offset), Action::Clock { mon: monitor.id, offset })
         })
     }
 
     /// Lists a monitor's links, so that they can be selected by keyboard or touch.
-    fn links(&self, id: MonId) -> Group {
+    fn link_group(&self, id: MonId) -> Group {
         let monitors = self.player.world().monitors();
-        let others = monitors.iter().map(|m| m.id).filter(|other| *other != id);
-        let to = |other: MonId| Item::new(name(self.player, other), Does::Link(id, other));
-        Group { title: self.say(Phrase::MenuLinkTo), choice: false, items: others.map(to).collect() }
+        let others = monitors.iter().map(|monitor| monitor.id).filter(|other| *other != id);
+        let link_item = |other: MonId| Item::new(name(self.player, other), Does::Link(id, other));
+        Group { title: self.translate(Phrase::MenuLinkTo), choice: false, items: others.map(link_item).collect() }
     }
 
-
-    fn cuts(&self, a: MonId, b: MonId) -> Group {
+    fn cut_group(&self, a: MonId, b: MonId) -> Group {
         let wire = self.player.world().wire();
         let is_cut = |from, to| wire.link(from, to).cut_by.is_some();
         let cut = |from, to, both| {
             let how = How::Drop;
-            self.act(Action::Cut { from, to, both, how })
+            self.item(Action::Cut { from, to, both, how })
         };
-        let ways = [(a, b), (b, a)].into_iter();
-        let whole = ways.filter(|(from, to)| !is_cut(*from, *to));
-        let mut items: Vec<Item> = whole.map(|(from, to)| cut(from, to, false)).collect();
-        let is_whole = items.len() == 2;
-        if is_whole {
+        let directions = [(a, b), (b, a)].into_iter();
+        let intact = directions.filter(|(from, to)| !is_cut(*from, *to));
+        let mut items: Vec<Item> = intact.map(|(from, to)| cut(from, to, false)).collect();
+        let is_intact = items.len() == 2;
+        if is_intact {
             items.push(cut(a, b, true));
         }
         let is_filtered = |from, to| wire.link(from, to).filter.is_some();
-        if !is_whole || is_filtered(a, b) || is_filtered(b, a) {
+        if !is_intact || is_filtered(a, b) || is_filtered(b, a) {
             let link = HealLink { from: a, to: b, both: true };
-            items.push(self.act(Action::Heal(Some(link))));
+            items.push(self.item(Action::Heal(Some(link))));
         }
-        plain(items)
+        untitled_group(items)
     }
 
-    fn latencies(&self, a: MonId, b: MonId) -> Group {
-        let now = self.player.world().wire().latency_of(a, b);
+    fn latency_group(&self, a: MonId, b: MonId) -> Group {
+        let current = self.player.world().wire().latency_of(a, b);
         let link = Some((a, b));
-        self.choice(now, &LATENCIES, |range| (range_words(range, self.lang), Action::Latency { link, range }))
+        self.radio_group(current, &LATENCIES, |range| (range_words(range, self.lang), Action::Latency { link, range }))
     }
 
-    fn losses(&self, a: MonId, b: MonId) -> Group {
+    fn loss_group(&self, a: MonId, b: MonId) -> Group {
         let wire = self.player.world().wire();
         let link = Some((a, b));
-        let mut group = self.choice(wire.link(a, b).loss, &LOSSES, |share| {
+        let mut group = self.radio_group(wire.link(a, b).loss, &LOSS_RATES, |share| {
             (loss_words(share, self.lang), Action::Loss { link, share })
         });
         if !wire.session().may_lose() {
-            let nothing = Does::Act(Action::Loss { link, share: Share::NONE });
-            for item in group.items.iter_mut().filter(|item| item.does != nothing) {
-                item.refused = self.say(Phrase::RefusedLossless).to_owned();
+            let no_loss = Does::Act(Action::Loss { link, share: Share::NONE });
+            for item in group.items.iter_mut().filter(|item| item.does != no_loss) {
+                item.refused = self.translate(Phrase::RefusedLossless).to_owned();
             }
         }
         group
     }
 
-
-    fn deeds(&self, id: u32) -> Option<Vec<Group>> {
+    fn message_groups(&self, id: u32) -> Option<Vec<Group>> {
         let flight = flight::find(self.player, id)?;
         let message = Address {
             kind: flight.message.body.kind(),
@@ -368,24 +383,24 @@ impl Look<'_> {
             to: flight.to,
             ordinal: flight.ordinal,
         };
-        let deed = |deed| Action::Message { message, deed };
+        let action = |action| Action::Message { message, deed: action };
         let wire = self.player.world().wire();
         // Sessions preserve order, so delivering this message also delivers the earlier ones on its link.
-        let before = wire.flights().filter(|other| {
-            let same = (other.message.from, other.to) == (message.from, message.to);
-            same && other.sent_by < flight.sent_by && !flight::has_arrived(self.player, other)
+        let earlier = wire.flights().filter(|other| {
+            let is_same_link = (other.message.from, other.to) == (message.from, message.to);
+            is_same_link && other.sent_by < flight.sent_by && !flight::has_arrived(self.player, other)
         });
-        let before = before.count() as u64;
-        let mut deliver = self.act(deed(Deed::Deliver));
-        if wire.session() != Session::Lossy && before > 0 {
-            deliver.words = Phrase::MenuDeliverWith.with("n", before).text(self.lang);
+        let earlier_count = earlier.count() as u64;
+        let mut deliver = self.item(action(Deed::Deliver));
+        if wire.session() != Session::Lossy && earlier_count > 0 {
+            deliver.words = Phrase::MenuDeliverWith.with("n", earlier_count).text(self.lang);
         }
-        let delay = |span: Span| (self.lang.span_fine(span), deed(Deed::Delay(span)));
-        let at_once = [self.act(deed(Deed::Drop)), self.act(deed(Deed::Duplicate)), deliver];
-        let mut groups = vec![plain(at_once.into()), self.measures(false, DELAYS.map(delay).into())];
+        let delay = |span: Span| (self.lang.span_fine(span), action(Deed::Delay(span)));
+        let immediate = [self.item(action(Deed::Drop)), self.item(action(Deed::Duplicate)), deliver];
+        let mut groups = vec![untitled_group(immediate.into()), self.presets(false, DELAYS.map(delay).into())];
         if flight::has_arrived(self.player, flight) {
             for item in groups.iter_mut().flat_map(|group| &mut group.items) {
-                item.refused = self.say(Phrase::RefusedArrived).to_owned();
+                item.refused = self.translate(Phrase::RefusedArrived).to_owned();
             }
         }
         Some(groups)

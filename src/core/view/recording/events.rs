@@ -6,8 +6,8 @@ use crate::text::{Lang, Phrase, Strings};
 use crate::view::{Known, Proof};
 
 impl From<Sure> for Known {
-    fn from(sure: Sure) -> Self {
-        match sure {
+    fn from(certainty: Sure) -> Self {
+        match certainty {
             Sure::InLog => Self::InLog,
             Sure::Concluded => Self::Concluded,
             Sure::Unknown => Self::Unknown,
@@ -18,71 +18,74 @@ impl From<Sure> for Known {
 #[derive(Clone, Copy, Debug)]
 struct Entry {
     at: Instant,
-    what: What,
+    kind: EntryKind,
     /// The index of the entry that caused this one.
     cause: Option<usize>,
 }
 
 /// An index into the run's elections or incidents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum What {
+enum EntryKind {
     Call(usize),
     Victory(usize),
     Incident(usize),
 }
 
-const SECOND: i64 = 1_000_000;
+const SECOND_US: i64 = 1_000_000;
 /// A monitor can probe for this long after it starts.
-const MAX_PROBE_US: i64 = 600 * SECOND;
+const MAX_PROBE_US: i64 = 600 * SECOND_US;
 /// The loss of a monitor causes an election within this time.
-const MAX_DETECTION_US: i64 = 30 * SECOND;
+const MAX_DETECTION_US: i64 = 30 * SECOND_US;
 /// A command takes effect at once, but clocks differ slightly.
-const MAX_COMMAND_US: i64 = 5 * SECOND;
+const MAX_COMMAND_US: i64 = 5 * SECOND_US;
 
 /// The maximum number of log lines quoted for one event.
 const MAX_PROOF_LINES: usize = 20;
 
 fn entries(run: &Run) -> Vec<Entry> {
     let mut entries: Vec<Entry> = Vec::new();
-    let mut push = |at, what| entries.push(Entry { at, what, cause: None });
+    let mut push = |at, kind| entries.push(Entry { at, kind, cause: None });
     for (index, election) in run.elections.iter().enumerate() {
         if !election.called_by.is_empty() {
-            push(election.at, What::Call(index));
+            push(election.at, EntryKind::Call(index));
         }
         if election.won_by.is_some() || election.quorum.is_some() {
-            push(election.won_at.unwrap_or(election.at), What::Victory(index));
+            push(election.won_at.unwrap_or(election.at), EntryKind::Victory(index));
         }
     }
     for (index, (kind, _, when)) in run.incidents().enumerate() {
         // The elections already show these.
         if !matches!(kind, Kind::LeftOut | Kind::SlowStore | Kind::NoMajority) {
-            push(when.from, What::Incident(index));
+            push(when.from, EntryKind::Incident(index));
         }
     }
-    entries.sort_by_key(|entry| (entry.at, matches!(entry.what, What::Victory(_))));
+    entries.sort_by_key(|entry| (entry.at, matches!(entry.kind, EntryKind::Victory(_))));
     let incidents: Vec<(Kind, &[usize], When)> = run.incidents().collect();
     for index in 0..entries.len() {
-        let before = &entries[..index];
-        entries[index].cause = match entries[index].what {
-            What::Victory(election) => {
+        let earlier = &entries[..index];
+        entries[index].cause = match entries[index].kind {
+            EntryKind::Victory(election) => {
                 let since_call =
-                    before.iter().enumerate().rev().take_while(|(_, it)| it.at >= run.elections[election].at);
-                since_call.into_iter().find(|(_, entry)| entry.what == What::Call(election)).map(|(index, _)| index)
+                    earlier.iter().enumerate().rev().take_while(|(_, entry)| entry.at >= run.elections[election].at);
+                since_call
+                    .into_iter()
+                    .find(|(_, entry)| entry.kind == EntryKind::Call(election))
+                    .map(|(index, _)| index)
             }
-            What::Call(election) => {
+            EntryKind::Call(election) => {
                 let election = &run.elections[election];
-                let near = before
+                let recent = earlier
                     .iter()
                     .enumerate()
                     .rev()
                     .take_while(|(_, entry)| election.at.since(entry.at) <= MAX_PROBE_US);
-                let explains = |(_, entry): &(usize, &Entry)| match entry.what {
-                    What::Incident(index) => explains(election, incidents[index]),
+                let explains = |(_, entry): &(usize, &Entry)| match entry.kind {
+                    EntryKind::Incident(index) => explains(election, incidents[index]),
                     _ => false,
                 };
-                near.into_iter().find(explains).map(|(index, _)| index)
+                recent.into_iter().find(explains).map(|(index, _)| index)
             }
-            What::Incident(_) => None,
+            EntryKind::Incident(_) => None,
         };
     }
     entries
@@ -90,8 +93,8 @@ fn entries(run: &Run) -> Vec<Entry> {
 
 /// Whether the incident caused the election.
 fn explains(election: &Election, (kind, mons, when): (Kind, &[usize], When)) -> bool {
-    let ago = election.at.since(when.to);
-    let is_gone = matches!(
+    let age_us = election.at.since(when.to);
+    let is_loss = matches!(
         kind,
         Kind::Stop
             | Kind::Crash
@@ -106,12 +109,12 @@ fn explains(election: &Election, (kind, mons, when): (Kind, &[usize], When)) -> 
     match election.reason {
         Reason::Restart => kind == Kind::Restart && mons.iter().any(|mon| election.called_by.contains(mon)),
         Reason::Lease | Reason::PeonLost | Reason::AcceptTimeout | Reason::CollectTimeout => {
-            is_gone && ago <= MAX_DETECTION_US
+            is_loss && age_us <= MAX_DETECTION_US
         }
-        Reason::Outsider => kind == Kind::Back && ago <= MAX_DETECTION_US,
-        Reason::QuorumExit => kind == Kind::QuorumExit && ago <= MAX_COMMAND_US,
-        Reason::QuorumEnter => kind == Kind::QuorumEnter && ago <= MAX_COMMAND_US,
-        Reason::Monmap => kind == Kind::Monmap && ago <= MAX_COMMAND_US,
+        Reason::Outsider => kind == Kind::Back && age_us <= MAX_DETECTION_US,
+        Reason::QuorumExit => kind == Kind::QuorumExit && age_us <= MAX_COMMAND_US,
+        Reason::QuorumEnter => kind == Kind::QuorumEnter && age_us <= MAX_COMMAND_US,
+        Reason::Monmap => kind == Kind::Monmap && age_us <= MAX_COMMAND_US,
         Reason::SlowStore | Reason::Unknown => false,
     }
 }
@@ -148,15 +151,15 @@ pub(super) struct Sentence {
 
 pub(super) fn sentences(run: &Run, lang: Lang) -> Vec<Sentence> {
     let incidents: Vec<(Kind, &[usize], When)> = run.incidents().collect();
-    let sentence = |Entry { at, what, cause }| {
-        let (text, known, lines) = say(run, what, lang);
-        let (incident, monitors) = match what {
-            What::Call(index) => (None, run.elections[index].called_by.clone()),
-            What::Victory(index) => {
+    let sentence = |Entry { at, kind, cause }| {
+        let (text, known, lines) = describe_entry(run, kind, lang);
+        let (incident, monitors) = match kind {
+            EntryKind::Call(index) => (None, run.elections[index].called_by.clone()),
+            EntryKind::Victory(index) => {
                 let election = &run.elections[index];
                 (None, election.quorum.clone().unwrap_or_else(|| election.won_by.into_iter().collect()))
             }
-            What::Incident(index) => (Some(incidents[index].0), incidents[index].1.to_vec()),
+            EntryKind::Incident(index) => (Some(incidents[index].0), incidents[index].1.to_vec()),
         };
         let lines = lines.into_iter().take(MAX_PROOF_LINES).map(|line| proof(run, line)).collect();
         Sentence { at, text, known, incident, monitors, cause, lines }
@@ -170,10 +173,10 @@ pub(crate) fn proof(run: &Run, line: u32) -> Proof {
     Proof { file, number, text }
 }
 
-fn say(run: &Run, what: What, lang: Lang) -> (String, Known, Vec<u32>) {
-    let is_there = |has: bool| if has { Known::InLog } else { Known::Concluded };
-    match what {
-        What::Call(index) => {
+fn describe_entry(run: &Run, kind: EntryKind, lang: Lang) -> (String, Known, Vec<u32>) {
+    let certainty = |is_logged: bool| if is_logged { Known::InLog } else { Known::Concluded };
+    match kind {
+        EntryKind::Call(index) => {
             let election = &run.elections[index];
             let text = Phrase::RecordedCalled.with("mons", run.names(&election.called_by));
             let text = text.with("reason", reason(election.reason)).text(lang);
@@ -182,7 +185,7 @@ fn say(run: &Run, what: What, lang: Lang) -> (String, Known, Vec<u32>) {
             let known = if election.reason_is == Sure::Concluded { Known::Concluded } else { Known::InLog };
             (text, known, line.into_iter().collect())
         }
-        What::Victory(index) => {
+        EntryKind::Victory(index) => {
             let election = &run.elections[index];
             let Some(winner) = election.won_by else {
                 return (lang.say(Phrase::RecordedNotWon).to_owned(), Known::InLog, Vec::new());
@@ -196,16 +199,16 @@ fn say(run: &Run, what: What, lang: Lang) -> (String, Known, Vec<u32>) {
                 others => run.names(others),
             };
             let line = election.lines.get(1).or(election.lines.last()).copied();
-            (text.with("quorum", others).text(lang), is_there(line.is_some()), line.into_iter().collect())
+            (text.with("quorum", others).text(lang), certainty(line.is_some()), line.into_iter().collect())
         }
-        What::Incident(index) => {
+        EntryKind::Incident(index) => {
             let Some(episode) = run.episode(index) else {
                 return (String::new(), Known::Unknown, Vec::new());
             };
             let mut text = describe(run, &episode);
             if episode.line_count > MAX_PROOF_LINES {
-                let listed = Strings::CaseSomeLines.with("event", text).with("count", MAX_PROOF_LINES as u64);
-                text = listed.with("total", episode.line_count as u64);
+                let with_count = Strings::CaseSomeLines.with("event", text).with("count", MAX_PROOF_LINES as u64);
+                text = with_count.with("total", episode.line_count as u64);
             }
             (text.text(lang), episode.certainty.into(), episode.lines)
         }

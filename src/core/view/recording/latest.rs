@@ -10,7 +10,7 @@ use crate::text::Lang;
 use crate::view::Known;
 
 /// Status output has no timestamp, so it is placed directly after the logs.
-const LATEST_US: u64 = 1_000;
+const LATEST_STATE_DURATION_US: u64 = 1_000;
 
 /// The report calls a monitor without a name `rank 2`. The stage, like Ceph, calls it `mon.2`.
 pub(super) fn stage_name(name: &str) -> String {
@@ -19,7 +19,7 @@ pub(super) fn stage_name(name: &str) -> String {
 
 impl Recording {
     /// The `timeline` of the logs, followed by the state in the report, with the report's findings.
-    pub(crate) fn of_case(timeline: Option<Self>, report: &Report, evidence: &Evidence, lang: Lang) -> Option<Self> {
+    pub(crate) fn from_case(timeline: Option<Self>, report: &Report, evidence: &Evidence, lang: Lang) -> Option<Self> {
         let mut recording = match (timeline, Self::of_report(report, evidence)) {
             (Some(mut timeline), Some(latest)) if timeline.has_duration() => {
                 timeline.has_status = evidence.has_status();
@@ -58,7 +58,7 @@ impl Recording {
         if latest.origin == Origin::Status(Quorum::Lost) && !self.has_status {
             latest.outages.extend(self.outages.last());
         }
-        self.end_us += LATEST_US;
+        self.end_us += LATEST_STATE_DURATION_US;
         self.latest = Some(Box::new(latest));
     }
 
@@ -69,12 +69,12 @@ impl Recording {
 
     /// The first instant after the logs, if a state was appended.
     pub(super) fn latest_from(&self) -> Option<u64> {
-        self.latest.as_ref().map(|_| self.end_us.saturating_sub(LATEST_US) + 1)
+        self.latest.as_ref().map(|_| self.end_us.saturating_sub(LATEST_STATE_DURATION_US) + 1)
     }
 
     pub(super) fn id_of(&self, name: &str) -> Option<usize> {
         let name = stage_name(name);
-        self.names.iter().position(|known| *known == name)
+        self.names.iter().position(|other| *other == name)
     }
 
     /// This recording's id for a monitor of `latest`. `None` if there is no room for another monitor.
@@ -83,9 +83,9 @@ impl Recording {
         // Logs identify some monitors only by rank.
         let rank = latest.monitors[id].rank.filter(|_| self.has_status || latest.monitors[id].is_rank_known);
         let rank = rank.map(|rank| rank.to_string()).filter(|it| latest.id_of(it).is_none());
-        if let Some(known) = self.id_of(name).or_else(|| self.id_of(&rank?)) {
-            self.names[known].clone_from(name);
-            return Some(known as u8);
+        if let Some(existing_id) = self.id_of(name).or_else(|| self.id_of(&rank?)) {
+            self.names[existing_id].clone_from(name);
+            return Some(existing_id as u8);
         }
         let free_rank = (0..MONITORS_MAX as u8).find(|rank| self.monitors.iter().all(|it| it.rank != Some(*rank)));
         (self.names.len() < MONITORS_MAX).then(|| {

@@ -26,7 +26,7 @@ impl TimedMark {
 }
 
 #[derive(Clone, Copy)]
-enum Duration {
+enum MarkLifetime {
     /// From the finding's first evidence on.
     Ongoing,
     /// From the finding's evidence until the monitor is in quorum again.
@@ -35,7 +35,7 @@ enum Duration {
     WhileLogged,
 }
 
-impl Duration {
+impl MarkLifetime {
     const fn of(finding: &Finding) -> Self {
         use Cause::*;
         match finding.kind {
@@ -130,17 +130,17 @@ impl Recording {
             };
             self.marks.push(TimedMark { spans: self.spans(finding, &mark), mark });
         }
-        self.marks.retain(|it| !it.spans.is_empty());
+        self.marks.retain(|timed| !timed.spans.is_empty());
     }
 
     pub(super) fn marks_at(&self, now: Time) -> Vec<FindingMark> {
-        self.marks.iter().map(|it| FindingMark { is_active: it.is_active(now), ..it.mark.clone() }).collect()
+        self.marks.iter().map(|timed| FindingMark { is_active: timed.is_active(now), ..timed.mark.clone() }).collect()
     }
 
     /// Whether the monitor is an end of a confirmed broken link, which implies that it is running.
     pub(super) fn is_marked_running(&self, monitor: u8, now: Time) -> bool {
-        let mut marks = self.marks.iter().filter(|it| it.mark.monitor == monitor && it.is_active(now));
-        marks.any(|it| matches!(it.mark.symbol, MarkSymbol::Link(_)) && !it.mark.is_possible)
+        let mut marks = self.marks.iter().filter(|timed| timed.mark.monitor == monitor && timed.is_active(now));
+        marks.any(|timed| matches!(timed.mark.symbol, MarkSymbol::Link(_)) && !timed.mark.is_possible)
     }
 
     fn spans(&self, finding: &Finding, mark: &FindingMark) -> Vec<Range<u64>> {
@@ -148,11 +148,11 @@ impl Recording {
         let logged = finding.when.as_ref().map(|when| [when.span.from, when.span.to].map(|at| self.time_of(at).0));
         let [first, last] = logged.unwrap_or([latest; 2]);
         let monitor = &self.monitors[usize::from(mark.monitor)];
-        let span = match Duration::of(finding) {
-            Duration::Ongoing => first.max(self.last_recovery(finding, mark)).min(latest)..u64::MAX,
-            Duration::WhileLogged if last + MAX_REPEAT_US >= latest => first..u64::MAX,
-            Duration::WhileLogged => first..last + 1,
-            Duration::UntilRejoined => {
+        let span = match MarkLifetime::of(finding) {
+            MarkLifetime::Ongoing => first.max(self.last_recovery(finding, mark)).min(latest)..u64::MAX,
+            MarkLifetime::WhileLogged if last + MAX_REPEAT_US >= latest => first..u64::MAX,
+            MarkLifetime::WhileLogged => first..last + 1,
+            MarkLifetime::UntilRejoined => {
                 let absence = |at: u64| {
                     let rejoined = monitor.periods.iter().find(|period| period.0 > at && period.1.is_in_quorum());
                     let is_back = monitor.status(Time(at)).0.is_in_quorum();
@@ -170,15 +170,18 @@ impl Recording {
     /// When the timeline last contradicts a finding, whose evidence may include earlier occurrences of the fault.
     fn last_recovery(&self, finding: &Finding, mark: &FindingMark) -> u64 {
         if let MarkSymbol::Link(peer) = mark.symbol {
-            let together =
-                self.elections.iter().rposition(|it| [mark.monitor, peer].iter().all(|id| it.quorum.contains(id)));
-            return together
+            let last_shared_quorum = self
+                .elections
+                .iter()
+                .rposition(|election| [mark.monitor, peer].iter().all(|id| election.quorum.contains(id)));
+            return last_shared_quorum
                 .and_then(|index| self.elections.get(index + 1).or(self.elections.last()))
-                .map_or(0, |it| it.at);
+                .map_or(0, |election| election.at);
         }
         let periods = &self.monitors[usize::from(mark.monitor)].periods;
-        let joined = periods.iter().rposition(|period| period.1.is_in_quorum()).filter(|_| finding.is_explanation);
-        joined.map_or(0, |index| periods.get(index + 1).map_or(u64::MAX, |next| next.0))
+        let last_in_quorum =
+            periods.iter().rposition(|period| period.1.is_in_quorum()).filter(|_| finding.is_explanation);
+        last_in_quorum.map_or(0, |index| periods.get(index + 1).map_or(u64::MAX, |next| next.0))
     }
 }
 

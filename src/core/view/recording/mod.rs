@@ -19,7 +19,7 @@ use std::cmp::Reverse;
 
 use serde::{Deserialize, Serialize};
 
-use super::source::{Known, Proof, Told, around};
+use super::source::{Known, Proof, Told, window_around_now};
 use super::timeline::WallClock;
 use crate::experiment::real_run::RealRun;
 use crate::input::logs::Instant;
@@ -149,7 +149,7 @@ struct Event {
 }
 
 /// The items that start at or before `now`.
-fn until<T>(items: &[T], now: Time, start: impl Fn(&T) -> u64) -> &[T] {
+fn started_by<T>(items: &[T], now: Time, start: impl Fn(&T) -> u64) -> &[T] {
     &items[..items.partition_point(|item| start(item) <= now.0)]
 }
 
@@ -184,15 +184,15 @@ impl Recording {
 
     /// Renames the monitors, and drops all text that is quoted from the logs.
     pub fn anonymize(&mut self, rename: impl Fn(&str) -> String) {
-        let new: Vec<String> = self.names.iter().map(|name| rename(name)).collect();
-        let mut pairs: Vec<(&String, &String)> = self.names.iter().zip(&new).collect();
+        let new_names: Vec<String> = self.names.iter().map(|name| rename(name)).collect();
+        let mut pairs: Vec<(&String, &String)> = self.names.iter().zip(&new_names).collect();
         pairs.sort_by_key(|(old, _)| Reverse(old.len()));
         for event in &mut self.events {
             event.lines.clear();
             event.text = match &event.incident {
                 // The sentence may quote commands and addresses.
                 Some(kind) => {
-                    let names = event.monitors.iter().filter_map(|mon| new.get(usize::from(*mon)));
+                    let names = event.monitors.iter().filter_map(|mon| new_names.get(usize::from(*mon)));
                     let names: Vec<String> = names.map(|name| format!("mon.{name}")).collect();
                     let separator = if names.is_empty() { "" } else { ": " };
                     [&names.join(", "), separator, &kind.replace('_', " ")].concat()
@@ -201,9 +201,9 @@ impl Recording {
             };
         }
         if let Some(latest) = &mut self.latest {
-            latest.names.clone_from(&new);
+            latest.names.clone_from(&new_names);
         }
-        self.names = new;
+        self.names = new_names;
     }
 
     /// Up to `count` events around `now`, of one monitor or of all, and how many of them have happened.
@@ -211,8 +211,9 @@ impl Recording {
         let is_wanted = |event: &&Event| mon.is_none_or(|mon| event.monitors.contains(&mon.0));
         // Rows give their time in milliseconds, and seeking to that time must reach them.
         let (past, future) = self.events.split_at(self.events.partition_point(|it| it.at / 1_000 <= now.0 / 1_000));
-        let (events, passed) = around(past.iter().filter(is_wanted), future.iter().filter(is_wanted), count);
-        (events.into_iter().map(|event| self.row(event)).collect(), passed)
+        let (events, past_count) =
+            window_around_now(past.iter().filter(is_wanted), future.iter().filter(is_wanted), count);
+        (events.into_iter().map(|event| self.row(event)).collect(), past_count)
     }
 
     fn row(&self, event: &Event) -> Told {
@@ -235,9 +236,10 @@ fn rename_in(text: &str, pairs: &[(&String, &String)]) -> String {
     while let Some((before, after)) = rest.split_once("mon.") {
         let pair = pairs.iter().find(|(old, _)| after.starts_with(old.as_str()));
         // A monitor that has left the monmap has no new name.
-        let unlisted = || after.find(|c: char| !c.is_ascii_graphic()).unwrap_or(after.len());
-        let (length, new) = pair.map_or_else(|| (unlisted(), "?"), |(old, new)| (old.len(), new.as_str()));
-        renamed.extend([before, "mon.", new]);
+        let unlisted_name_len = || after.find(|c: char| !c.is_ascii_graphic()).unwrap_or(after.len());
+        let (length, new_name) =
+            pair.map_or_else(|| (unlisted_name_len(), "?"), |(old, new_name)| (old.len(), new_name.as_str()));
+        renamed.extend([before, "mon.", new_name]);
         rest = &after[length..];
     }
     renamed + rest

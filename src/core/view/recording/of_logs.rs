@@ -9,8 +9,8 @@ use crate::view::Known;
 
 impl Recording {
     /// Builds a recording from logs, with the events described in `lang`.
-    pub(crate) fn of_run(run: &Run, lang: Lang) -> Self {
-        let mut recording = Self::states_of(run);
+    pub(crate) fn from_run(run: &Run, lang: Lang) -> Self {
+        let mut recording = Self::from_run_without_events(run);
         let members = Members::of(run);
         let event = |Sentence { at, text, known, incident, monitors, cause, lines }| Event {
             at: recording.time_of(at).0,
@@ -26,13 +26,19 @@ impl Recording {
     }
 
     /// Builds a recording without the events, which depend on the language.
-    pub(crate) fn states_of(run: &Run) -> Self {
+    pub(crate) fn from_run_without_events(run: &Run) -> Self {
         let (members, start) = (Members::of(run), run.from.unwrap_or_default());
         let time = |at: Instant| u64::try_from(at.since(start)).unwrap_or_default();
         let monitor = |(id, mon): (u8, &usize)| Monitor {
             rank: run.monitors[*mon].rank.or(Some(id)),
             is_rank_known: run.monitors[*mon].rank.is_some(),
-            periods: run.states.get(*mon).into_iter().flatten().map(|it| period(time(it.from), it)).collect(),
+            periods: run
+                .states
+                .get(*mon)
+                .into_iter()
+                .flatten()
+                .map(|stretch| period(time(stretch.from), stretch))
+                .collect(),
             ..Monitor::default()
         };
         let elections = run.elections.iter().map(|election| Election {
@@ -49,7 +55,9 @@ impl Recording {
             names: members.0.iter().map(|mon| run.name(*mon).to_owned()).collect(),
             monitors: (0..).zip(&members.0).map(monitor).collect(),
             elections: elections.collect(),
-            votes: votes.filter_map(|it| Some((time(it.at), members.id(it.from)?, members.id(it.to)?))).collect(),
+            votes: votes
+                .filter_map(|vote| Some((time(vote.at), members.id(vote.from)?, members.id(vote.to)?)))
+                .collect(),
             outages: run.outages.iter().map(|outage| (time(outage.from), outage.to.map(time))).collect(),
             ..Self::default()
         };
@@ -59,8 +67,8 @@ impl Recording {
                 Kind::Restart => when.from,
                 // A monitor is reachable again by the start of the election that it joins.
                 Kind::Back => {
-                    let before = &run.elections[..run.elections.partition_point(|election| election.at <= when.to)];
-                    before.last().map(|election| election.at).filter(|at| *at > when.from).unwrap_or(when.to)
+                    let earlier = &run.elections[..run.elections.partition_point(|election| election.at <= when.to)];
+                    earlier.last().map(|election| election.at).filter(|at| *at > when.from).unwrap_or(when.to)
                 }
                 _ => when.to,
             };
@@ -99,20 +107,20 @@ impl Recording {
     }
 
     fn add_network_change(&mut self, at: u64, kind: Kind, ids: &[u8]) {
-        let before = self.cuts.last().map_or(&[][..], |(_, cuts)| cuts);
-        let mut cuts = before.to_vec();
+        let previous_cuts = self.cuts.last().map_or(&[][..], |(_, cuts)| cuts);
+        let mut cuts = previous_cuts.to_vec();
         match (kind, ids) {
-            (Kind::BrokenLink, &[one, other]) => cuts.push((one, other)),
+            (Kind::BrokenLink, &[a, b]) => cuts.push((a, b)),
             (Kind::CutOff, _) => {
                 let others = (0..self.monitors.len() as u8).filter(|id| !ids.contains(id));
                 cuts.extend(others.flat_map(|other| ids.iter().map(move |id| (*id, other))));
             }
-            (Kind::Back, _) => cuts.retain(|(one, other)| !ids.contains(one) && !ids.contains(other)),
+            (Kind::Back, _) => cuts.retain(|(a, b)| !ids.contains(a) && !ids.contains(b)),
             _ => return,
         }
         cuts.sort_unstable();
         cuts.dedup();
-        if cuts != before {
+        if cuts != previous_cuts {
             self.cuts.push((at, cuts));
         }
     }

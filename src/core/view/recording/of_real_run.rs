@@ -28,7 +28,7 @@ pub fn real_recording(real: &RealRun, scenario: &Scenario) -> Recording {
             monitor.periods.push(period);
         }
     }
-    let outages = real.periods(|_, state| !real.events.is_empty() && state.serving().is_none());
+    let outages = real.periods(|_, state| !real.events.is_empty() && state.serving_leader().is_none());
     Recording {
         end_us: real.end.0,
         names: scenario.monitors.iter().map(|mon| mon.name.clone()).collect(),
@@ -57,18 +57,18 @@ pub(super) fn add_details(scene: &mut Scene, state: &RealState) {
     let rank = |mon: MonId| ranks[mon.index()];
     for mon in &mut scene.monitors {
         let logged = state.monitor(mon.id);
-        let leader = logged.supports.filter(|_| logged.state.in_quorum());
+        let leader = logged.leader.filter(|_| logged.state.in_quorum());
         mon.rank = rank(mon.id);
         mon.epoch = Some(logged.epoch).filter(|epoch| *epoch > 0);
         mon.leader = leader.and_then(rank);
         mon.quorum = leader.iter().flat_map(|leader| state.quorum_of(*leader)).copied().filter_map(rank).collect();
         // An even epoch means that the monitor has not joined the new election yet.
         let is_voting = logged.state == State::Electing && !logged.has_exited_quorum && !logged.epoch.is_multiple_of(2);
-        mon.electing_me = is_voting && logged.supports == Some(mon.id);
-        mon.leader_acked = logged.supports.filter(|_| is_voting && !mon.electing_me).and_then(rank);
+        mon.electing_me = is_voting && logged.leader == Some(mon.id);
+        mon.leader_acked = logged.leader.filter(|_| is_voting && !mon.electing_me).and_then(rank);
         mon.acked_me = state.voters_for(mon.id).iter().copied().filter(|_| mon.electing_me).filter_map(rank).collect();
         (mon.paused, mon.participating) = (logged.is_paused, !logged.has_exited_quorum);
     }
-    scene.leader = state.serving();
+    scene.leader = state.serving_leader();
     scene.cuts = state.cuts.iter().copied().collect();
 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{Origin, Recording, until};
+use super::{Origin, Recording, started_by};
 use crate::experiment::real_run::RealEvent;
 use crate::mon::{MonId, Time};
 use crate::player::Clock;
@@ -47,16 +47,16 @@ impl Replay {
 
 impl Recording {
     /// The time of the next or previous event.
-    pub(crate) fn event_beside(&self, now: Time, direction: Direction, only_elections: bool) -> Option<Time> {
+    pub(crate) fn adjacent_event_time(&self, now: Time, direction: Direction, only_elections: bool) -> Option<Time> {
         let events = self.events.iter().filter(|event| !only_elections || event.incident.is_none());
         // A recording has either events or a real run, so the times stay in order.
         let real = self.real.iter().flat_map(|real| &real.events);
         let real = real.filter(|(.., event)| !matches!(event, RealEvent::Role { .. })).map(|(at, ..)| at.0);
-        beside(events.map(|event| event.at).chain(real), now, direction)
+        adjacent_time(events.map(|event| event.at).chain(real), now, direction)
     }
 }
 
-fn beside(mut times: impl DoubleEndedIterator<Item = u64>, now: Time, direction: Direction) -> Option<Time> {
+fn adjacent_time(mut times: impl DoubleEndedIterator<Item = u64>, now: Time, direction: Direction) -> Option<Time> {
     match direction {
         Direction::Forward => times.find(|at| *at > now.0),
         Direction::Back => times.rfind(|at| *at < now.0),
@@ -103,16 +103,16 @@ impl Source for Replay {
 
     fn skip(&mut self, stride: Stride, direction: Direction) {
         let to = match stride {
-            Stride::Event => beside(self.changes.iter().copied(), self.now, direction),
+            Stride::Event => adjacent_time(self.changes.iter().copied(), self.now, direction),
             Stride::Election | Stride::Mark => {
-                self.recording.event_beside(self.now, direction, stride == Stride::Election)
+                self.recording.adjacent_event_time(self.now, direction, stride == Stride::Election)
             }
         };
         self.seek(to.unwrap_or_else(|| if direction == Direction::Forward { self.end() } else { Time::ZERO }));
     }
 
     fn version(&self) -> u64 {
-        until(&self.changes, self.now, |at| *at).len() as u64
+        started_by(&self.changes, self.now, |at| *at).len() as u64
     }
 
     fn scene(&self) -> Scene {

@@ -2,7 +2,7 @@
 
 use std::num::NonZeroU32;
 
-use super::{Election, Monitor, Origin, Period, Quorum, Recording, Status, until};
+use super::{Election, Monitor, Origin, Period, Quorum, Recording, Status, started_by};
 use crate::mon::{MonId, Rank, Span, State, Time};
 use crate::player::phases::finding_mark::MarkSymbol;
 use crate::sim::EventId;
@@ -16,7 +16,7 @@ const TYPICAL_ELECTION: Span = Span::from_secs(2);
 
 impl Monitor {
     pub(super) fn status(&self, now: Time) -> (Status, Known) {
-        let period = until(&self.periods, now, |period| period.0).last();
+        let period = started_by(&self.periods, now, |period| period.0).last();
         let (status, known) = period.map_or((Status::Unknown, Known::Unknown), |period| (period.1, period.2));
         match status {
             // A monitor that has exited stays in state electing.
@@ -26,7 +26,7 @@ impl Monitor {
     }
 
     fn has_exited(&self, now: Time) -> bool {
-        until(&self.exits, now, |exit| exit.0).last().is_some_and(|(_, has_exited)| *has_exited)
+        started_by(&self.exits, now, |exit| exit.0).last().is_some_and(|(_, has_exited)| *has_exited)
     }
 }
 
@@ -52,13 +52,13 @@ impl Recording {
         let (votes, election) = (self.votes_at(now), self.last_victory(now));
         let monitors = (0..self.monitors.len()).map(|id| self.mon_scene(id, now, &votes, election));
         let monitors: Vec<MonScene> = monitors.collect();
-        let outage = until(&self.outages, now, |outage| outage.0).last();
+        let outage = started_by(&self.outages, now, |outage| outage.0).last();
         let outage = outage.filter(|(_, to)| to.is_none_or(|to| now.0 < to));
         let may_lead = outage.is_none() && matches!(self.origin, Origin::Logs | Origin::Status(Quorum::Present));
         // A deposed leader may still report that it leads.
         let leaders = || monitors.iter().filter(|mon| may_lead && mon.state == Some(State::Leader));
         let leader = leaders().find(|mon| !mon.quorum.is_empty()).or_else(|| leaders().next());
-        let cuts = until(&self.cuts, now, |change| change.0).last().into_iter().flat_map(|(_, cuts)| cuts);
+        let cuts = started_by(&self.cuts, now, |change| change.0).last().into_iter().flat_map(|(_, cuts)| cuts);
         Scene {
             now,
             leader: leader.map(|mon| mon.id),
@@ -75,7 +75,7 @@ impl Recording {
         if let Some(latest) = self.latest_at(now) {
             return latest.provenance(now);
         }
-        let of = |(id, monitor): (u8, &Monitor)| {
+        let provenance_of = |(id, monitor): (u8, &Monitor)| {
             let (status, known) = monitor.status(now);
             let is_running =
                 self.origin == Origin::Logs && status == Status::Unknown && self.is_marked_running(id, now);
@@ -83,19 +83,20 @@ impl Recording {
             let is_only_out = matches!(status, Status::Outside | Status::Missing);
             Provenance { known, is_only_out, is_rank_known: monitor.is_rank_known }
         };
-        (0..).zip(&self.monitors).map(of).collect()
+        (0..).zip(&self.monitors).map(provenance_of).collect()
     }
 
     fn last_victory(&self, now: Time) -> Option<&Election> {
-        let is_won = |it: &&Election| it.winner.is_some() && it.won_at.is_none_or(|at| at <= now.0);
-        until(&self.elections, now, |election| election.at).iter().rfind(is_won)
+        let is_won = |election: &&Election| election.winner.is_some() && election.won_at.is_none_or(|at| at <= now.0);
+        started_by(&self.elections, now, |election| election.at).iter().rfind(is_won)
     }
 
     /// Each monitor's last logged vote in the current election.
     fn votes_at(&self, now: Time) -> Vec<Option<usize>> {
         let mut votes = vec![None; self.monitors.len()];
-        let since = until(&self.elections, now, |election| election.at).last().map_or(u64::MAX, |last| last.at);
-        for (_, from, to) in until(&self.votes, now, |vote| vote.0).iter().rev().take_while(|vote| vote.0 >= since) {
+        let since = started_by(&self.elections, now, |election| election.at).last().map_or(u64::MAX, |last| last.at);
+        for (_, from, to) in started_by(&self.votes, now, |vote| vote.0).iter().rev().take_while(|vote| vote.0 >= since)
+        {
             if let Some(vote) = votes.get_mut(usize::from(*from)) {
                 vote.get_or_insert(usize::from(*to));
             }
@@ -114,7 +115,8 @@ impl Recording {
         let voters: Vec<usize> = (0..votes.len()).filter(|voter| *voter == id || votes[*voter] == Some(id)).collect();
         // Only a logged vote from a peer shows that a monitor is a candidate.
         let is_candidate = is_electing && acked.is_none() && voters.len() > 1;
-        let election = election.filter(|it| in_quorum && (it.quorum.is_empty() || it.quorum.contains(&(id as u8))));
+        let election = election
+            .filter(|election| in_quorum && (election.quorum.is_empty() || election.quorum.contains(&(id as u8))));
         MonScene {
             id: MonId(id as u8),
             name: self.names.get(id).cloned().unwrap_or_default(),
@@ -125,7 +127,11 @@ impl Recording {
             acked_me: voters.into_iter().filter(|_| is_candidate).filter_map(rank).collect(),
             leader_acked: acked.and_then(rank),
             leader: election.and_then(|election| rank(election.winner?.into())),
-            quorum: election.iter().flat_map(|it| &it.quorum).filter_map(|mon| rank((*mon).into())).collect(),
+            quorum: election
+                .iter()
+                .flat_map(|election| &election.quorum)
+                .filter_map(|mon| rank((*mon).into()))
+                .collect(),
             participating,
             paused: false,
             active: true,
@@ -146,19 +152,19 @@ impl Recording {
         }
         let changes = self.outages.iter().flat_map(|&(from, to)| [(Some(from), false), (to, true)]);
         facts.set_writable(changes.filter_map(|(at, is_writable)| Some((Time(at?), is_writable))).collect());
-        let elections = self.elections.iter().map(|it| (it.at, it.won_at.unwrap_or(it.at)));
+        let elections = self.elections.iter().map(|election| (election.at, election.won_at.unwrap_or(election.at)));
         let processes = self.monitors.iter().flat_map(|monitor| monitor.starts.iter().chain(&monitor.stops));
         let instants = processes.copied().chain(self.events.iter().map(|event| event.at));
-        let mut busy: Vec<(u64, u64)> = elections.chain(instants.map(|at| (at, at))).collect();
+        let mut active_periods: Vec<(u64, u64)> = elections.chain(instants.map(|at| (at, at))).collect();
         // Expanding the scale out of order takes quadratic time.
-        busy.sort_unstable();
-        for (from, to) in busy {
+        active_periods.sort_unstable();
+        for (from, to) in active_periods {
             facts.open(Time(from), Time(to));
         }
         facts.until = self.end();
         facts.annotate(Annotations {
             clock: self.wall_clock(),
-            elections: self.elections.iter().map(|it| Time(it.won_at.unwrap_or(it.at))).collect(),
+            elections: self.elections.iter().map(|election| Time(election.won_at.unwrap_or(election.at))).collect(),
             lanes: self.monitors.iter().map(|monitor| self.lane_annotations(monitor)).collect(),
         });
         facts

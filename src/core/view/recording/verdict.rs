@@ -15,21 +15,21 @@ impl Recording {
             return Verdict { since, ..latest.verdict(scene, lang) };
         }
         if let Some(headline) = self.real.as_ref().and_then(|_| election_headline(scene, lang)) {
-            return Verdict { headline, line: self.states(scene, lang), ..Verdict::default() };
+            return Verdict { headline, line: self.states_line(scene, lang), ..Verdict::default() };
         }
-        let reach = |group: &Vec<MonId>| {
+        let describe_group = |group: &Vec<MonId>| {
             Phrase::RecordedReach.with("mons", names(group.iter().filter_map(|id| scene.mon(*id)), lang)).text(lang)
         };
-        let since = Line::plain(scene.groups.iter().map(reach).collect::<Vec<_>>().join(" "));
+        let since = Line::plain(scene.groups.iter().map(describe_group).collect::<Vec<_>>().join(" "));
         if let Some(leader) = scene.leader.and_then(|id| scene.mon(id)) {
             let phrase = if leader.epoch.is_some() { Phrase::VerdictLeader } else { Phrase::RecordedLeader };
             let headline = phrase.with("mon", &leader.name).with("epoch", leader.epoch.unwrap_or_default().to_string());
             let line =
-                if leader.quorum.is_empty() { self.states(scene, lang) } else { quorum_line(scene, leader, lang) };
+                if leader.quorum.is_empty() { self.states_line(scene, lang) } else { quorum_line(scene, leader, lang) };
             let mut headline = headline.toned_line(Tone::Leader, lang);
             if self.provenance(scene.now)[leader.id.index()].known == Known::Concluded {
-                let known = lang.say(Phrase::RecordedConcluded);
-                headline = Phrase::RecordedKnownAs.with("what", headline.text()).with("known", known).line(lang);
+                let certainty = lang.say(Phrase::RecordedConcluded);
+                headline = Phrase::RecordedKnownAs.with("what", headline.text()).with("known", certainty).line(lang);
             }
             return Verdict { headline, line, since, ..Verdict::default() };
         }
@@ -46,30 +46,30 @@ impl Recording {
         Verdict {
             headline: Said::from(phrase).line(lang),
             count: blocked_for(scene.unwritable_since, scene.now, lang),
-            line: self.states(scene, lang),
+            line: self.states_line(scene, lang),
             since,
         }
     }
 
     /// Lists the monitors by state, as in `down: mon.a · electing: mon.b and mon.c`.
-    fn states(&self, scene: &Scene, lang: Lang) -> Line {
+    fn states_line(&self, scene: &Scene, lang: Lang) -> Line {
         let mut groups: Vec<(&str, Vec<&MonScene>)> = Vec::new();
         for (mon, provenance) in scene.monitors.iter().zip(self.provenance(scene.now)) {
-            let word = match (provenance.partial_state(mon.state), mon.state) {
+            let state_name = match (provenance.partial_state(mon.state), mon.state) {
                 (Some(partial), _) => lang.say(partial),
                 (_, None) => continue,
                 (_, Some(State::Electing)) if mon.participating => lang.state(State::Electing),
                 _ => state_word(mon, lang),
             };
-            match groups.iter_mut().find(|(known, _)| *known == word) {
+            match groups.iter_mut().find(|(name, _)| *name == state_name) {
                 Some((_, mons)) => mons.push(mon),
-                None => groups.push((word, vec![mon])),
+                None => groups.push((state_name, vec![mon])),
             }
         }
-        let part = |(word, mons): (&str, Vec<&MonScene>)| {
-            Phrase::RecordedInState.with("state", word).with("mons", names(mons.into_iter(), lang)).text(lang)
+        let describe_state = |(state_name, mons): (&str, Vec<&MonScene>)| {
+            Phrase::RecordedInState.with("state", state_name).with("mons", names(mons.into_iter(), lang)).text(lang)
         };
-        Line::plain(groups.into_iter().map(part).collect::<Vec<_>>().join(" · "))
+        Line::plain(groups.into_iter().map(describe_state).collect::<Vec<_>>().join(" · "))
     }
 }
 

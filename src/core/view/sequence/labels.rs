@@ -82,7 +82,7 @@ impl<'a> Labels<'a> {
         for message in messages.iter().map(|index| &self.sequence.messages[*index]) {
             let copies = message.transfers.iter().map(|transfer| transfer.fate);
             match fates.iter_mut().find(|(kind, _)| *kind == message.kind) {
-                Some((_, known)) => known.extend(copies),
+                Some((_, existing)) => existing.extend(copies),
                 None => fates.push((message.kind, copies.collect())),
             }
         }
@@ -136,22 +136,27 @@ impl<'a> Labels<'a> {
             Content::Group(family, messages) => self.group(*family, messages),
             Content::Quorum(members) => self.quorum(members),
         };
-        self.timed(row.at, text)
+        self.with_timestamp(row.at, text)
     }
 
     pub fn describe_message(self, message: &Message) -> String {
         let receivers = |fate: Option<Fate>| -> Monitors {
-            message.transfers.iter().filter(|it| fate.is_none_or(|fate| it.fate == fate)).map(|it| it.to).collect()
+            message
+                .transfers
+                .iter()
+                .filter(|transfer| fate.is_none_or(|fate| transfer.fate == fate))
+                .map(|transfer| transfer.to)
+                .collect()
         };
         let senders = message.transfers.iter().map(|transfer| transfer.from).chain([message.sender]).collect();
         let phrase = if message.transfers.is_empty() { Strings::SequenceWinsAlone } else { Strings::SequenceSends };
-        let sent = phrase.with("from", self.names(&senders)).with("message", self.message(message));
-        let mut sent = sent.with("to", self.names(&receivers(None))).text(self.lang);
-        let lost = message.transfers.iter().filter(|it| it.fate == Fate::Lost).count();
+        let summary = phrase.with("from", self.names(&senders)).with("message", self.message(message));
+        let mut summary = summary.with("to", self.names(&receivers(None))).text(self.lang);
+        let lost = message.transfers.iter().filter(|transfer| transfer.fate == Fate::Lost).count();
         if message.is_merged() && lost > 0 {
-            sent = Strings::SequenceLostCount.with("messages", sent).with("count", lost as u64).text(self.lang);
+            summary = Strings::SequenceLostCount.with("messages", summary).with("count", lost as u64).text(self.lang);
         }
-        let mut parts = vec![sent];
+        let mut parts = vec![summary];
         for (fate, phrase) in [
             (Fate::Lost, Strings::SequenceLostTo),
             (Fate::Undelivered, Strings::SequenceHeldTo),
@@ -166,10 +171,10 @@ impl<'a> Labels<'a> {
             let phrase = Strings::SequenceVotes.with("count", votes.voters.len() as u64);
             phrase.with("total", votes.electorate.len() as u64).with("needed", votes.majority() as u64).text(self.lang)
         }));
-        self.timed(message.at, parts.join("; "))
+        self.with_timestamp(message.at, parts.join("; "))
     }
 
-    fn timed(self, at: Time, text: String) -> String {
+    fn with_timestamp(self, at: Time, text: String) -> String {
         Strings::SequenceRow.with("at", self.time(at)).with("text", text).text(self.lang)
     }
 }

@@ -11,7 +11,7 @@ const SHARED_LANES: usize = 3;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum LaneRole {
-    Own(MonId),
+    Dedicated(MonId),
     Voter,
     Down,
     Other,
@@ -25,15 +25,15 @@ pub(super) struct Lane {
 }
 
 impl Lane {
-    pub fn single(&self) -> Option<MonId> {
+    pub fn sole_member(&self) -> Option<MonId> {
         self.members.first().copied().filter(|_| self.members.len() == 1)
     }
 
     /// The state of the members, if they all have the same one.
     pub fn state(&self, states: &[State]) -> Option<State> {
-        let mut all = self.members.iter().map(|member| states.get(member.index()).copied());
-        let first = all.next()?;
-        first.filter(|_| all.all(|state| state == first))
+        let mut member_states = self.members.iter().map(|member| states.get(member.index()).copied());
+        let first = member_states.next()?;
+        first.filter(|_| member_states.all(|state| state == first))
     }
 }
 
@@ -55,7 +55,7 @@ impl Lanes {
         let mut all: Vec<Lane> = Vec::new();
         for &monitor in &monitors {
             let role = match monitor {
-                _ if monitors.len() <= capacity || candidates.contains(&monitor) => LaneRole::Own(monitor),
+                _ if monitors.len() <= capacity || candidates.contains(&monitor) => LaneRole::Dedicated(monitor),
                 _ if voters.contains(&monitor) => LaneRole::Voter,
                 _ if is_down(monitor) => LaneRole::Down,
                 _ => LaneRole::Other,
@@ -76,22 +76,22 @@ impl Lanes {
         Self { all, spacing }
     }
 
-    fn of(&self, monitor: MonId) -> Option<&Lane> {
+    fn lane_of(&self, monitor: MonId) -> Option<&Lane> {
         self.all.iter().find(|lane| lane.members.contains(&monitor))
     }
 
     pub fn x(&self, monitor: MonId) -> f32 {
-        self.of(monitor).map_or(0.0, |lane| lane.x)
+        self.lane_of(monitor).map_or(0.0, |lane| lane.x)
     }
 
     pub fn is_shared(&self, monitor: MonId) -> bool {
-        self.of(monitor).is_some_and(|lane| lane.members.len() > 1)
+        self.lane_of(monitor).is_some_and(|lane| lane.members.len() > 1)
     }
 
     /// The leftmost and rightmost lifeline of some monitors.
     pub fn extent(&self, monitors: impl IntoIterator<Item = MonId>) -> (f32, f32) {
-        let places = monitors.into_iter().map(|monitor| self.x(monitor));
-        places.fold((f32::MAX, f32::MIN), |(left, right), x| (left.min(x), right.max(x)))
+        let positions = monitors.into_iter().map(|monitor| self.x(monitor));
+        positions.fold((f32::MAX, f32::MIN), |(left, right), x| (left.min(x), right.max(x)))
     }
 }
 

@@ -18,15 +18,15 @@ use crate::view::wording::Line;
 
 const MIN_WIDTH: f32 = 300.0;
 /// A narrower diagram has no times and phase names.
-const WIDE_FROM: f32 = 560.0;
+const MIN_WIDE_LAYOUT_WIDTH: f32 = 560.0;
 const HEADER_HEIGHT: f32 = 60.0;
 const TOUCH_ROW_HEIGHT: f32 = 44.0;
 const LINE_HEIGHT: f32 = 16.0;
 const FONT_SIZE: f32 = 12.0;
 /// The maximum number of messages shown in an expanded group.
-const MAX_EXPANDED: usize = 40;
+const MAX_EXPANDED_MESSAGES: usize = 40;
 
-const TEXT: Type = Type::new("ink-2", FONT_SIZE);
+const TEXT_STYLE: Type = Type::new("ink-2", FONT_SIZE);
 const CHEVRON: &str = "M-4-2L0 2L4-2";
 
 /// How to draw a diagram.
@@ -71,7 +71,7 @@ pub struct SequenceLayout {
 impl SequenceLayout {
     pub fn new(sequence: &Sequence, options: &SequenceOptions) -> Self {
         let width = options.width.max(MIN_WIDTH);
-        let is_wide = width >= WIDE_FROM;
+        let is_wide = width >= MIN_WIDE_LAYOUT_WIDTH;
         let (left, right) = if is_wide { (104.0, width - 80.0) } else { (52.0, width - 6.0) };
         let (lane_left, lane_right) = if is_wide { (left + 36.0, right - 26.0) } else { (left + 16.0, right - 20.0) };
         let lanes = Lanes::new(sequence, lane_left, lane_right);
@@ -89,8 +89,8 @@ impl SequenceLayout {
             shapes: Vec::new(),
             areas: Vec::new(),
         };
-        let (bands, lifelines) = canvas.rows();
-        canvas.legend();
+        let (bands, lifelines) = canvas.draw_rows();
+        canvas.draw_legend();
         let body = [bands, lifelines, std::mem::take(&mut canvas.arrows.shapes), std::mem::take(&mut canvas.shapes)];
         Self {
             size: (width, canvas.y.ceil()),
@@ -139,14 +139,14 @@ impl Canvas<'_> {
     }
 
     /// Writes lines of text from `top` downward.
-    fn write(&mut self, lines: Vec<Line>, x: f32, top: f32, style: Type) {
+    fn draw_text(&mut self, lines: Vec<Line>, x: f32, top: f32, style: Type) {
         for (index, line) in lines.into_iter().enumerate() {
             self.shapes.push(Shape::text(line, (x, top + 12.0 + LINE_HEIGHT * index as f32), style));
         }
     }
 
     /// The left edge and width of a box that covers `extent`, is at least `width` wide, and fits between the margins.
-    fn span(&self, extent: (f32, f32), width: f32) -> (f32, f32) {
+    fn fit_box(&self, extent: (f32, f32), width: f32) -> (f32, f32) {
         let width = width.max(extent.1 - extent.0 + 40.0).min(self.right - self.left);
         (((extent.0 + extent.1 - width) / 2.0).min(self.right - width).max(self.left), width)
     }
@@ -156,42 +156,44 @@ impl Canvas<'_> {
         let states: Vec<_> = sequence.participants.iter().map(|participant| participant.state).collect();
         let mut shapes = Vec::new();
         for lane in &self.lanes.all {
-            let name = match (lane.single(), lane.role) {
+            let name = match (lane.sole_member(), lane.role) {
                 (Some(monitor), _) => self.labels.name(monitor),
                 (_, LaneRole::Voter) => self.labels.count(Strings::SequenceVoters, lane.members.len()),
                 (_, LaneRole::Down) => self.labels.count(Strings::SequenceDown, lane.members.len()),
                 _ => self.labels.count(Strings::SequenceOthers, lane.members.len()),
             };
-            let room = (self.lanes.spacing - 4.0).min(2.0 * (self.width - lane.x));
+            let max_width = (self.lanes.spacing - 4.0).min(2.0 * (self.width - lane.x));
             // If the name does not fit, drop the `mon.` prefix or the role first.
-            let short =
-                lane.single().map_or_else(|| lane.members.len().to_string(), |it| self.labels.short_name(it).into());
-            let name = if self.measure(&name, true) <= room { name } else { self.shorten(&short, room) };
+            let short_name = lane
+                .sole_member()
+                .map_or_else(|| lane.members.len().to_string(), |mon| self.labels.short_name(mon).into());
+            let name = if self.measure(&name, true) <= max_width { name } else { self.shorten(&short_name, max_width) };
             let style = Type::new("ink", FONT_SIZE).weight(600).anchor(Anchor::Middle);
             shapes.push(Shape::text(Line::plain(name), (lane.x, 19.0), style));
             let state = lane.state(&states);
             shapes.extend(lifeline(state, lane.x, 40.0, HEADER_HEIGHT));
-            let [edge, fill, ink] = hues(state);
+            let [edge, fill, text_color] = state_colors(state);
             shapes.push(Shape::circle(Pen::fill(fill).edged(edge, 2.0), (lane.x, 40.0), 12.0));
-            let rank = match lane.single() {
+            let rank = match lane.sole_member() {
                 Some(monitor) => sequence.participants[monitor.index()].rank.map(|rank| rank.to_string()),
                 None => Some("…".to_owned()),
             };
             let rank = rank.map_or_else(|| lang.plain(Phrase::PageNone), Line::plain);
-            shapes.push(Shape::text(rank, (lane.x, 44.0), Type { hue: ink, ..style }));
+            shapes.push(Shape::text(rank, (lane.x, 44.0), Type { hue: text_color, ..style }));
         }
         shapes
     }
 
     /// Removes characters from the start, because host names tend to differ at the end.
-    fn shorten(&self, name: &str, room: f32) -> String {
-        let mut tails =
-            name.char_indices().map(|(at, _)| if at == 0 { name.to_owned() } else { format!("…{}", &name[at..]) });
-        tails.find(|tail| self.measure(tail, true) <= room).unwrap_or_default()
+    fn shorten(&self, name: &str, max_width: f32) -> String {
+        let mut tails = name
+            .char_indices()
+            .map(|(offset, _)| if offset == 0 { name.to_owned() } else { format!("…{}", &name[offset..]) });
+        tails.find(|tail| self.measure(tail, true) <= max_width).unwrap_or_default()
     }
 
     /// Draws the rows, and returns their background: the epoch bands and the lifelines.
-    fn rows(&mut self) -> (Vec<Shape>, Vec<Shape>) {
+    fn draw_rows(&mut self) -> (Vec<Shape>, Vec<Shape>) {
         let sequence = self.labels.sequence;
         let (mut bands, mut changes) = (Vec::new(), Vec::new());
         let (mut index, mut last_phase) = (0, None);
@@ -199,12 +201,17 @@ impl Canvas<'_> {
             let top = self.y;
             self.y += if self.is_wide && band[0].phase.is_some() { 20.0 } else { 4.0 };
             for row in band {
-                let y = self.row(index, row);
+                let y = self.draw_row(index, row);
                 changes.push((y, &row.states));
                 if let Some(phase) = row.phase.filter(|phase| self.is_wide && last_phase != Some(*phase))
                     && y > top + 36.0
                 {
-                    self.write(vec![self.labels.lang.plain(phase_name(phase))], 12.0, y - 8.0, TEXT.weight(600));
+                    self.draw_text(
+                        vec![self.labels.lang.plain(phase_name(phase))],
+                        12.0,
+                        y - 8.0,
+                        TEXT_STYLE.weight(600),
+                    );
                     last_phase = Some(phase);
                 }
                 index += 1;
@@ -229,51 +236,51 @@ impl Canvas<'_> {
 
     /// The background of the rows from `top` on, with their epoch. An odd epoch means that an election is in progress.
     fn band(&self, epoch: u32, top: f32) -> Vec<Shape> {
-        let (hue, ink) = if epoch % 2 == 1 { ("electing", "electing-ink") } else { ("leader", "leader-ink") };
-        let boxed = |radius, pen, at| Shape::new(Form::Boxes(radius), pen, vec![at]);
+        let (color, text_color) = if epoch % 2 == 1 { ("electing", "electing-ink") } else { ("leader", "leader-ink") };
+        let rectangle = |radius, pen, bounds| Shape::new(Form::Boxes(radius), pen, vec![bounds]);
         let mut shapes = vec![
-            boxed(0.0, Pen::fill(hue).opacity(0.06), [0.0, top, self.width, self.y - top]),
-            Shape::line(Pen::line(hue, 1.0).opacity(0.3), (0.0, top), (self.width, top)),
+            rectangle(0.0, Pen::fill(color).opacity(0.06), [0.0, top, self.width, self.y - top]),
+            Shape::line(Pen::line(color, 1.0).opacity(0.3), (0.0, top), (self.width, top)),
         ];
-        let style = Type::new(ink, FONT_SIZE).weight(600).anchor(Anchor::Middle);
-        let word = self.labels.lang.say(Strings::SequenceEpoch);
+        let style = Type::new(text_color, FONT_SIZE).weight(600).anchor(Anchor::Middle);
+        let epoch_label = self.labels.lang.say(Strings::SequenceEpoch);
         if self.is_wide {
-            let text = format!("{word} {epoch}");
+            let text = format!("{epoch_label} {epoch}");
             let width = self.measure(&text, true) + 16.0;
-            shapes.push(boxed(11.0, Pen::fill(hue).opacity(0.14), [10.0, top + 6.0, width, 22.0]));
+            shapes.push(rectangle(11.0, Pen::fill(color).opacity(0.14), [10.0, top + 6.0, width, 22.0]));
             shapes.push(Shape::text(Line::plain(text), (10.0 + width / 2.0, top + 21.0), style));
         } else {
-            shapes.push(boxed(8.0, Pen::fill(hue).opacity(0.14), [4.0, top + 5.0, 44.0, 37.0]));
-            shapes.push(Shape::text(Line::plain(word), (26.0, top + 20.0), style));
+            shapes.push(rectangle(8.0, Pen::fill(color).opacity(0.14), [4.0, top + 5.0, 44.0, 37.0]));
+            shapes.push(Shape::text(Line::plain(epoch_label), (26.0, top + 20.0), style));
             shapes.push(Shape::text(Line::plain(epoch.to_string()), (26.0, top + 36.0), Type { size: 14.0, ..style }));
         }
         shapes
     }
 
     /// Draws a row below the previous one, and returns the y coordinate at which its state changes apply.
-    fn row(&mut self, index: usize, row: &Row) -> f32 {
+    fn draw_row(&mut self, index: usize, row: &Row) -> f32 {
         let top = self.y;
         let is_group = matches!(row.content, Content::Group(..));
         let is_expanded =
             self.options.expanded.as_ref().filter(|_| is_group).map(|rows| rows.contains(&row.event.get()));
         let y = match &row.content {
-            Content::Action(Action::Kill(monitors)) if matches!(monitors[..], [it] if !self.lanes.is_shared(it)) => {
-                self.kill(monitors[0])
+            Content::Action(Action::Kill(monitors)) if matches!(monitors[..], [mon] if !self.lanes.is_shared(mon)) => {
+                self.draw_kill(monitors[0])
             }
-            Content::Action(action) => self.banner(&self.labels.action(action), &action.monitors().collect()),
-            Content::Exit(monitor) => self.banner(&self.labels.exit(*monitor), &Monitors::from([*monitor])),
-            Content::Gap { span, end } => self.gap(&self.labels.gap(*span, end)),
-            Content::Message(message) => self.message(*message),
-            Content::Group(family, messages) => self.group(*family, messages, is_expanded),
-            Content::Quorum(members) => self.quorum(members),
+            Content::Action(action) => self.draw_banner(&self.labels.action(action), &action.monitors().collect()),
+            Content::Exit(monitor) => self.draw_banner(&self.labels.exit(*monitor), &Monitors::from([*monitor])),
+            Content::Gap { span, end } => self.draw_gap(&self.labels.gap(*span, end)),
+            Content::Message(message) => self.draw_message(*message),
+            Content::Group(family, messages) => self.draw_group(*family, messages, is_expanded),
+            Content::Quorum(members) => self.draw_quorum(members),
         };
         if !row.is_gap() {
-            self.time(row.at, y);
+            self.draw_time(row.at, y);
         }
         let (height, target, description) = (self.end_row(top), row.target(), self.labels.describe_row(row));
         self.areas.push(SequenceArea { row: index, is_expanded, top, height, target, description });
         if let (Content::Group(_, messages), Some(true)) = (&row.content, is_expanded) {
-            self.expand(index, messages);
+            self.draw_expanded(index, messages);
         }
         y
     }
@@ -286,17 +293,22 @@ impl Canvas<'_> {
         self.y - top
     }
 
-    fn time(&mut self, at: Time, y: f32) {
+    fn draw_time(&mut self, at: Time, y: f32) {
         if self.is_wide {
-            self.write(vec![Line::plain(self.labels.time(at))], self.width - 10.0, y - 8.0, TEXT.anchor(Anchor::End));
+            self.draw_text(
+                vec![Line::plain(self.labels.time(at))],
+                self.width - 10.0,
+                y - 8.0,
+                TEXT_STYLE.anchor(Anchor::End),
+            );
         }
     }
 
-    fn expand(&mut self, row: usize, messages: &[usize]) {
-        for &index in messages.iter().take(MAX_EXPANDED) {
+    fn draw_expanded(&mut self, row: usize, messages: &[usize]) {
+        for &index in messages.iter().take(MAX_EXPANDED_MESSAGES) {
             let (top, message) = (self.y, &self.labels.sequence.messages[index]);
-            let y = self.message(index);
-            self.time(message.at, y);
+            let y = self.draw_message(index);
+            self.draw_time(message.at, y);
             let (target, description) = (
                 SequenceTarget { at: message.at, event: message.event.get(), is_gap: false },
                 self.labels.describe_message(message),
@@ -304,12 +316,14 @@ impl Canvas<'_> {
             let height = self.end_row(top);
             self.areas.push(SequenceArea { row, is_expanded: None, top, height, target, description });
         }
-        if messages.len() > MAX_EXPANDED {
-            self.gap(&Line::plain(self.labels.count(Strings::SequenceMoreRows, messages.len() - MAX_EXPANDED)));
+        if messages.len() > MAX_EXPANDED_MESSAGES {
+            self.draw_gap(&Line::plain(
+                self.labels.count(Strings::SequenceMoreRows, messages.len() - MAX_EXPANDED_MESSAGES),
+            ));
         }
     }
 
-    fn message(&mut self, index: usize) -> f32 {
+    fn draw_message(&mut self, index: usize) -> f32 {
         let message = &self.labels.sequence.messages[index];
         let is_tall = message.kind == Kind::Victory || message.kind == Kind::Ack && message.is_emphasized;
         self.y += if is_tall { 40.0 } else { 32.0 };
@@ -318,47 +332,55 @@ impl Canvas<'_> {
         y
     }
 
-    fn kill(&mut self, monitor: MonId) -> f32 {
+    fn draw_kill(&mut self, monitor: MonId) -> f32 {
         let (x, y) = (self.lanes.x(monitor), self.y + 17.0);
         self.shapes.push(Shape::circle(Pen::fill("bg").edged("fault", 1.0), (x, y), 9.0));
         self.shapes.push(Shape::path(Pen::line("fault", 2.0).round(), glyph::KILLED, [x, y, 0.0, 1.0]));
         let text = self.labels.lang.plain(Strings::SequenceKilled);
         let fits = x + 13.0 + self.measure(&text.text(), true) <= self.right;
         let (x, anchor) = if fits { (x + 13.0, Anchor::Start) } else { (x - 13.0, Anchor::End) };
-        self.write(vec![text], x, y - 8.0, Type::new("fault-ink", FONT_SIZE).weight(600).anchor(anchor));
+        self.draw_text(vec![text], x, y - 8.0, Type::new("fault-ink", FONT_SIZE).weight(600).anchor(anchor));
         self.y += 34.0;
         y
     }
 
     /// Draws centered text in a rounded box over the lifelines of `monitors`, or over all of them.
-    fn pill(&mut self, text: &str, monitors: &Monitors, pens: &[Pen], ink: &'static str) -> f32 {
-        let all = || self.lanes.all.iter().map(|lane| lane.members[0]);
-        let extent =
-            if monitors.is_empty() { self.lanes.extent(all()) } else { self.lanes.extent(monitors.iter().copied()) };
-        let (left, width) = self.span(extent, self.measure(text, true) + 24.0);
+    fn draw_pill(&mut self, text: &str, monitors: &Monitors, pens: &[Pen], text_color: &'static str) -> f32 {
+        let lane_monitors = || self.lanes.all.iter().map(|lane| lane.members[0]);
+        let extent = if monitors.is_empty() {
+            self.lanes.extent(lane_monitors())
+        } else {
+            self.lanes.extent(monitors.iter().copied())
+        };
+        let (left, width) = self.fit_box(extent, self.measure(text, true) + 24.0);
         // `wrap` measures regular text, which is narrower.
         let lines = self.wrap(&Line::plain(text), (width - 16.0) / 1.1);
         let (top, height) = (self.y + 5.0, 10.0 + LINE_HEIGHT * lines.len() as f32);
         self.shapes
             .extend(pens.iter().map(|pen| Shape::new(Form::Boxes(13.0), *pen, vec![[left, top, width, height]])));
-        self.write(lines, left + width / 2.0, top + 5.0, Type::new(ink, FONT_SIZE).weight(600).anchor(Anchor::Middle));
+        self.draw_text(
+            lines,
+            left + width / 2.0,
+            top + 5.0,
+            Type::new(text_color, FONT_SIZE).weight(600).anchor(Anchor::Middle),
+        );
         self.y += height + 10.0;
         top + height / 2.0
     }
 
-    fn banner(&mut self, text: &str, monitors: &Monitors) -> f32 {
-        self.pill(text, monitors, &[Pen::fill("bg").edged("ink-3", 1.0)], "ink")
+    fn draw_banner(&mut self, text: &str, monitors: &Monitors) -> f32 {
+        self.draw_pill(text, monitors, &[Pen::fill("bg").edged("ink-3", 1.0)], "ink")
     }
 
-    fn quorum(&mut self, members: &Monitors) -> f32 {
-        let named = self.labels.quorum(members);
-        let fits = self.measure(&named, true) + 24.0 <= self.right - self.left;
-        let text = if fits { named } else { self.labels.count(Strings::SequenceQuorumOf, members.len()) };
-        self.pill(&text, members, &[Pen::fill("bg"), Pen::fill("leader").opacity(0.2)], "leader-ink")
+    fn draw_quorum(&mut self, members: &Monitors) -> f32 {
+        let full_text = self.labels.quorum(members);
+        let fits = self.measure(&full_text, true) + 24.0 <= self.right - self.left;
+        let text = if fits { full_text } else { self.labels.count(Strings::SequenceQuorumOf, members.len()) };
+        self.draw_pill(&text, members, &[Pen::fill("bg"), Pen::fill("leader").opacity(0.2)], "leader-ink")
     }
 
     /// Draws a pause as a band with jagged edges that interrupts the lifelines.
-    fn gap(&mut self, text: &Line) -> f32 {
+    fn draw_gap(&mut self, text: &Line) -> f32 {
         let width = self.right - self.left;
         let lines = self.wrap(text, width - 12.0);
         let (top, height) = (self.y + 7.0, 12.0 + LINE_HEIGHT * lines.len() as f32);
@@ -366,39 +388,40 @@ impl Canvas<'_> {
         let step = svg::number(width / teeth as f32 / 2.0);
         let edge = format!("l{step} -3 {step} 3").repeat(teeth);
         self.shapes.push(Shape::filled_box("bg", [self.left, top - 1.5, width, height]));
-        let places = vec![[self.left, top, 0.0, 1.0], [self.left, top + height, 0.0, 1.0]];
-        self.shapes.push(Shape::new(Form::Path(format!("M0 0{edge}").into()), Pen::line("edge", 0.75), places));
-        self.write(lines, self.left + width / 2.0, top + 4.5, TEXT.anchor(Anchor::Middle));
+        let instances = vec![[self.left, top, 0.0, 1.0], [self.left, top + height, 0.0, 1.0]];
+        self.shapes.push(Shape::new(Form::Path(format!("M0 0{edge}").into()), Pen::line("edge", 0.75), instances));
+        self.draw_text(lines, self.left + width / 2.0, top + 4.5, TEXT_STYLE.anchor(Anchor::Middle));
         self.y += height + 12.0;
         top + height / 2.0
     }
 
-    fn group(&mut self, family: Family, messages: &[usize], is_expanded: Option<bool>) -> f32 {
-        let all = || messages.iter().map(|index| &self.labels.sequence.messages[*index]);
-        let ends = all().flat_map(|message| &message.transfers).flat_map(|transfer| [transfer.from, transfer.to]);
+    fn draw_group(&mut self, family: Family, messages: &[usize], is_expanded: Option<bool>) -> f32 {
+        let group_messages = || messages.iter().map(|index| &self.labels.sequence.messages[*index]);
+        let ends =
+            group_messages().flat_map(|message| &message.transfers).flat_map(|transfer| [transfer.from, transfer.to]);
         let text = self.labels.group(family, messages);
         let padding = if is_expanded.is_some() { 52.0 } else { 36.0 };
-        let (left, width) = self.span(self.lanes.extent(ends), self.measure(&text, false) + padding + 1.0);
+        let (left, width) = self.fit_box(self.lanes.extent(ends), self.measure(&text, false) + padding + 1.0);
         let lines = self.wrap(&Line::plain(text), width - padding);
         let (top, height) = (self.y + 6.0, 10.0 + LINE_HEIGHT * lines.len() as f32);
         let y = top + height / 2.0;
-        let icon = glyph::of(all().next().map_or(Kind::Probe, |message| message.kind));
+        let icon = glyph::of(group_messages().next().map_or(Kind::Probe, |message| message.kind));
         self.shapes.push(Shape::new(
             Form::Boxes(4.0),
             Pen::fill("bg").edged("edge", 1.0),
             vec![[left, top, width, height]],
         ));
         self.shapes.push(Shape::path(icon.pen(), icon.path, [left + 14.0, y, 0.0, 0.75]));
-        self.write(lines, left + 27.0, top + 5.0, TEXT);
+        self.draw_text(lines, left + 27.0, top + 5.0, TEXT_STYLE);
         if let Some(is_expanded) = is_expanded {
-            let place = [left + width - 14.0, y, if is_expanded { 180.0 } else { 0.0 }, 1.0];
-            self.shapes.push(Shape::path(Pen::line("ink-2", 1.75).round(), CHEVRON, place));
+            let instance = [left + width - 14.0, y, if is_expanded { 180.0 } else { 0.0 }, 1.0];
+            self.shapes.push(Shape::path(Pen::line("ink-2", 1.75).round(), CHEVRON, instance));
         }
         self.y += height + 12.0;
         y
     }
 
-    fn legend(&mut self) {
+    fn draw_legend(&mut self) {
         let Labels { sequence, lang } = self.labels;
         let is_used = |fate| sequence.messages.iter().flat_map(|it| &it.transfers).any(|it| it.fate == fate);
         let mut entries = vec![
@@ -420,14 +443,14 @@ impl Canvas<'_> {
                 Some(fate) => fate_mark(fate, "electing", (x + if fate < Fate::Lost { 9.0 } else { 5.0 }, y), 1.0),
                 None => Shape::circle(Pen::fill("electing"), (x + 5.0, y), 4.0),
             });
-            self.write(vec![lang.plain(phrase)], x + 16.0, self.y, TEXT);
+            self.draw_text(vec![lang.plain(phrase)], x + 16.0, self.y, TEXT_STYLE);
             x += width + 16.0;
         }
         self.y += LINE_HEIGHT + 4.0;
         for note in [lang.owned(Strings::SequenceOrder)].into_iter().chain(self.labels.notes()) {
             let lines = self.wrap(&Line::plain(note), self.width - 24.0);
             let height = LINE_HEIGHT * lines.len() as f32;
-            self.write(lines, 12.0, self.y, TEXT);
+            self.draw_text(lines, 12.0, self.y, TEXT_STYLE);
             self.y += height + 2.0;
         }
         self.y += 8.0;
@@ -435,7 +458,7 @@ impl Canvas<'_> {
 }
 
 /// The edge, fill and text color of a state. `None` is for monitors in different states.
-const fn hues(state: Option<State>) -> [&'static str; 3] {
+const fn state_colors(state: Option<State>) -> [&'static str; 3] {
     match state {
         Some(State::Leader) => ["leader", "leader", "on-leader"],
         Some(State::Peon) => ["peon", "peon-soft", "peon-ink"],
@@ -449,19 +472,19 @@ const fn hues(state: Option<State>) -> [&'static str; 3] {
 
 /// Each state has its own kind of line, so that color is not the only cue.
 fn lifeline(state: Option<State>, x: f32, top: f32, bottom: f32) -> Option<Shape> {
-    let [hue, ..] = hues(state);
+    let [color, ..] = state_colors(state);
     let pen = match state {
         _ if bottom <= top => return None,
         Some(State::Electing) => {
-            let pen = Pen::fill("bg").edged(hue, 1.0);
+            let pen = Pen::fill("bg").edged(color, 1.0);
             return Some(Shape::new(Form::Boxes(0.0), pen, vec![[x - 4.0, top, 8.0, bottom - top]]));
         }
-        Some(State::Leader) => Pen::line(hue, 9.0),
-        Some(State::Peon) => Pen::line(hue, 4.0),
-        Some(State::Probing) => Pen::line(hue, 3.0).dotted(6.0),
-        Some(State::Synchronizing) => Pen::line(hue, 4.0).dashed(7.0, 3.0),
-        Some(State::Down) => Pen::line(hue, 1.0).dashed(2.0, 4.0),
-        None => Pen::line(hue, 2.0),
+        Some(State::Leader) => Pen::line(color, 9.0),
+        Some(State::Peon) => Pen::line(color, 4.0),
+        Some(State::Probing) => Pen::line(color, 3.0).dotted(6.0),
+        Some(State::Synchronizing) => Pen::line(color, 4.0).dashed(7.0, 3.0),
+        Some(State::Down) => Pen::line(color, 1.0).dashed(2.0, 4.0),
+        None => Pen::line(color, 2.0),
     };
     Some(Shape::line(pen, (x, top), (x, bottom)))
 }

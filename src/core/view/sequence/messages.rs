@@ -12,8 +12,8 @@ use crate::view::draw::{Anchor, Form, Pen, Point, Shape, Type, glyph};
 use crate::view::wording::Line;
 
 /// An arrowhead that points to the right, with its tip at the origin.
-const HEAD: &str = "M0 0L-8-4V4Z";
-const PAUSE: &str = "M-2-4V4M2-4V4";
+const ARROWHEAD: &str = "M0 0L-8-4V4Z";
+const PAUSE_ICON: &str = "M-2-4V4M2-4V4";
 /// The distance from a lifeline to the tip of an arrow, and to a proposal that bends down beside it.
 const TIP_OFFSET: f32 = 5.0;
 const BEND_OFFSET: f32 = 19.0;
@@ -21,13 +21,13 @@ const BEND_OFFSET: f32 = 19.0;
 const MAX_VOTE_BOXES: usize = 9;
 
 /// Returns the mark for the outcome of one copy. `direction` is 1 if the message travels right, and otherwise −1.
-pub(super) fn fate_mark(fate: Fate, hue: &'static str, (x, y): Point, direction: f32) -> Shape {
-    let head = |pen| Shape::path(pen, HEAD, [x, y, if direction < 0.0 { 180.0 } else { 0.0 }, 1.0]);
+pub(super) fn fate_mark(fate: Fate, color: &'static str, (x, y): Point, direction: f32) -> Shape {
+    let head = |pen| Shape::path(pen, ARROWHEAD, [x, y, if direction < 0.0 { 180.0 } else { 0.0 }, 1.0]);
     match fate {
-        Fate::Received => head(Pen::fill(hue)),
-        Fate::Unanswered => head(Pen::fill("bg").edged(hue, 1.0)),
+        Fate::Received => head(Pen::fill(color)),
+        Fate::Unanswered => head(Pen::fill("bg").edged(color, 1.0)),
         Fate::Lost => Shape::path(Pen::line("fault", 2.0).round(), glyph::KILLED, [x, y, 0.0, 1.0]),
-        Fate::Undelivered => Shape::path(Pen::line("fault", 2.0), PAUSE, [x, y, 0.0, 1.0]),
+        Fate::Undelivered => Shape::path(Pen::line("fault", 2.0), PAUSE_ICON, [x, y, 0.0, 1.0]),
     }
 }
 
@@ -50,18 +50,19 @@ pub(super) struct Arrows<'a> {
 impl<'a> Arrows<'a> {
     pub fn new(labels: Labels<'a>, lanes: &'a Lanes, bounds: (f32, f32), text_scale: f32, is_wide: bool) -> Self {
         let acks = labels.sequence.messages.iter().filter(|message| message.is_emphasized);
-        let bends = acks.filter_map(|ack| Some((ack.answers?, lanes.x(ack.sender) as i32))).collect();
+        let bends = acks.filter_map(|ack| Some((ack.in_reply_to?, lanes.x(ack.sender) as i32))).collect();
         let (proposals, open_bends, shapes) = Default::default();
         Self { labels, lanes, bounds, text_scale, is_wide, proposals, bends, open_bends, shapes }
     }
 
     pub fn draw(&mut self, index: usize, y: f32) {
         let message = &self.labels.sequence.messages[index];
-        let hue = glyph::of(message.kind).hue;
-        let pen = if message.is_emphasized { Pen::line(hue, 1.75) } else { Pen::line(hue, 1.0).opacity(0.6) };
+        let color = glyph::of(message.kind).hue;
+        let pen = if message.is_emphasized { Pen::line(color, 1.75) } else { Pen::line(color, 1.0).opacity(0.6) };
         let origin = self.lanes.x(message.sender);
         self.draw_bend(message, y);
-        let ends = |it: &Transfer| (self.lanes.x(it.from) as i32, self.lanes.x(it.to) as i32, it.fate);
+        let ends =
+            |transfer: &Transfer| (self.lanes.x(transfer.from) as i32, self.lanes.x(transfer.to) as i32, transfer.fate);
         let copies: BTreeSet<_> = message.transfers.iter().map(ends).filter(|(from, to, _)| from != to).collect();
         let (mut left, mut right, mut marks) = (origin, origin, Vec::new());
         let mut previous = None;
@@ -69,24 +70,24 @@ impl<'a> Arrows<'a> {
             let (from_x, to_x) = (from as f32, to as f32);
             let direction = (to_x - from_x).signum();
             // On a shared lifeline, the marks of different outcomes are drawn side by side.
-            let earlier = previous.filter(|(lane, _)| *lane == to).map_or(0.0, |(_, count)| count + 1.0);
-            previous = Some((to, earlier));
-            let x = to_x - direction * (earlier * 14.0 + if fate < Fate::Lost { TIP_OFFSET } else { 0.0 });
+            let earlier_marks = previous.filter(|(lane, _)| *lane == to).map_or(0.0, |(_, count)| count + 1.0);
+            previous = Some((to, earlier_marks));
+            let x = to_x - direction * (earlier_marks * 14.0 + if fate < Fate::Lost { TIP_OFFSET } else { 0.0 });
             let end = if fate == Fate::Received && self.bends.contains(&(index, to)) {
                 self.open_bends.push(to_x - direction * BEND_OFFSET);
                 to_x - direction * (BEND_OFFSET + 6.0)
             } else {
-                marks.push(fate_mark(fate, hue, (x, y), direction));
+                marks.push(fate_mark(fate, color, (x, y), direction));
                 x - direction * 7.0
             };
             (left, right) = (left.min(end).min(from_x), right.max(end).max(from_x));
             if from_x != origin {
-                marks.push(Shape::circle(Pen::fill(hue), (from_x, y), 4.5));
+                marks.push(Shape::circle(Pen::fill(color), (from_x, y), 4.5));
             }
         }
         self.shapes.push(Shape::line(pen, (left, y), (right, y)));
         self.shapes.extend(marks);
-        self.shapes.push(Shape::circle(Pen::fill(hue), (origin, y), 4.5));
+        self.shapes.push(Shape::circle(Pen::fill(color), (origin, y), 4.5));
         self.draw_label(message, origin, (left, right), y);
         if message.kind == Kind::Propose {
             self.proposals.insert(index, y);
@@ -102,7 +103,7 @@ impl<'a> Arrows<'a> {
 
     /// Continues the proposal that caused an ack down to that ack's row.
     fn draw_bend(&mut self, ack: &Message, y: f32) {
-        let Some((index, &top)) = ack.answers.and_then(|index| Some((index, self.proposals.get(&index)?))) else {
+        let Some((index, &top)) = ack.in_reply_to.and_then(|index| Some((index, self.proposals.get(&index)?))) else {
             return;
         };
         let (from, to) = (self.lanes.x(self.labels.sequence.messages[index].sender), self.lanes.x(ack.sender));
@@ -130,30 +131,35 @@ impl<'a> Arrows<'a> {
         let is_clear = |start: &f32| {
             let mut obstacles = self.lanes.all.iter().map(|lane| lane.x).chain(self.open_bends.iter().copied());
             // A proposal's own bends start below its label.
-            let own_bends = message.is_emphasized && message.kind == Kind::Propose;
+            let has_own_bends = message.is_emphasized && message.kind == Kind::Propose;
             let is_blocked = |x: f32| (*start - 2.0..start + width + 2.0).contains(&x);
-            if own_bends { !self.lanes.all.iter().any(|lane| is_blocked(lane.x)) } else { !obstacles.any(is_blocked) }
+            if has_own_bends {
+                !self.lanes.all.iter().any(|lane| is_blocked(lane.x))
+            } else {
+                !obstacles.any(is_blocked)
+            }
         };
         let inset = if self.is_wide { 12.0 } else { 7.0 };
         // An ack's label leaves room for the proposal that arrives above it.
-        let near = if message.answers.is_some() && message.is_emphasized { BEND_OFFSET + 5.0 } else { inset };
-        let beside = if right > origin || left == origin { origin + near } else { origin - near - width };
+        let sender_gap = if message.in_reply_to.is_some() && message.is_emphasized { BEND_OFFSET + 5.0 } else { inset };
+        let preferred_start =
+            if right > origin || left == origin { origin + sender_gap } else { origin - sender_gap - width };
         let mut columns: Vec<_> = self.lanes.all.iter().map(|lane| lane.x + inset).collect();
         columns.retain(|start| *start + inset >= left && start + width <= right + inset && message.kind != Kind::Ack);
         columns.sort_by_key(|start| (start - origin).abs() as i32);
-        let start = std::iter::once(beside).chain(columns).find(is_clear).unwrap_or(beside);
+        let start = std::iter::once(preferred_start).chain(columns).find(is_clear).unwrap_or(preferred_start);
         let start = start.min(self.bounds.1 - width).max(self.bounds.0);
         if icon_width > 0.0 {
             self.shapes.push(Shape::path(icon.pen(), icon.path, [start + 6.0, y - 11.0, 0.0, 0.7]));
         }
-        let ink = match message.kind {
+        let text_color = match message.kind {
             Kind::Propose => "electing-ink",
             Kind::Ack => "peon-ink",
             Kind::Victory => "leader-ink",
             Kind::Nak => "fault-ink",
             _ => "ink-2",
         };
-        let style = Type::new(ink, 12.0).weight(if message.is_emphasized { 600 } else { 400 });
+        let style = Type::new(text_color, 12.0).weight(if message.is_emphasized { 600 } else { 400 });
         let mut label = Shape::text(Line::plain(text), (start + icon_width, y - 7.0), style);
         // The outline keeps the label legible where it must cross a lifeline.
         label.pen = label.pen.edged("bg", 2.5).round();
@@ -166,9 +172,9 @@ impl<'a> Arrows<'a> {
         let is_bar = total > MAX_VOTE_BOXES;
         // The left margin is free in an ack's row, apart from a short phase name.
         let margin = if self.is_wide { 48.0 } else { 4.0 };
-        let room = if voter >= candidate { candidate - margin } else { self.bounds.1 - candidate } - 14.0;
+        let available_width = if voter >= candidate { candidate - margin } else { self.bounds.1 - candidate } - 14.0;
         let names: Vec<_> = votes.voters.iter().map(|voter| self.labels.short_name(*voter)).collect();
-        let has_names = !is_bar && room >= 17.0 * total as f32 && names.iter().all(|name| name.len() == 1);
+        let has_names = !is_bar && available_width >= 17.0 * total as f32 && names.iter().all(|name| name.len() == 1);
         let pitch = if is_bar {
             48.0 / total as f32
         } else if has_names {
@@ -178,28 +184,29 @@ impl<'a> Arrows<'a> {
         };
         let width = pitch * total as f32 + 4.0;
         // Without room beside the candidate, the boxes go below the arrow.
-        let (left, y) = match (width <= room + 4.0, voter >= candidate) {
+        let (left, y) = match (width <= available_width + 4.0, voter >= candidate) {
             (true, true) => (candidate - 10.0 - width, y),
             (true, false) => (candidate + 10.0, y),
             (false, true) => (candidate + 16.0, y + 8.0),
             (false, false) => (candidate - 16.0 - width, y + 8.0),
         };
         let (filled, empty) = (Pen::fill("electing").edged("electing", 1.0), Pen::fill("bg").edged("electing", 1.0));
-        let boxed = |pen, at| Shape::new(Form::Boxes(2.0), pen, vec![at]);
+        let rectangle = |pen, bounds| Shape::new(Form::Boxes(2.0), pen, vec![bounds]);
         let size = if is_bar { 7.0 } else { pitch - 3.0 };
         if is_bar {
-            self.shapes.push(boxed(empty, [left, y - 3.5, pitch * total as f32, size]));
-            self.shapes.push(boxed(filled, [left, y - 3.5, pitch * names.len() as f32, size]));
+            self.shapes.push(rectangle(empty, [left, y - 3.5, pitch * total as f32, size]));
+            self.shapes.push(rectangle(filled, [left, y - 3.5, pitch * names.len() as f32, size]));
         }
         for index in (0..total).filter(|_| !is_bar) {
             let x = left + pitch * index as f32 + if index < votes.majority() { 0.0 } else { 4.0 };
-            self.shapes.push(boxed(if index < names.len() { filled } else { empty }, [x, y - size / 2.0, size, size]));
+            self.shapes
+                .push(rectangle(if index < names.len() { filled } else { empty }, [x, y - size / 2.0, size, size]));
             if let Some(name) = names.get(index).filter(|_| has_names) {
                 let style = Type::new("bg", 12.0).weight(600).anchor(Anchor::Middle);
                 self.shapes.push(Shape::text(Line::plain(*name), (x + size / 2.0, y + 4.0), style));
             }
         }
-        let (x, reach) = (left + pitch * votes.majority() as f32 + 0.5, size / 2.0 + 3.0);
-        self.shapes.push(Shape::line(Pen::line("ink", 1.5), (x, y - reach), (x, y + reach)));
+        let (x, half_height) = (left + pitch * votes.majority() as f32 + 0.5, size / 2.0 + 3.0);
+        self.shapes.push(Shape::line(Pen::line("ink", 1.5), (x, y - half_height), (x, y + half_height)));
     }
 }

@@ -23,9 +23,9 @@ const MAX_ROWS: usize = 150;
 const MAX_EVENTS: u32 = 150_000;
 
 /// With more monitors, the messages of the other candidates are counted in one row.
-const FOLD_CANDIDATES_ABOVE: usize = 7;
+const MAX_MONITORS_WITH_ALL_CANDIDATES: usize = 7;
 /// With more monitors, consecutive acks to the leading candidate share a row.
-const MERGE_ACKS_ABOVE: usize = 12;
+const MAX_MONITORS_WITH_SEPARATE_ACKS: usize = 12;
 
 impl Sequence {
     /// The diagram of some rounds of the player's run, including their future up to an unanswered question.
@@ -35,12 +35,14 @@ impl Sequence {
         let mut reader = Reader::new(player, rounds, replay.world());
         let mut end = None;
         while let Some(at) = replay.next_at().filter(|at| rounds.question.is_none_or(|question| *at <= question)) {
-            let before = replay.world().last_event();
-            let is_over = rounds.to.is_some_and(|to| at > to) || rounds.last_event.is_some_and(|last| before >= last);
-            let is_full = reader.out.rows.len() >= MAX_ROWS || before >= first.first_event.saturating_add(MAX_EVENTS);
+            let previous_event = replay.world().last_event();
+            let is_over =
+                rounds.to.is_some_and(|to| at > to) || rounds.last_event.is_some_and(|last| previous_event >= last);
+            let is_full = reader.sequence.rows.len() >= MAX_ROWS
+                || previous_event >= first.first_event.saturating_add(MAX_EVENTS);
             let is_stalled = rounds.last_event.is_none() && at > reader.last_activity.1.max(first.start) + STALL_SPAN;
             if end.is_none() && (is_over || is_full || is_stalled) {
-                reader.out.is_truncated = is_full && !is_over;
+                reader.sequence.is_truncated = is_full && !is_over;
                 end = Some(replay.now());
             }
             if end.is_some_and(|end| at > end + ARRIVAL_SPAN) {
@@ -48,42 +50,42 @@ impl Sequence {
             }
             replay.go_on();
             let world = replay.world();
-            let events = replay.known_between(before, world.last_event());
+            let events = replay.known_between(previous_event, world.last_event());
             let Some(trigger) = events.first() else { continue };
             // The step that ends the last round belongs to it, unless it starts the next one.
             let starts_next = rounds.last_event == Some(trigger.id.get())
                 && !matches!(trigger.kind, EventKind::Deliver | EventKind::Drop | EventKind::Write);
             let is_shown = end.is_none() && !starts_next && trigger.id.get() >= first.first_event && at >= rounds.from;
-            reader.read_step(events, world, phases.side_in(world), is_shown);
-            if !is_shown && reader.out.rows.is_empty() {
+            reader.read_step(events, world, phases.followed_side(world), is_shown);
+            if !is_shown && reader.sequence.rows.is_empty() {
                 reader.reset_participants(world);
             }
         }
         reader.settle_rows();
-        reader.out
+        reader.sequence
     }
 }
 
 struct Reader<'a> {
     player: &'a Player,
     rounds: &'a SequenceRounds,
-    out: Sequence,
+    sequence: Sequence,
     /// Each monitor's state and votes before the current step.
     states: Vec<State>,
     votes: Vec<Votes>,
     /// The rows from this index on still lack their states.
-    unsettled: usize,
+    first_unsettled_row: usize,
     /// The states after the latest activity.
     last_states: Vec<State>,
     epoch: u32,
     /// The message and the copy that each send event belongs to.
-    sent: BTreeMap<EventId, (usize, usize)>,
+    copies_by_send: BTreeMap<EventId, (usize, usize)>,
     /// The rows of the groups that can still grow.
     open_groups: Vec<(Family, usize)>,
     /// The latest step that added to the diagram or delivered one of its messages.
     last_activity: (Option<EventId>, Time),
     /// The epoch and members of a quorum that not all of them have joined yet.
-    forming: Option<(u32, Monitors)>,
+    pending_quorum: Option<(u32, Monitors)>,
 }
 
 impl<'a> Reader<'a> {
@@ -94,23 +96,23 @@ impl<'a> Reader<'a> {
         let mut reader = Self {
             player,
             rounds,
-            out: Sequence { participants, omits_earlier, omits_later, ..Sequence::default() },
+            sequence: Sequence { participants, omits_earlier, omits_later, ..Sequence::default() },
             states: world.monitors().iter().map(|monitor| monitor.state).collect(),
             votes: world.monitors().iter().map(|monitor| votes_of(world, monitor.id)).collect(),
-            unsettled: 0,
+            first_unsettled_row: 0,
             last_states: Vec::new(),
             epoch: 0,
-            sent: BTreeMap::new(),
+            copies_by_send: BTreeMap::new(),
             open_groups: Vec::new(),
             last_activity: (None, Time::ZERO),
-            forming: None,
+            pending_quorum: None,
         };
         reader.reset_participants(world);
         reader
     }
 
     fn reset_participants(&mut self, world: &World) {
-        for (participant, monitor) in self.out.participants.iter_mut().zip(world.monitors()) {
+        for (participant, monitor) in self.sequence.participants.iter_mut().zip(world.monitors()) {
             participant.state = monitor.state;
             participant.rank = monitor.monmap.rank_of_addr(monitor.addr).map(|rank| rank.0);
         }
@@ -118,8 +120,10 @@ impl<'a> Reader<'a> {
 
     /// Gives the rows before a pause the states in which the pause began.
     fn settle_rows(&mut self) {
-        self.out.rows[self.unsettled..].iter_mut().for_each(|row| row.states.clone_from(&self.last_states));
-        self.unsettled = self.out.rows.len();
+        self.sequence.rows[self.first_unsettled_row..]
+            .iter_mut()
+            .for_each(|row| row.states.clone_from(&self.last_states));
+        self.first_unsettled_row = self.sequence.rows.len();
     }
 
     /// Reads the events of one step. `world` is the state after them, and `side` is the followed side of a partition.
@@ -144,13 +148,13 @@ impl<'a> Reader<'a> {
                 }
                 (EventKind::Victory, Some(winner)) if is_followed(winner) => {
                     self.message_for(trigger, Kind::Victory, event.epoch, winner, winner);
-                    self.forming = Some((event.epoch, members(world, winner, event.quorum).collect()));
+                    self.pending_quorum = Some((event.epoch, members(world, winner, event.quorum).collect()));
                 }
                 (EventKind::Send, Some(sender)) if is_drawn(event, trigger) && is_followed(sender) => {
                     self.read_send(event, trigger);
                 }
                 (EventKind::Send, Some(sender)) if is_drawn(event, trigger) => {
-                    self.out.hidden.insert(sender);
+                    self.sequence.hidden.insert(sender);
                 }
                 _ => {}
             }
@@ -163,8 +167,9 @@ impl<'a> Reader<'a> {
             let monitor = world.monitor(*member);
             monitor.state.in_quorum() && monitor.elector.epoch() == epoch
         };
-        if let Some((_, members)) =
-            self.forming.take_if(|(epoch, members)| is_shown && members.iter().all(|it| has_joined(*epoch, it)))
+        if let Some((_, members)) = self
+            .pending_quorum
+            .take_if(|(epoch, members)| is_shown && members.iter().all(|member| has_joined(*epoch, member)))
         {
             self.add_row(trigger, None, Content::Quorum(members));
         }
@@ -174,8 +179,8 @@ impl<'a> Reader<'a> {
     }
 
     fn read_arrival(&mut self, event: &Event, trigger: &Event, is_shown: bool) {
-        let Some(&(index, copy)) = event.cause.and_then(|send| self.sent.get(&send)) else { return };
-        let message = &mut self.out.messages[index];
+        let Some(&(index, copy)) = event.cause.and_then(|send| self.copies_by_send.get(&send)) else { return };
+        let message = &mut self.sequence.messages[index];
         let transfer = &mut message.transfers[copy];
         // The network can duplicate a message. The first copy to arrive decides.
         if !matches!(transfer.fate, Fate::Undelivered | Fate::Lost) {
@@ -199,50 +204,53 @@ impl<'a> Reader<'a> {
     fn read_send(&mut self, event: &Event, trigger: &Event) {
         let (Some(kind), Some(from), Some(to)) = (event.message, event.mon, event.peer) else { return };
         let index = self.message_for(trigger, kind, event.message_epoch, from, to);
-        let transfers = &mut self.out.messages[index].transfers;
-        self.sent.insert(event.id, (index, transfers.len()));
+        let transfers = &mut self.sequence.messages[index].transfers;
+        self.copies_by_send.insert(event.id, (index, transfers.len()));
         transfers.push(Transfer { from, to, fate: Fate::Undelivered });
         if (kind, trigger.kind, trigger.message) == (Kind::Ack, EventKind::Deliver, Some(Kind::Propose))
-            && let Some(&(proposal, copy)) = trigger.cause.and_then(|send| self.sent.get(&send))
+            && let Some(&(proposal, copy)) = trigger.cause.and_then(|send| self.copies_by_send.get(&send))
         {
-            self.out.messages[proposal].transfers[copy].fate = Fate::Received;
-            self.out.messages[index].answers = Some(proposal);
+            self.sequence.messages[proposal].transfers[copy].fate = Fate::Received;
+            self.sequence.messages[index].in_reply_to = Some(proposal);
         }
     }
 
     /// The index of the message that a copy belongs to. Adds the message if this is its first copy.
     fn message_for(&mut self, trigger: &Event, kind: Kind, epoch: u32, sender: MonId, to: MonId) -> usize {
-        let this_step = self.out.messages.iter().enumerate().rev().take_while(|(_, it)| it.event == trigger.id);
-        let mut same = this_step.filter(|(_, it)| (it.kind, it.epoch, it.sender) == (kind, epoch, sender));
-        if let Some((index, _)) = same.next() {
+        let this_step =
+            self.sequence.messages.iter().enumerate().rev().take_while(|(_, message)| message.event == trigger.id);
+        let mut matching =
+            this_step.filter(|(_, message)| (message.kind, message.epoch, message.sender) == (kind, epoch, sender));
+        if let Some((index, _)) = matching.next() {
             return index;
         }
         self.begin_step(trigger);
-        let size = self.states.len();
+        let monitor_count = self.states.len();
         let is_emphasized = match kind {
             Kind::Propose => self.is_leading(trigger, sender, epoch),
             Kind::Ack => self.is_leading(trigger, to, epoch),
             _ => matches!(kind, Kind::Victory | Kind::Nak),
         };
-        if kind == Kind::Ack && is_emphasized && size > MERGE_ACKS_ABOVE {
-            let last = self.out.rows.iter().rev().find(|row| !matches!(row.content, Content::Group(..)));
+        if kind == Kind::Ack && is_emphasized && monitor_count > MAX_MONITORS_WITH_SEPARATE_ACKS {
+            let last = self.sequence.rows.iter().rev().find(|row| !matches!(row.content, Content::Group(..)));
             if let Some(&Row { content: Content::Message(index), .. }) = last
-                && let message = &self.out.messages[index]
+                && let message = &self.sequence.messages[index]
                 && (message.kind, message.epoch) == (kind, epoch)
                 && message.transfers.iter().all(|transfer| transfer.to == to)
             {
                 return index;
             }
         }
-        let index = self.out.messages.len();
+        let index = self.sequence.messages.len();
         let (event, at, transfers) = (trigger.id, trigger.at, Vec::new());
-        let message = Message { event, at, kind, epoch, sender, transfers, is_emphasized, votes: None, answers: None };
-        self.out.messages.push(message);
+        let message =
+            Message { event, at, kind, epoch, sender, transfers, is_emphasized, votes: None, in_reply_to: None };
+        self.sequence.messages.push(message);
         match kind {
             Kind::Probe | Kind::ProbeReply | Kind::Sync | Kind::Join => {
                 self.add_to_group(trigger, Family::Probe, index)
             }
-            Kind::Propose | Kind::Ack if !is_emphasized && size > FOLD_CANDIDATES_ABOVE => {
+            Kind::Propose | Kind::Ack if !is_emphasized && monitor_count > MAX_MONITORS_WITH_ALL_CANDIDATES => {
                 self.add_to_group(trigger, Family::OtherCandidates, index);
             }
             Kind::Propose | Kind::Ack | Kind::Nak => {
@@ -264,22 +272,24 @@ impl<'a> Reader<'a> {
 
     fn is_leading(&self, trigger: &Event, monitor: MonId, epoch: u32) -> bool {
         // The leading candidate is known from the outcome, which a question must not give away.
-        let is_secret = self.rounds.question.is_some();
+        let hides_outcome = self.rounds.question.is_some();
         let phase = self.rounds.phase_at(trigger.id.get());
-        is_secret || phase.is_some_and(|phase| (phase.candidate, phase.epoch) == (Some(monitor), epoch))
+        hides_outcome || phase.is_some_and(|phase| (phase.candidate, phase.epoch) == (Some(monitor), epoch))
     }
 
     fn add_to_group(&mut self, trigger: &Event, family: Family, message: usize) {
         let open = self.open_groups.iter().find(|(open, _)| *open == family);
-        if let Some(Row { content: Content::Group(_, messages), .. }) = open.map(|(_, row)| &mut self.out.rows[*row]) {
+        if let Some(Row { content: Content::Group(_, messages), .. }) =
+            open.map(|(_, row)| &mut self.sequence.rows[*row])
+        {
             return messages.push(message);
         }
-        let phase = match (family, self.out.messages[message].kind) {
+        let phase = match (family, self.sequence.messages[message].kind) {
             (Family::Probe, _) => Some(PhaseKind::Probe),
             (Family::Paxos, Kind::Collect) => Some(PhaseKind::Recover),
             _ => None,
         };
-        self.open_groups.push((family, self.out.rows.len()));
+        self.open_groups.push((family, self.sequence.rows.len()));
         self.add_row(trigger, phase, Content::Group(family, vec![message]));
     }
 
@@ -294,7 +304,7 @@ impl<'a> Reader<'a> {
     fn begin_step(&mut self, trigger: &Event) {
         let (previous, since) = std::mem::replace(&mut self.last_activity, (Some(trigger.id), trigger.at));
         let span = trigger.at.since(since);
-        let (Some(event), Some(above)) = (previous, self.out.rows.last()) else { return };
+        let (Some(event), Some(previous_row)) = (previous, self.sequence.rows.last()) else { return };
         if span < MIN_GAP {
             return;
         }
@@ -307,9 +317,9 @@ impl<'a> Reader<'a> {
         };
         let phase = self.rounds.phase_at(trigger.id.get() - 1).map(|phase| phase.kind);
         let phase = phase.filter(|kind| matches!(kind, PhaseKind::Detect | PhaseKind::Wait));
-        let (epoch, content) = (above.epoch, Content::Gap { span, end });
+        let (epoch, content) = (previous_row.epoch, Content::Gap { span, end });
         self.settle_rows();
-        self.out.rows.push(Row { event, at: since, phase, epoch, states: Vec::new(), content });
+        self.sequence.rows.push(Row { event, at: since, phase, epoch, states: Vec::new(), content });
         self.open_groups.clear();
     }
 
@@ -324,12 +334,13 @@ impl<'a> Reader<'a> {
     fn add_row(&mut self, trigger: &Event, phase: Option<PhaseKind>, content: Content) {
         self.begin_step(trigger);
         // Arrowheads are drawn on the sending row, so a lifeline shows the state at the start of the next row.
-        while let Some(row) = self.out.rows.get_mut(self.unsettled).filter(|row| row.event < trigger.id) {
+        while let Some(row) = self.sequence.rows.get_mut(self.first_unsettled_row).filter(|row| row.event < trigger.id)
+        {
             row.states.clone_from(&self.states);
-            self.unsettled += 1;
+            self.first_unsettled_row += 1;
         }
         let (event, at, epoch) = (trigger.id, trigger.at, self.epoch);
-        self.out.rows.push(Row { event, at, phase, epoch, states: Vec::new(), content });
+        self.sequence.rows.push(Row { event, at, phase, epoch, states: Vec::new(), content });
     }
 }
 
@@ -344,8 +355,8 @@ fn is_drawn(send: &Event, trigger: &Event) -> bool {
 
 /// The monitors that have these ranks in the monmap of `owner`.
 fn members(world: &World, owner: MonId, ranks: RankSet) -> impl Iterator<Item = MonId> {
-    let all = world.members(&world.monitor(owner).monmap);
-    all.filter(move |(rank, _)| ranks.contains(*rank)).map(|(_, monitor)| monitor)
+    let members = world.members(&world.monitor(owner).monmap);
+    members.filter(move |(rank, _)| ranks.contains(*rank)).map(|(_, monitor)| monitor)
 }
 
 /// The votes of a monitor. It has none unless it is a candidate.

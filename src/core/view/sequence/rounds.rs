@@ -39,15 +39,17 @@ impl SequenceRounds {
     /// The election in progress, or else the latest one. A long election is divided into pages.
     pub fn current(phases: &Phases, player: &Player) -> Self {
         let (now, question) = (player.world().last_event(), player.question_time());
-        let all = phases.all();
-        let rounds = split_rounds(&all[..all.partition_point(|phase| question.is_none_or(|at| phase.start <= at))]);
+        let all_phases = phases.all();
+        let rounds = split_rounds(
+            &all_phases[..all_phases.partition_point(|phase| question.is_none_or(|at| phase.start <= at))],
+        );
         let Some(current) = rounds.iter().rposition(|round| is_election(round) && round[0].first_event <= now) else {
             return Self::default();
         };
         let first = rounds[..current].iter().rposition(|round| !is_election(round)).map_or(0, |index| index + 1);
         let length = rounds[first..].iter().take_while(|round| is_election(round)).count();
         let skipped = (current - first) / MAX_ROUNDS * MAX_ROUNDS;
-        let mut selection = Self::take(&rounds[first + skipped..first + length], all);
+        let mut selection = Self::from_rounds(&rounds[first + skipped..first + length], all_phases);
         let end = selection.phases.last().and_then(|phase| phase.end);
         selection.question = question.filter(|at| end.is_none_or(|end| *at < end));
         Self { omits_earlier: skipped > 0, ..selection }
@@ -61,12 +63,12 @@ impl SequenceRounds {
             Some(to) => rounds.filter(|round| is_election(round) && round[0].start <= to).collect(),
             None => rounds.take_while(|round| is_election(round)).collect(),
         };
-        Self { to, ..Self::take(&rounds, phases.all()) }
+        Self { to, ..Self::from_rounds(&rounds, phases.all()) }
     }
 
-    fn take(rounds: &[&[Phase]], all: &[Phase]) -> Self {
+    fn from_rounds(rounds: &[&[Phase]], all_phases: &[Phase]) -> Self {
         let phases = rounds[..rounds.len().min(MAX_ROUNDS)].concat();
-        let next = phases.last().and_then(|last| all.iter().find(|phase| phase.first_event > last.first_event));
+        let next = phases.last().and_then(|last| all_phases.iter().find(|phase| phase.first_event > last.first_event));
         let last_event = next.map(|phase| phase.first_event);
         Self { phases, last_event, omits_later: rounds.len() > MAX_ROUNDS, ..Self::default() }
     }
@@ -93,7 +95,7 @@ impl Sequence {
     fn search(scenario: &Scenario, start: Time, to: Option<Time>, first_row: Time) -> Self {
         let mut player = Player::new(scenario.clone());
         player.advance_to(start);
-        let mut phases = Phases::of(&player);
+        let mut phases = Phases::new(&player);
         loop {
             let rounds = SequenceRounds { from: first_row, ..SequenceRounds::between(&phases, start, to) };
             let is_complete = rounds.omits_later || to.is_none() && rounds.last_event.is_some();

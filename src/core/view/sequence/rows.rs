@@ -98,7 +98,7 @@ pub(super) struct Message {
     /// The candidate's votes after this ack arrived, if the ack counted.
     pub votes: Option<Votes>,
     /// The proposal that caused this ack.
-    pub answers: Option<usize>,
+    pub in_reply_to: Option<usize>,
 }
 
 /// One copy of a message.
@@ -166,8 +166,8 @@ impl Sequence {
         let reached = &self.rows[..=self.rows.iter().rposition(is_reached)?];
         // A victory and the first Paxos message are sent in the same step, so only the phase tells their rows apart.
         let is_decided = matches!(phase, PhaseKind::Victory | PhaseKind::Recover);
-        let of_phase = reached.iter().rposition(|row| is_decided && row.phase == Some(phase));
-        Some(of_phase.unwrap_or(reached.len() - 1))
+        let phase_row = reached.iter().rposition(|row| is_decided && row.phase == Some(phase));
+        Some(phase_row.unwrap_or(reached.len() - 1))
     }
 }
 

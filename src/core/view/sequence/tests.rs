@@ -31,7 +31,7 @@ fn describe(sequence: &Sequence) -> Vec<String> {
 }
 
 #[test]
-fn a_failover_reads_as_a_story() {
+fn failover_rows_describe_each_step() {
     let rows = describe(&Sequence::of_scenario(&gallery::first(), None, None));
     let rows: Vec<_> = rows.iter().filter_map(|row| Some(row.split_once(": ")?.1)).collect();
     assert_eq!(rows.len(), 14, "{rows:#?}");
@@ -56,29 +56,32 @@ fn check_against_trace(name: &str, scenario: &Scenario, sequence: &Sequence) {
     let end = end.expect("the diagram has rows");
     player.advance_to(end + Span::from_secs(3));
     let events = player.events();
-    let after = |first: u32| &events[first as usize - 1..];
+    let events_from = |first: u32| &events[first as usize - 1..];
     let effects = |cause: &Event, kind| {
         let cause = cause.id;
-        after(cause.get()).iter().filter(move |event| event.cause == Some(cause) && event.kind == kind)
+        events_from(cause.get()).iter().filter(move |event| event.cause == Some(cause) && event.kind == kind)
     };
     for message in &sequence.messages {
         for transfer in &message.transfers {
             let key = (EventKind::Send, Some(message.kind), message.epoch, Some(transfer.from), Some(transfer.to));
-            let is_copy = |it: &&Event| (it.kind, it.message, it.message_epoch, it.mon, it.peer) == key;
-            let send = after(message.event.get()).iter().find(is_copy).expect("each copy was sent");
+            let is_copy =
+                |event: &&Event| (event.kind, event.message, event.message_epoch, event.mon, event.peer) == key;
+            let send = events_from(message.event.get()).iter().find(is_copy).expect("each copy was sent");
             assert!(send.at == message.at || message.is_merged(), "{name}: {message:?}");
             let delivery = || effects(send, EventKind::Deliver).next();
             let is_acked = |delivery: &Event| {
-                let mut step = after(delivery.id.get()).iter().take_while(|it| it.at == delivery.at);
-                step.any(|it| (it.cause, it.kind, it.message) == (Some(delivery.id), EventKind::Send, Some(Kind::Ack)))
+                let mut step = events_from(delivery.id.get()).iter().take_while(|event| event.at == delivery.at);
+                step.any(|event| {
+                    (event.cause, event.kind, event.message) == (Some(delivery.id), EventKind::Send, Some(Kind::Ack))
+                })
             };
-            let is_true = match transfer.fate {
-                Fate::Received => delivery().is_some_and(|it| message.kind != Kind::Propose || is_acked(it)),
-                Fate::Unanswered => delivery().is_some_and(|it| !is_acked(it)),
+            let matches_trace = match transfer.fate {
+                Fate::Received => delivery().is_some_and(|event| message.kind != Kind::Propose || is_acked(event)),
+                Fate::Unanswered => delivery().is_some_and(|event| !is_acked(event)),
                 Fate::Lost => effects(send, EventKind::Drop).next().is_some(),
-                Fate::Undelivered => delivery().is_none_or(|it| it.at > end),
+                Fate::Undelivered => delivery().is_none_or(|event| event.at > end),
             };
-            assert!(is_true, "{name}: {transfer:?} of {message:?}");
+            assert!(matches_trace, "{name}: {transfer:?} of {message:?}");
         }
         if let (Some(votes), Some(ack)) = (&message.votes, message.transfers.first()) {
             assert!(votes.voters.is_superset(&Monitors::from([ack.from, ack.to])), "{name}: {message:?}");
@@ -89,9 +92,10 @@ fn check_against_trace(name: &str, scenario: &Scenario, sequence: &Sequence) {
     for row in &sequence.rows {
         let context = format!("{name}: {row:?}");
         let Content::Gap { span, end } = &row.content else {
-            assert_eq!(after(row.event.get())[0].at, row.at, "{context}");
+            assert_eq!(events_from(row.event.get())[0].at, row.at, "{context}");
             if let Content::Quorum(members) = &row.content {
-                let mut victories = events.iter().filter(|it| it.kind == EventKind::Victory && it.at <= row.at);
+                let mut victories =
+                    events.iter().filter(|event| event.kind == EventKind::Victory && event.at <= row.at);
                 assert!(victories.any(|victory| victory.quorum.len() == members.len()), "{context}");
             }
             continue;
@@ -104,9 +108,9 @@ fn check_against_trace(name: &str, scenario: &Scenario, sequence: &Sequence) {
                 assert!(at_end.clone().any(|it| (it.mon, it.timer) == (Some(*monitor), Some(*timer))), "{context}");
                 // The winner's quorum consists of all monitors that are not listed as missing.
                 if let Some(victory) = at_end.find(|it| (it.kind, it.mon) == (EventKind::Victory, Some(*monitor))) {
-                    let mut past = Player::new(scenario.clone());
-                    past.advance_to(until);
-                    let size = past.world().monitor(*monitor).monmap.len();
+                    let mut replay = Player::new(scenario.clone());
+                    replay.advance_to(until);
+                    let size = replay.world().monitor(*monitor).monmap.len();
                     assert_eq!(victory.quorum.len() + missing.len(), size, "{context}");
                 }
             }
@@ -119,8 +123,9 @@ fn check_against_trace(name: &str, scenario: &Scenario, sequence: &Sequence) {
     // No vote is left out, unless a note says so.
     let first = sequence.rows[0].event.get();
     let is_vote = |kind| matches!(kind, Kind::Propose | Kind::Ack | Kind::Victory | Kind::Nak);
-    let sent =
-        after(first).iter().filter(|it| it.kind == EventKind::Send && it.at < end && it.message.is_some_and(is_vote));
+    let sent = events_from(first)
+        .iter()
+        .filter(|event| event.kind == EventKind::Send && event.at < end && event.message.is_some_and(is_vote));
     let drawn = sequence.messages.iter().filter(|it| is_vote(it.kind)).map(|it| it.transfers.len()).sum();
     assert!(sent.filter(|it| it.mon.is_some_and(|mon| !sequence.hidden.contains(&mon))).count() <= drawn, "{name}");
 }
@@ -185,7 +190,7 @@ fn a_storm_is_cut_off_with_a_note() {
 
     let mut player = Player::new(storm);
     player.advance_to(Time::from_ms(60_000));
-    let phases = Phases::of(&player);
+    let phases = Phases::new(&player);
     let sequence = Sequence::new(&player, &phases, &SequenceRounds::current(&phases, &player));
     assert!(sequence.omits_earlier && sequence.omits_later);
     assert!(sequence.current_row(&phases, &player).is_some());
@@ -195,7 +200,7 @@ fn a_storm_is_cut_off_with_a_note() {
 fn seeking_to_a_row_makes_it_current() {
     let mut player = Player::new(gallery::first());
     player.advance_to(Time::from_ms(13_000));
-    let mut phases = Phases::of(&player);
+    let mut phases = Phases::new(&player);
     let rounds = SequenceRounds::current(&phases, &player);
     let sequence = Sequence::new(&player, &phases, &rounds);
     // The first Paxos message is sent in the same step as the victory.
@@ -214,7 +219,7 @@ fn nothing_after_a_question_is_shown() {
     let mut player = Player::new(lesson);
     player.ask_from(Time::ZERO);
     player.advance_to(Time::from_ms(13_000));
-    let phases = Phases::of(&player);
+    let phases = Phases::new(&player);
     let sequence = Sequence::new(&player, &phases, &SequenceRounds::current(&phases, &player));
     assert!(sequence.rows.iter().all(|row| row.at <= Time::from_ms(19_390)), "{:#?}", describe(&sequence));
     let proposals: Vec<_> = sequence.messages.iter().filter(|message| message.kind == Kind::Propose).collect();

@@ -14,10 +14,10 @@ const MIN_RADIUS: f32 = 80.0;
 const BAR_WIDTH: f32 = 124.0;
 
 /// Returns a monitor's epoch badge and vote bar, which are drawn inside the ring, above the messages.
-pub(super) fn crowd_shapes(mon: &MonScene, layout: &Layout, around: Around<'_>) -> Vec<Shape> {
+pub(super) fn crowd_shapes(mon: &MonScene, layout: &Layout, context: Around<'_>) -> Vec<Shape> {
     let Some(card) = vote_card(mon.id, layout) else { return Vec::new() };
-    let bar = leading_votes(mon, around).map(|votes| vote_bar(mon, votes.len(), card, around));
-    epoch_badge(mon, layout, around).into_iter().flatten().chain(bar.into_iter().flatten()).collect()
+    let bar = leading_votes(mon, context).map(|votes| vote_bar(mon, votes.len(), card, context));
+    epoch_badge(mon, layout, context).into_iter().flatten().chain(bar.into_iter().flatten()).collect()
 }
 
 /// The area in the center of a monitor's ring that is kept for the votes, if they are shown there.
@@ -28,34 +28,38 @@ pub(super) fn vote_card(mon: MonId, layout: &Layout) -> Option<Rect> {
 }
 
 /// A candidate's votes, with a mark at the majority.
-fn vote_bar(candidate: &MonScene, votes: usize, card: Rect, around: Around<'_>) -> [Shape; 5] {
+fn vote_bar(candidate: &MonScene, votes: usize, card: Rect, context: Around<'_>) -> [Shape; 5] {
     let (x, y) = (f32::midpoint(card.left, card.right), card.bottom - 19.0);
     let background = [card.left, card.top, card.right - card.left, card.bottom - card.top];
-    let width = |votes: usize| BAR_WIDTH * votes.min(around.all()) as f32 / around.all() as f32;
+    let width = |votes: usize| BAR_WIDTH * votes.min(context.all()) as f32 / context.all() as f32;
     let left = x - BAR_WIDTH / 2.0;
-    let mark = left + width(around.need());
+    let majority_x = left + width(context.need());
     let label = Strings::TallyVotes.with("mon", &candidate.name).with("votes", votes as u64);
-    let label = label.with("all", around.all() as u64).line(around.lang);
+    let label = label.with("all", context.all() as u64).line(context.lang);
     [
         Shape::new(Form::Boxes(6.0), Pen::fill("bg"), vec![background]),
         Shape::new(Form::Boxes(2.0), Pen::fill("bg").edged("electing", 1.0), vec![[left, y, BAR_WIDTH, 12.0]]),
         Shape::new(Form::Boxes(2.0), Pen::fill("electing"), vec![[left, y, width(votes), 12.0]]),
-        Shape::line(Pen::line("ink", 1.5), (mark, y - 4.0), (mark, y + 16.0)),
+        Shape::line(Pen::line("ink", 1.5), (majority_x, y - 4.0), (majority_x, y + 16.0)),
         Shape::text(label, (x, y - 9.0), Type::new("ink", 12.0).anchor(Anchor::Middle)),
     ]
 }
 
 /// The epoch of a running monitor that has no label, if most monitors are in another one.
-fn epoch_badge(mon: &MonScene, layout: &Layout, around: Around<'_>) -> Option<[Shape; 2]> {
-    let epoch = mon.epoch.filter(|epoch| ![0, around.usual_epoch].contains(epoch))?;
+fn epoch_badge(mon: &MonScene, layout: &Layout, context: Around<'_>) -> Option<[Shape; 2]> {
+    let epoch = mon.epoch.filter(|epoch| ![0, context.usual_epoch].contains(epoch))?;
     let spot = layout.spot(mon.id).filter(|_| layout.detail == Detail::Bare && mon.state != Some(State::Down))?;
-    let (hue, ink) = if epoch % 2 == 1 { ("electing", "electing-ink") } else { ("leader", "leader-ink") };
+    let (fill_color, text_color) = if epoch % 2 == 1 { ("electing", "electing-ink") } else { ("leader", "leader-ink") };
     let text = epoch.to_string();
     let width = text_width(&text, 12.0, true, layout.text_scale) + 7.0;
     let inset = layout.arc() + width / 2.0 + 2.0;
     let (x, y) = (spot.x - spot.away.0 * inset, spot.y - spot.away.1 * inset);
     Some([
-        Shape::new(Form::Boxes(7.5), Pen::fill(hue).opacity(0.18), vec![[x - width / 2.0, y - 7.5, width, 15.0]]),
-        Shape::text(Line::plain(text), (x, y + 4.0), Type::new(ink, 12.0).weight(600).anchor(Anchor::Middle)),
+        Shape::new(
+            Form::Boxes(7.5),
+            Pen::fill(fill_color).opacity(0.18),
+            vec![[x - width / 2.0, y - 7.5, width, 15.0]],
+        ),
+        Shape::text(Line::plain(text), (x, y + 4.0), Type::new(text_color, 12.0).weight(600).anchor(Anchor::Middle)),
     ])
 }

@@ -101,97 +101,102 @@ impl Look {
         }
     }
 
-    pub(in crate::view) fn pen(self, small: bool) -> Pen {
-        let [edge, _, inside] = self.hues();
-        let of = |width| Pen::fill(inside).edged(edge, width);
-        match (self, small) {
-            (Self::Probing, false) => of(3.5).dotted(6.2),
-            (Self::Probing, true) => of(2.75).dotted(4.4),
-            (Self::Unknown, _) => of(2.0).dotted(4.4),
-            (Self::Down, false) => of(1.75).dashed(3.0, 5.0),
-            (Self::Down, true) => of(1.5).dashed(2.0, 3.0),
-            (Self::Exited, false) => of(1.75).dashed(11.0, 6.0),
-            (Self::Exited, true) => of(2.0).dashed(11.0, 6.0),
-            (Self::Synchronizing, false) => of(2.5),
-            (Self::Outside, false) => of(1.0),
-            (_, true) => of(2.0),
-            (_, false) => of(3.0),
+    pub(in crate::view) fn pen(self, is_small: bool) -> Pen {
+        let [edge, _, fill] = self.hues();
+        let outlined = |width| Pen::fill(fill).edged(edge, width);
+        match (self, is_small) {
+            (Self::Probing, false) => outlined(3.5).dotted(6.2),
+            (Self::Probing, true) => outlined(2.75).dotted(4.4),
+            (Self::Unknown, _) => outlined(2.0).dotted(4.4),
+            (Self::Down, false) => outlined(1.75).dashed(3.0, 5.0),
+            (Self::Down, true) => outlined(1.5).dashed(2.0, 3.0),
+            (Self::Exited, false) => outlined(1.75).dashed(11.0, 6.0),
+            (Self::Exited, true) => outlined(2.0).dashed(11.0, 6.0),
+            (Self::Synchronizing, false) => outlined(2.5),
+            (Self::Outside, false) => outlined(1.0),
+            (_, true) => outlined(2.0),
+            (_, false) => outlined(3.0),
         }
     }
 }
 
 impl StagePicture {
     pub fn new(scene: &Scene, layout: &Layout, lang: Lang) -> Self {
-        let draw = Draw { scene, layout, lang };
+        let painter = Painter { scene, layout, lang };
         let rings = layout.sides.iter().map(|side| (side.center, side.radius));
         let rings = rings.chain(layout.sides.is_empty().then_some((layout.middle, layout.radius)));
-        let rings = rings.filter(|_| layout.spots.len() > LINKS_SHOWN);
-        let mut back = quorum_regions(scene, layout);
-        back.extend(rings.map(|(center, radius)| Shape::circle(REST, center, radius)));
-        back.extend(group_outlines(scene, layout).into_iter().chain(footer(scene, layout, lang)));
-        Self { back, links: draw.links(), follows: draw.above_links(false), discs: draw.discs() }
+        let rings = rings.filter(|_| layout.spots.len() > MAX_MONITORS_WITH_ALL_LINKS);
+        let mut background = quorum_regions(scene, layout);
+        background.extend(rings.map(|(center, radius)| Shape::circle(INTACT_LINK, center, radius)));
+        background.extend(group_outlines(scene, layout).into_iter().chain(footer(scene, layout, lang)));
+        Self {
+            back: background,
+            links: painter.links(),
+            follows: painter.shapes_above_links(false),
+            discs: painter.discs(),
+        }
     }
 
     /// Removes the details that would give away the answer to an open question.
     pub fn conceal_for_question(&mut self, scene: &Scene, layout: &Layout, lang: Lang) {
-        let around = Around { scene, usual_epoch: usual_epoch(scene), lang };
-        self.follows = Draw { scene, layout, lang }.above_links(true);
+        let context = Around { scene, usual_epoch: most_common_epoch(scene), lang };
+        self.follows = Painter { scene, layout, lang }.shapes_above_links(true);
         for disc in &mut self.discs {
             let Some(mon) = scene.mon(disc.id) else { continue };
-            disc.label = label_for_question(mon, layout.detail, around);
+            disc.label = label_for_question(mon, layout.detail, context);
             disc.words = label_shapes(&disc.label, disc.place, layout, scene);
-            disc.words.extend(gauges(mon, &disc.label, disc.place, layout.detail, around));
-            disc.words.extend(crowd_shapes(mon, layout, around));
+            disc.words.extend(gauges(mon, &disc.label, disc.place, layout.detail, context));
+            disc.words.extend(crowd_shapes(mon, layout, context));
         }
     }
 
     /// Returns the static and the moving shapes in drawing order.
     pub fn shapes(self, moving: &Moving) -> Vec<Shape> {
-        let mut out = self.back;
-        out.extend(self.links.into_iter().flat_map(|link| link.shapes));
-        out.extend(self.follows);
-        out.extend(moving.shapes());
+        let mut shapes = self.back;
+        shapes.extend(self.links.into_iter().flat_map(|link| link.shapes));
+        shapes.extend(self.follows);
+        shapes.extend(moving.shapes());
         for disc in self.discs {
-            out.extend(disc.shapes);
-            out.extend(disc.words);
+            shapes.extend(disc.shapes);
+            shapes.extend(disc.words);
         }
-        out
+        shapes
     }
 }
 
 /// With more monitors, intact links are not drawn.
-const LINKS_SHOWN: usize = 15;
+const MAX_MONITORS_WITH_ALL_LINKS: usize = 15;
 /// With more monitors, only the scores of dead links are drawn.
 const MAX_MONITORS_WITH_ALL_SCORES: usize = 7;
 
-pub(super) const REST: Pen = Pen::line("link", 1.25);
+pub(super) const INTACT_LINK: Pen = Pen::line("link", 1.25);
 /// A link with an end that is down or in an unknown state.
-pub(super) const DEAD: Pen = Pen::line("edge", 1.5).dotted(5.0).opacity(0.6);
-const CUT: Pen = Pen::line("fault", 1.5).dashed(6.0, 5.0);
+pub(super) const DEAD_LINK: Pen = Pen::line("edge", 1.5).dotted(5.0).opacity(0.6);
+const CUT_LINK: Pen = Pen::line("fault", 1.5).dashed(6.0, 5.0);
 /// A link that drops some kinds of messages.
-const FILTERED: Pen = Pen::line("fault", 1.25);
+const FILTERED_LINK: Pen = Pen::line("fault", 1.25);
 /// The icon on a filtered link.
-const SIGN: Pen = Pen::line("fault", 1.75).round();
-const SIGN_GROUND: Pen = Pen::fill("bg").edged("fault", 1.5);
+const FILTER_ICON: Pen = Pen::line("fault", 1.75).round();
+const FILTER_ICON_BACKGROUND: Pen = Pen::fill("bg").edged("fault", 1.5);
 /// The bar across a cut link.
-const BAR: Pen = Pen::line("fault", 3.5).round();
+const CUT_BAR: Pen = Pen::line("fault", 3.5).round();
 /// The direction that still works when a link is cut one way.
-const OPEN: Pen = Pen::line("edge", 1.5);
+const OPEN_DIRECTION: Pen = Pen::line("edge", 1.5);
 
-struct Draw<'a> {
+struct Painter<'a> {
     scene: &'a Scene,
     layout: &'a Layout,
     lang: Lang,
 }
 
-impl Draw<'_> {
-    fn by_rank(&self, rank: Rank) -> Option<&MonScene> {
-        self.scene.monitors.iter().find(|m| m.rank == Some(rank))
+impl Painter<'_> {
+    fn monitor_by_rank(&self, rank: Rank) -> Option<&MonScene> {
+        self.scene.monitors.iter().find(|mon| mon.rank == Some(rank))
     }
 
-    fn above_links(&self, is_question: bool) -> Vec<Shape> {
+    fn shapes_above_links(&self, is_question: bool) -> Vec<Shape> {
         let Self { scene, layout, lang } = *self;
-        let arrows = scene.monitors.iter().filter_map(|mon| self.follow(mon));
+        let arrows = scene.monitors.iter().filter_map(|mon| self.leader_arrow(mon));
         let mut shapes: Vec<Shape> = arrows.chain(self.link_scores()).flatten().collect();
         shapes.extend(partition_shapes(scene, layout, is_question, lang));
         shapes
@@ -208,53 +213,53 @@ impl Draw<'_> {
             return None;
         }
         let cut = |from, to| self.scene.cuts.contains(&(from, to));
-        let lost = |from, to| {
+        let dropped_kinds = |from, to| {
             let filters = self.scene.filters.iter();
             let mut filters = filters.filter(|filter| (filter.0, filter.1) == (from, to));
             filters.next().map_or(0, |filter| filter.2)
         };
-        let lost = (lost(a, b), lost(b, a));
+        let dropped_kinds = (dropped_kinds(a, b), dropped_kinds(b, a));
         let is_cut = cut(a, b) || cut(b, a);
-        let (there, back) = match is_cut {
+        let (forward, backward) = match is_cut {
             true => (cut(a, b), cut(b, a)),
-            false => (lost.0 != 0, lost.1 != 0),
+            false => (dropped_kinds.0 != 0, dropped_kinds.1 != 0),
         };
         // Start at the end whose outgoing messages are blocked.
-        let (first, second) = if back && !there { (b, a) } else { (a, b) };
-        let (troubled, one_way) = (there || back, there != back);
-        if self.layout.spots.len() > LINKS_SHOWN && !troubled {
+        let (first, second) = if backward && !forward { (b, a) } else { (a, b) };
+        let (is_faulty, one_way) = (forward || backward, forward != backward);
+        if self.layout.spots.len() > MAX_MONITORS_WITH_ALL_LINKS && !is_faulty {
             return None;
         }
         let (from, to) = self.layout.way(first, second, 0.0, 2.0)?;
         let mut shapes = Vec::new();
         // A cut between groups needs no icon, because the group outlines show it.
-        let signed = troubled && !(is_cut && self.parted(a, b));
-        let sign = self.sign(a, from, to, signed);
+        let has_icon = is_faulty && !(is_cut && self.is_partitioned(a, b));
+        let icon_position = self.icon_position(a, from, to, has_icon);
         let is_up = |id| {
             let mon = self.scene.mon(id);
-            mon.is_some_and(|m| !matches!(m.state, None | Some(StateName::Down)))
+            mon.is_some_and(|mon| !matches!(mon.state, None | Some(StateName::Down)))
         };
-        let pen = match troubled {
-            true if is_cut => CUT,
-            true => FILTERED,
-            false if is_up(a) && is_up(b) => REST,
-            false => DEAD,
+        let pen = match is_faulty {
+            true if is_cut => CUT_LINK,
+            true => FILTERED_LINK,
+            false if is_up(a) && is_up(b) => INTACT_LINK,
+            false => DEAD_LINK,
         };
         if is_cut && one_way {
             shapes.extend(self.one_way_cut(first, second)?);
         } else if one_way {
-            shapes.extend([Shape::line(REST, sign, to), Shape::line(pen, from, sign)]);
+            shapes.extend([Shape::line(INTACT_LINK, icon_position, to), Shape::line(pen, from, icon_position)]);
         } else {
             shapes.push(Shape::line(pen, from, to));
         }
-        if signed && !is_cut {
-            let turn = if one_way { direction(from, to) } else { 90.0 };
-            shapes.push(Shape::circle(SIGN_GROUND, sign, 11.0));
-            shapes.push(Shape::path(SIGN, glyph::FILTER, [sign.0, sign.1, turn, 1.0]));
-        } else if signed && !one_way {
-            shapes.push(Shape::path(BAR, "M0-11V11", [sign.0, sign.1, direction(from, to), 1.0]));
+        if has_icon && !is_cut {
+            let angle = if one_way { direction(from, to) } else { 90.0 };
+            shapes.push(Shape::circle(FILTER_ICON_BACKGROUND, icon_position, 11.0));
+            shapes.push(Shape::path(FILTER_ICON, glyph::FILTER, [icon_position.0, icon_position.1, angle, 1.0]));
+        } else if has_icon && !one_way {
+            shapes.push(Shape::path(CUT_BAR, "M0-11V11", [icon_position.0, icon_position.1, direction(from, to), 1.0]));
         }
-        let kinds = if is_cut { 0 } else { lost.0 | lost.1 };
+        let kinds = if is_cut { 0 } else { dropped_kinds.0 | dropped_kinds.1 };
         let mut name = self.link_name((a, b), (is_cut, one_way), kinds, second);
         let mut scores = self.scene.overlay.link_scores.iter();
         if let Some((.., score)) = scores.find(|link| (link.0, link.1) == (a.min(b), a.max(b))) {
@@ -267,13 +272,13 @@ impl Draw<'_> {
     fn one_way_cut(&self, sender: MonId, receiver: MonId) -> Option<[Shape; 5]> {
         let (from, to) = self.layout.way(sender, receiver, 7.0, 4.0)?;
         let (back_from, back_to) = self.layout.way(receiver, sender, 7.0, 4.0)?;
-        let (stop, turn) = (self.sign(sender, from, to, true), direction(from, to));
+        let (stop, angle) = (self.icon_position(sender, from, to, true), direction(from, to));
         Some([
-            Shape::line(OPEN, back_from, back_to),
-            arrowhead(OPEN.stroke, back_from, back_to),
-            Shape::line(CUT, from, stop),
-            arrowhead(CUT.stroke, from, stop),
-            Shape::path(BAR, "M3-7V7", [stop.0, stop.1, turn, 1.0]),
+            Shape::line(OPEN_DIRECTION, back_from, back_to),
+            arrowhead(OPEN_DIRECTION.stroke, back_from, back_to),
+            Shape::line(CUT_LINK, from, stop),
+            arrowhead(CUT_LINK.stroke, from, stop),
+            Shape::path(CUT_BAR, "M3-7V7", [stop.0, stop.1, angle, 1.0]),
         ])
     }
 
@@ -282,35 +287,41 @@ impl Draw<'_> {
         let scores = self.scene.overlay.link_scores.iter().filter(move |(.., score)| !is_crowded || *score == 0);
         scores.filter(|(a, b, _)| !self.layout.separates(*a, *b)).filter_map(|&(a, b, score)| {
             let (from, to) = self.layout.way(a, b, 0.0, 2.0)?;
-            let (x, y) = self.sign(a, from, to, true);
+            let (x, y) = self.icon_position(a, from, to, true);
             let is_cut = [(a, b), (b, a)].iter().any(|link| self.scene.cuts.contains(link));
-            let is_filtered = self.scene.filters.iter().any(|it| [(a, b), (b, a)].contains(&(it.0, it.1)));
-            let has_sign = is_cut && !self.parted(a, b) || is_filtered;
-            Some(link_score(score, (x, if has_sign { y + 21.0 } else { y })))
+            let is_filtered = self.scene.filters.iter().any(|filter| [(a, b), (b, a)].contains(&(filter.0, filter.1)));
+            let has_icon = is_cut && !self.is_partitioned(a, b) || is_filtered;
+            Some(link_score(score, (x, if has_icon { y + 21.0 } else { y })))
         })
     }
 
     /// Whether a partition has put the two monitors in different groups.
-    fn parted(&self, a: MonId, b: MonId) -> bool {
+    fn is_partitioned(&self, a: MonId, b: MonId) -> bool {
         let group = |id| self.scene.groups.iter().position(|g| g.contains(&id));
         matches!((group(a), group(b)), (Some(x), Some(y)) if x != y)
     }
 
     /// Returns the midpoint of a link, or a point nearer its start if the icon would cover the ring's center, where the
     /// long links cross.
-    fn sign(&self, end: MonId, from: Point, to: Point, signed: bool) -> Point {
-        let at = |f: f32| (from.0 + (to.0 - from.0) * f, from.1 + (to.1 - from.1) * f);
-        let (mx, my) = at(0.5);
+    fn icon_position(&self, end: MonId, from: Point, to: Point, has_icon: bool) -> Point {
+        let point_at = |fraction: f32| (from.0 + (to.0 - from.0) * fraction, from.1 + (to.1 - from.1) * fraction);
+        let (mid_x, mid_y) = point_at(0.5);
         let (center, radius) = self.layout.ring_of(end);
-        let far = f32::hypot(mx - center.0, my - center.1);
-        let central = self.layout.spots.len() > 2 && far < radius * 0.1;
-        at(if central && signed { 0.36 } else { 0.5 })
+        let distance = f32::hypot(mid_x - center.0, mid_y - center.1);
+        let is_central = self.layout.spots.len() > 2 && distance < radius * 0.1;
+        point_at(if is_central && has_icon { 0.36 } else { 0.5 })
     }
 
     /// Returns a link's accessible name, which lists the ends in the same order whichever direction is cut.
-    fn link_name(&self, (a, b): (MonId, MonId), (is_cut, one_way): (bool, bool), lost: u32, to: MonId) -> String {
-        let name = |id| self.scene.mon(id).map_or("?", |m| m.name.as_str());
-        let phrase = match (is_cut, lost != 0, one_way) {
+    fn link_name(
+        &self,
+        (a, b): (MonId, MonId),
+        (is_cut, one_way): (bool, bool),
+        dropped_kinds: u32,
+        to: MonId,
+    ) -> String {
+        let name = |id| self.scene.mon(id).map_or("?", |mon| mon.name.as_str());
+        let phrase = match (is_cut, dropped_kinds != 0, one_way) {
             (true, _, false) => Phrase::PageLinkCut,
             (true, _, true) => Phrase::PageLinkCutOneWay,
             (false, true, false) => Phrase::PageLinkFilter,
@@ -318,7 +329,7 @@ impl Draw<'_> {
             (false, false, _) => Phrase::PageLink,
         };
         let kinds = Kind::ALL.into_iter();
-        let kinds = kinds.filter(|kind| lost & 1 << *kind as u32 != 0);
+        let kinds = kinds.filter(|kind| dropped_kinds & 1 << *kind as u32 != 0);
         let kinds: Vec<_> = kinds.map(|kind| self.lang.kind(kind)).collect();
         phrase
             .with("mon", name(a.min(b)))
@@ -328,53 +339,53 @@ impl Draw<'_> {
             .text(self.lang)
     }
 
-    fn follow(&self, mon: &MonScene) -> Option<[Shape; 2]> {
-        let (rank, acked) = match mon.state? {
+    fn leader_arrow(&self, mon: &MonScene) -> Option<[Shape; 2]> {
+        let (rank, is_ack) = match mon.state? {
             StateName::Peon => (mon.leader?, false),
-            StateName::Electing if !mon.electing_me && self.layout.spots.len() <= LINKS_SHOWN => {
+            StateName::Electing if !mon.electing_me && self.layout.spots.len() <= MAX_MONITORS_WITH_ALL_LINKS => {
                 (mon.leader_acked?, true)
             }
             _ => return None,
         };
-        let whom = self.by_rank(rank).filter(|w| w.id != mon.id)?;
+        let target = self.monitor_by_rank(rank).filter(|other| other.id != mon.id)?;
         // An arrow would obscure an ack that is still in flight, or point to a candidate that has withdrawn.
-        let is_counted = whom.electing_me && mon.rank.is_some_and(|rank| whom.acked_me.contains(&rank));
-        if acked && !is_counted && Look::of(whom) == Look::Electing {
+        let is_counted = target.electing_me && mon.rank.is_some_and(|rank| target.acked_me.contains(&rank));
+        if is_ack && !is_counted && Look::of(target) == Look::Electing {
             return None;
         }
-        let (a, b) = self.layout.way(mon.id, whom.id, 0.0, 3.0)?;
+        let (a, b) = self.layout.way(mon.id, target.id, 0.0, 3.0)?;
         let (dx, dy) = (b.0 - a.0, b.1 - a.1);
-        let far = f32::hypot(dx, dy).max(1.0);
-        let (ux, uy) = (dx / far, dy / far);
+        let distance = f32::hypot(dx, dy).max(1.0);
+        let (ux, uy) = (dx / distance, dy / distance);
         let end = (b.0 - ux * 7.0, b.1 - uy * 7.0);
-        let shaft = match acked {
+        let shaft = match is_ack {
             true => Pen::line("electing", 4.0).dashed(8.0, 4.0),
             false => Pen::line("peon", 4.0),
         };
         // Arrows that cross a wall are faint, so that they do not hide the sides.
-        let opacity = if self.layout.separates(mon.id, whom.id) { 0.12 } else { 0.26 };
+        let opacity = if self.layout.separates(mon.id, target.id) { 0.12 } else { 0.26 };
         Some([Shape::line(shaft.opacity(opacity), a, end), arrowhead(shaft.stroke, a, b)])
     }
 
     fn discs(&self) -> Vec<Disc> {
         let (scene, layout) = (self.scene, self.layout);
-        let around = Around { scene, usual_epoch: usual_epoch(scene), lang: self.lang };
+        let context = Around { scene, usual_epoch: most_common_epoch(scene), lang: self.lang };
         let disc = |spot: &Spot| {
             let mon = scene.mon(spot.id)?;
-            let label = label(mon, layout.detail, around);
+            let label = label(mon, layout.detail, context);
             let is_outlined = scene.groups.iter().any(|group| group.contains(&mon.id));
             let place = if is_outlined { spot.label_parted } else { spot.label };
-            let mut words = label_shapes(&label, place, layout, scene);
-            words.extend(gauges(mon, &label, place, layout.detail, around));
-            words.extend(crowd_shapes(mon, layout, around));
+            let mut text_shapes = label_shapes(&label, place, layout, scene);
+            text_shapes.extend(gauges(mon, &label, place, layout.detail, context));
+            text_shapes.extend(crowd_shapes(mon, layout, context));
             Some(Disc {
                 id: mon.id,
                 at: (spot.x, spot.y),
                 r: layout.disc,
                 look: Look::of(mon),
-                name: self.name(mon),
+                name: self.accessible_name(mon),
                 shapes: disc_shapes(mon, (spot.x, spot.y), layout),
-                words,
+                words: text_shapes,
                 label,
                 place,
             })
@@ -383,10 +394,10 @@ impl Draw<'_> {
     }
 
     /// Describes a monitor in one sentence, for screen readers.
-    fn name(&self, mon: &MonScene) -> String {
+    fn accessible_name(&self, mon: &MonScene) -> String {
         let lang = self.lang;
         let quorum = self.scene.names_of(mon.quorum);
-        let peer = mon.leader_acked.and_then(|rank| self.by_rank(rank));
+        let peer = mon.leader_acked.and_then(|rank| self.monitor_by_rank(rank));
         let without_epoch = mon.state == Some(StateName::Down) || mon.epoch.is_none();
         let mut parts = vec![match mon.rank {
             Some(_) if without_epoch => Phrase::PageMonitorDown,
@@ -403,9 +414,9 @@ impl Draw<'_> {
         if mon.paused {
             parts.push(Phrase::PageMonitorPaused);
         }
-        let around = Around { scene: self.scene, usual_epoch: 0, lang };
+        let context = Around { scene: self.scene, usual_epoch: 0, lang };
         // Without the countdown, which a screen reader would announce continually.
-        let overlays = label_lines(mon, Detail::Short, around).into_iter();
+        let overlays = label_lines(mon, Detail::Short, context).into_iter();
         let overlays = overlays.map(|(line, _)| Phrase::OverlayInName.with("detail", line.text()).text(lang));
         parts
             .into_iter()
@@ -426,47 +437,47 @@ impl Draw<'_> {
 
 /// Draws a monitor's circle, rank numeral, crown and state badge.
 fn disc_shapes(mon: &MonScene, (x, y): Point, layout: &Layout) -> Vec<Shape> {
-    let (look, r, small) = (Look::of(mon), layout.disc, layout.small());
-    let mut out = vec![Shape::circle(look.pen(small), (x, y), r)];
-    if look == Look::Synchronizing {
-        let r = tenths(r);
-        let level = ["M-", &r, " 0A", &r, " ", &r, " 0 0 0 ", &r, " 0Z"].concat();
+    let (style, radius, is_small) = (Look::of(mon), layout.disc, layout.small());
+    let mut shapes = vec![Shape::circle(style.pen(is_small), (x, y), radius)];
+    if style == Look::Synchronizing {
+        let radius = tenths(radius);
+        let lower_half = ["M-", &radius, " 0A", &radius, " ", &radius, " 0 0 0 ", &radius, " 0Z"].concat();
         let pen = Pen::fill("sync").opacity(0.28);
-        out.push(Shape::path(pen, level, [x, y, 0.0, 1.0]));
+        shapes.push(Shape::path(pen, lower_half, [x, y, 0.0, 1.0]));
     }
     let numeral = match mon.rank {
-        _ if look == Look::Unknown => String::from("?"),
+        _ if style == Look::Unknown => String::from("?"),
         // Sentences name monitors, and in a large cluster there is no other room for the name.
         Some(_) if layout.detail == Detail::Bare && layout.spots.len() > 9 && mon.name.len() <= 2 => mon.name.clone(),
         Some(rank) => rank.0.to_string(),
         None => String::from("–"),
     };
-    let size = (r * 0.74).clamp(11.0, 28.0);
-    let look_of_numeral = Type::new(look.hues()[1], size.floor()).weight(700);
-    let look_of_numeral = look_of_numeral.anchor(Anchor::Middle);
-    let at = (x, y + size * 0.36);
-    out.push(Shape::text(Line::plain(numeral), at, look_of_numeral));
-    if look == Look::Leader {
-        let above = if mon.timer.is_some() && !small { 10.0 } else { 4.0 };
-        let at = [x, y - r - above, 0.0, (r / 34.0).clamp(0.55, 1.0)];
+    let size = (radius * 0.74).clamp(11.0, 28.0);
+    let font = Type::new(style.hues()[1], size.floor()).weight(700);
+    let font = font.anchor(Anchor::Middle);
+    let position = (x, y + size * 0.36);
+    shapes.push(Shape::text(Line::plain(numeral), position, font));
+    if style == Look::Leader {
+        let gap = if mon.timer.is_some() && !is_small { 10.0 } else { 4.0 };
+        let position = [x, y - radius - gap, 0.0, (radius / 34.0).clamp(0.55, 1.0)];
         let pen = Pen::fill("leader").edged("bg", 1.0);
-        out.push(Shape::path(pen, glyph::CROWN, at));
+        shapes.push(Shape::path(pen, glyph::CROWN, position));
     }
-    let (d, edge, sign) = match mon.down {
-        Some(down) if look == Look::Down && down.killed => (glyph::KILLED, "fault", "fault"),
-        _ if look == Look::Down => return out,
+    let (path, edge_color, icon_color) = match mon.down {
+        Some(down) if style == Look::Down && down.killed => (glyph::KILLED, "fault", "fault"),
+        _ if style == Look::Down => return shapes,
         _ if mon.paused => (glyph::PAUSED, "ink-2", "ink"),
         _ if !mon.participating => (glyph::EXITED, "ink-2", "ink"),
-        _ => return out,
+        _ => return shapes,
     };
-    let (x, y, r) = (x + r * 0.74, y - r * 0.74, (r * 0.27).clamp(6.5, 9.0));
-    out.extend(badge(d, (x, y), r, Pen::fill("bg").edged(edge, 1.25), Pen::line(sign, 1.75)));
-    out
+    let (x, y, radius) = (x + radius * 0.74, y - radius * 0.74, (radius * 0.27).clamp(6.5, 9.0));
+    shapes.extend(badge(path, (x, y), radius, Pen::fill("bg").edged(edge_color, 1.25), Pen::line(icon_color, 1.75)));
+    shapes
 }
 
 /// Draws a glyph in a circle.
-pub(super) fn badge(path: &'static str, (x, y): Point, radius: f32, ground: Pen, pen: Pen) -> [Shape; 2] {
-    [Shape::circle(ground, (x, y), radius), Shape::path(pen.round(), path, [x, y, 0.0, radius / 8.0])]
+pub(super) fn badge(path: &'static str, (x, y): Point, radius: f32, background: Pen, pen: Pen) -> [Shape; 2] {
+    [Shape::circle(background, (x, y), radius), Shape::path(pen.round(), path, [x, y, 0.0, radius / 8.0])]
 }
 
 /// Returns the angle of a line in degrees, clockwise from the x axis.
@@ -474,13 +485,13 @@ fn direction(from: Point, to: Point) -> f32 {
     (to.1 - from.1).atan2(to.0 - from.0).to_degrees()
 }
 
-pub(super) fn arrowhead(hue: &'static str, from: Point, to: Point) -> Shape {
-    Shape::path(Pen::fill(hue).opacity(0.9), "M0 0L-7-4.5V4.5Z", [to.0, to.1, direction(from, to), 1.0])
+pub(super) fn arrowhead(color: &'static str, from: Point, to: Point) -> Shape {
+    Shape::path(Pen::fill(color).opacity(0.9), "M0 0L-7-4.5V4.5Z", [to.0, to.1, direction(from, to), 1.0])
 }
 
 /// Returns the most common epoch among the monitors. A tie goes to the highest epoch.
-fn usual_epoch(scene: &Scene) -> u32 {
-    let epochs = || scene.monitors.iter().filter_map(|m| m.epoch);
+fn most_common_epoch(scene: &Scene) -> u32 {
+    let epochs = || scene.monitors.iter().filter_map(|mon| mon.epoch);
     let count = |epoch: u32| epochs().filter(|other| *other == epoch).count();
     epochs().max_by_key(|e| (count(*e), *e)).unwrap_or_default()
 }

@@ -55,11 +55,11 @@ impl Emphasis {
 
 /// The player's scene with its focus. This derives the phases, so it is too slow to call for every frame.
 pub fn focused_scene(player: &Player) -> Scene {
-    Scene { focus: Phases::of(player).focus(player), ..gather(player) }
+    Scene { focus: Phases::new(player).focus(player), ..gather(player) }
 }
 
 /// An image of the current instant. The phase bar is its axis, unless `still` selects a part of another scale.
 pub fn phased_picture(player: &Player, phases: &Phases, still: &Still) -> Picture {
-    let bar = (still.window == Window::default()).then(|| PhaseBar::of(player, phases));
+    let bar = (still.window == Window::default()).then(|| PhaseBar::new(player, phases));
     picture_of_scene(player, &Scene { focus: phases.focus(player), ..gather(player) }, bar.as_ref(), still)
 }

@@ -26,7 +26,7 @@ fn marks(scene: &Scene, id: MonId) -> impl Iterator<Item = &FindingMark> {
 fn distinct<'a>(marks: impl Iterator<Item = &'a FindingMark>) -> Vec<&'a FindingMark> {
     let mut distinct: Vec<&FindingMark> = Vec::new();
     for mark in marks {
-        if distinct.iter().all(|known| known.label != mark.label) {
+        if distinct.iter().all(|existing| existing.label != mark.label) {
             distinct.push(mark);
         }
     }
@@ -47,11 +47,11 @@ fn line(mark: &FindingMark, omitted: usize, lang: Lang) -> Line {
 }
 
 /// Makes room for every line that the monitor gets at any time.
-pub(super) fn reserve(extent: &mut Extent, id: MonId, detail: Detail, around: Around<'_>, scale: f32) {
-    let marks = distinct(marks(around.scene, id).filter(|_| detail <= Detail::Name));
+pub(super) fn reserve_space(extent: &mut Extent, id: MonId, detail: Detail, context: Around<'_>, scale: f32) {
+    let marks = distinct(marks(context.scene, id).filter(|_| detail <= Detail::Name));
     let mut label = Label::default();
     for mark in &marks {
-        label.add(false, line(mark, marks.len().saturating_sub(MAX_LINES), around.lang));
+        label.add(false, line(mark, marks.len().saturating_sub(MAX_LINES), context.lang));
         if label.lines.len() <= MAX_LINES {
             extent.highest = extent.highest.max(extent.usual + f32::from(label.height));
         }
@@ -73,8 +73,8 @@ pub(super) fn mark_monitor(disc: &mut Disc, scene: &Scene, layout: &Layout, lang
         return;
     };
     // The right side is for the badge of the monitor's state.
-    let at = (disc.at.0 - disc.r * 0.78, disc.at.1 - disc.r * 0.78);
-    disc.shapes.extend(sign(mark, at, (disc.r * 0.36).clamp(7.5, 14.0)));
+    let center = (disc.at.0 - disc.r * 0.78, disc.at.1 - disc.r * 0.78);
+    disc.shapes.extend(icon(mark, center, (disc.r * 0.36).clamp(7.5, 14.0)));
 }
 
 /// The scene cuts every link that a finding names. If the finding is only possible, this replaces the cut.
@@ -83,18 +83,18 @@ pub(super) fn mark_link(link: &mut Link, scene: &Scene, lang: Lang) {
     let Some(mark) = mark.filter(|mark| mark.is_possible) else { return };
     let middle = (link.from.0.midpoint(link.to.0), link.from.1.midpoint(link.to.1));
     link.shapes = vec![Shape::line(Pen::line("fault", 1.75).dotted(5.0), link.from, link.to)];
-    link.shapes.extend(sign(mark, middle, 11.0));
+    link.shapes.extend(icon(mark, middle, 11.0));
     let name = |id| scene.mon(id).map_or("?", |mon| mon.name.as_str());
     link.name = Strings::MarkPossibleLink.with("mon", name(link.a)).with("peer", name(link.b)).text(lang);
 }
 
-fn sign(mark: &FindingMark, at: Point, radius: f32) -> [Shape; 2] {
-    let ground = Pen::fill("bg").edged("fault", 1.5);
-    let (path, ground) = match mark.symbol {
-        _ if mark.is_possible => (QUESTION_MARK, ground.dashed(3.0, 3.0)),
-        MarkSymbol::Clock => (CLOCK_HANDS, ground),
-        MarkSymbol::Disk => (DISK, ground),
-        _ => (EXCLAMATION_MARK, ground),
+fn icon(mark: &FindingMark, center: Point, radius: f32) -> [Shape; 2] {
+    let background = Pen::fill("bg").edged("fault", 1.5);
+    let (path, background) = match mark.symbol {
+        _ if mark.is_possible => (QUESTION_MARK, background.dashed(3.0, 3.0)),
+        MarkSymbol::Clock => (CLOCK_HANDS, background),
+        MarkSymbol::Disk => (DISK, background),
+        _ => (EXCLAMATION_MARK, background),
     };
-    badge(path, at, radius, ground, Pen::line("fault", 1.4))
+    badge(path, center, radius, background, Pen::line("fault", 1.4))
 }

@@ -13,7 +13,7 @@ const MAX_BLOCKS: u64 = 4;
 /// A block has room for two digits.
 const MAX_NUMBERED_VERSION: u64 = 99;
 /// The default of `mon_lease`.
-const FULL_BAR: Span = Span::from_secs(5);
+const FULL_LEASE_DURATION: Span = Span::from_secs(5);
 
 #[derive(Clone, Copy)]
 pub(super) enum Gauge {
@@ -35,7 +35,7 @@ impl Gauge {
             |pen, width| Shape::new(Form::Boxes(2.0), pen, vec![[place.left_edge(BAR_WIDTH), place.y, width, 5.0]]);
         match self {
             Self::Lease(LeaseStatus::Valid(Some(until))) => {
-                let share = (until.since(now).0 as f32 / FULL_BAR.0 as f32).min(1.0);
+                let share = (until.since(now).0 as f32 / FULL_LEASE_DURATION.0 as f32).min(1.0);
                 vec![bar(Pen::line("peon", 1.0), BAR_WIDTH), bar(Pen::fill("peon"), (share * BAR_WIDTH).ceil())]
             }
             Self::Lease(LeaseStatus::Expired | LeaseStatus::TimedOut) => vec![bar(Pen::line("fault", 1.0), BAR_WIDTH)],
@@ -53,14 +53,14 @@ fn blocks(PaxosVersions { committed, accepted }: PaxosVersions, place: Place) ->
     let mut shapes = Vec::new();
     for index in 0..count {
         let (version, x) = (last - count + index + 1, left + index as f32 * BLOCK_PITCH);
-        let (pen, ink) = match version <= committed {
+        let (pen, text_color) = match version <= committed {
             true => (Pen::fill("ink-2"), "panel"),
             false => (Pen::line("electing", 1.25).dashed(3.0, 2.0), "electing-ink"),
         };
         shapes.push(Shape::new(Form::Boxes(2.0), pen, vec![[x, place.y, width, 14.0]]));
         if last <= MAX_NUMBERED_VERSION {
-            let look = Type::new(ink, 11.0).weight(600).anchor(Anchor::Middle);
-            shapes.push(Shape::text(Line::plain(version.to_string()), (x + width / 2.0, place.y + 11.0), look));
+            let font = Type::new(text_color, 11.0).weight(600).anchor(Anchor::Middle);
+            shapes.push(Shape::text(Line::plain(version.to_string()), (x + width / 2.0, place.y + 11.0), font));
         }
     }
     shapes

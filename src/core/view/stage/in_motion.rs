@@ -7,7 +7,7 @@ use super::emphasis::Emphasis;
 use super::label::Detail;
 use super::layout::{Layout, Rect};
 use super::scene::{FlightScene, Scene};
-use super::scene_of_player::HELD_MOST;
+use super::scene_of_player::MAX_HELD_PER_LINK;
 use crate::mon::{Kind, MonId, Time};
 use crate::view::draw::glyph::{self, shows_epoch};
 use crate::view::draw::text_width::text_width;
@@ -54,20 +54,20 @@ impl MessageLabel {
 
     fn bounds(self, (x, y): Point, layout: &Layout) -> Rect {
         let (dx, dy) = (self.half_width(layout), self.size / 2.0);
-        Rect { left: x - dx, top: y - dy, right: x + dx, bottom: y + dy }.moved(self.offset.0, self.offset.1)
+        Rect { left: x - dx, top: y - dy, right: x + dx, bottom: y + dy }.translated(self.offset.0, self.offset.1)
     }
 
     /// The label of a message at this point.
     pub(in crate::view) fn shape(self, (x, y): Point) -> Shape {
-        let hue = match self.kind {
+        let color = match self.kind {
             Some(Kind::Propose) => "electing-ink",
             Some(Kind::Ack) => "peon-ink",
             Some(_) => "leader-ink",
             None => "ink-2",
         };
-        let at = [x + self.offset.0, y + self.offset.1 + 4.0, self.size, 0.0];
+        let instance = [x + self.offset.0, y + self.offset.1 + 4.0, self.size, 0.0];
         let form = Form::Text(Line::plain(self.text()), 600, Anchor::Middle);
-        Shape::new(form, Pen::fill(hue).edged("bg", 3.0).round(), vec![at])
+        Shape::new(form, Pen::fill(color).edged("bg", 3.0).round(), vec![instance])
     }
 }
 
@@ -83,26 +83,26 @@ impl Queue {
     pub(in crate::view) fn label(self, (x, y): Point, scale: f32) -> Option<Shape> {
         let text = || Line::plain(format!("×{}{}", self.length, if self.has_more { "+" } else { "" }));
         let pen = Pen::fill("ink").edged("bg", 4.0).round();
-        let at = [x + 8.0 * scale, y + 4.0, 11.0, 0.0];
-        (self.length > 1).then(|| Shape::new(Form::Text(text(), 600, Anchor::Start), pen, vec![at]))
+        let instance = [x + 8.0 * scale, y + 4.0, 11.0, 0.0];
+        (self.length > 1).then(|| Shape::new(Form::Text(text(), 600, Anchor::Start), pen, vec![instance]))
     }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(in crate::view) struct Sweep {
-    pub at: Point,
+pub(in crate::view) struct TimerArc {
+    pub center: Point,
     /// The fraction of the timer that remains, from 0 to 1.
-    pub part: f32,
-    pub hue: &'static str,
+    pub remaining: f32,
+    pub color: &'static str,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Moving {
     /// The messages, in the order of the scene.
     pub marks: Vec<FlyingMessage>,
-    pub(in crate::view) sweeps: Vec<Sweep>,
+    pub(in crate::view) timer_arcs: Vec<TimerArc>,
     /// The radius of the timers' arcs.
-    pub(in crate::view) arc: f32,
+    pub(in crate::view) arc_radius: f32,
     /// The width and opacity of the trails, which get fainter as the number of messages grows.
     trails: Option<(f32, f32)>,
     /// The scale factor of the message glyphs.
@@ -121,8 +121,9 @@ const MAX_MONITORS_WITH_DIMMED: usize = 15;
 const MAX_MONITORS_WITH_ALL_LABELS: usize = 5;
 
 /// The messages that are drawn. Those queued at a wall are counted there instead.
-fn visible<'a>(scene: &'a Scene, layout: &'a Layout) -> impl Iterator<Item = (&'a FlightScene, Emphasis)> {
-    let flights = scene.flights.iter().filter(|it| it.due.is_some() || !layout.separates(it.from, it.to));
+fn visible_flights<'a>(scene: &'a Scene, layout: &'a Layout) -> impl Iterator<Item = (&'a FlightScene, Emphasis)> {
+    let flights =
+        scene.flights.iter().filter(|flight| flight.due.is_some() || !layout.separates(flight.from, flight.to));
     let flights = flights.map(|flight| (flight, Emphasis::of(flight, &scene.focus)));
     flights.filter(|(_, emphasis)| *emphasis != Emphasis::Dimmed || layout.spots.len() <= MAX_MONITORS_WITH_DIMMED)
 }
@@ -135,49 +136,50 @@ impl Moving {
     /// Positions messages and timers at `now`, which must be between the scene's time and the next event.
     ///
     /// With `reduced_motion`, messages stay at the midpoint of their path.
-    pub fn update(&mut self, scene: &Scene, layout: &Layout, now: Time, still: bool) {
+    pub fn update(&mut self, scene: &Scene, layout: &Layout, now: Time, reduced_motion: bool) {
         self.count_queues(scene, layout);
-        let many = visible(scene, layout).filter(|(flight, _)| flight.due.is_some()).count() + self.queues.len();
-        self.trails = match many {
+        let message_count =
+            visible_flights(scene, layout).filter(|(flight, _)| flight.due.is_some()).count() + self.queues.len();
+        self.trails = match message_count {
             ..=20 => Some((2.0, 0.45)),
             21..=150 => Some((1.25, 0.26)),
             _ => None,
         };
         self.scale = match layout.disc {
-            r if many > 600 || r < 10.0 => 0.5,
+            r if message_count > 600 || r < 10.0 => 0.5,
             r if r < 18.0 => 0.7,
             r if r < 26.0 => 0.85,
             _ => 1.0,
         };
-        self.arc = layout.arc();
-        let epochs = many <= 20 && layout.detail <= Detail::Short;
+        self.arc_radius = layout.arc();
+        let show_epochs = message_count <= 20 && layout.detail <= Detail::Short;
         self.marks.clear();
-        for (flight, emphasis) in visible(scene, layout) {
-            let part = way_made(flight, now, still);
+        for (flight, emphasis) in visible_flights(scene, layout) {
+            let progress = flight_progress(flight, now, reduced_motion);
             match self.queue_of(flight) {
                 None | Some((_, Queue { length: 1, .. })) => {
-                    self.marks.extend(mark(flight, emphasis, layout, part, epochs))
+                    self.marks.extend(place_message(flight, emphasis, layout, progress, show_epochs))
                 }
                 Some((id, queue)) if id == flight.id => {
-                    let part = if part < 0.5 { QUEUE_POSITION } else { 1.0 - QUEUE_POSITION };
-                    let mark = mark(flight, emphasis, layout, part, false);
-                    self.marks.extend(mark.map(|mark| FlyingMessage { queue, ..mark }));
+                    let progress = if progress < 0.5 { QUEUE_POSITION } else { 1.0 - QUEUE_POSITION };
+                    let message = place_message(flight, emphasis, layout, progress, false);
+                    self.marks.extend(message.map(|message| FlyingMessage { queue, ..message }));
                 }
                 Some(_) => {}
             }
         }
         self.omit_overlapping_labels(layout, scene.focus.candidate.and_then(|mon| vote_card(mon, layout)));
-        self.sweeps.clear();
+        self.timer_arcs.clear();
         for mon in &scene.monitors {
             let (Some(timer), Some(spot)) = (mon.timer, layout.spot(mon.id)) else {
                 continue;
             };
-            let Some(at) = timer.at else { continue };
-            let left = at.since(now).0 as f32 / timer.length.0.max(1) as f32;
-            self.sweeps.push(Sweep {
-                at: (spot.x, spot.y),
-                part: left.min(1.0),
-                hue: mon.state.map_or("edge", |state| Tone::of(state).name()),
+            let Some(deadline) = timer.at else { continue };
+            let remaining = deadline.since(now).0 as f32 / timer.length.0.max(1) as f32;
+            self.timer_arcs.push(TimerArc {
+                center: (spot.x, spot.y),
+                remaining: remaining.min(1.0),
+                color: mon.state.map_or("edge", |state| Tone::of(state).name()),
             });
         }
     }
@@ -185,25 +187,27 @@ impl Moving {
     fn omit_overlapping_labels(&mut self, layout: &Layout, votes: Option<Rect>) {
         let mut kept: Vec<(Kind, Rect)> = Vec::new();
         let mut strong: Vec<_> =
-            (0..self.marks.len()).filter(|it| self.marks[*it].emphasis == Emphasis::Strong).collect();
+            (0..self.marks.len()).filter(|index| self.marks[*index].emphasis == Emphasis::Strong).collect();
         // Acks are rarer than proposals, so their labels take precedence.
         strong.sort_by_key(|index| self.marks[*index].kind == Kind::Propose);
         for index in strong {
-            let mark = self.marks[index];
-            let Some(label) = mark.label else { continue };
-            let bounds = label.bounds((mark.x, mark.y), layout);
+            let message = self.marks[index];
+            let Some(label) = message.label else { continue };
+            let bounds = label.bounds((message.x, message.y), layout);
             let is_crowded = layout.spots.len() > MAX_MONITORS_WITH_ALL_LABELS;
             let covers = |other: &FlyingMessage| {
-                other.emphasis == Emphasis::Strong && other.id != mark.id && bounds.meets_disc((other.x, other.y), 6.0)
+                other.emphasis == Emphasis::Strong
+                    && other.id != message.id
+                    && bounds.meets_disc((other.x, other.y), 6.0)
             };
-            if kept.iter().any(|(kind, other)| other.meets(bounds) || is_crowded && *kind == mark.kind)
+            if kept.iter().any(|(kind, other)| other.meets(bounds) || is_crowded && *kind == message.kind)
                 || layout.spots.iter().any(|spot| bounds.meets_disc((spot.x, spot.y), layout.disc))
                 || votes.is_some_and(|votes| votes.meets(bounds))
                 || !is_crowded && self.marks.iter().any(covers)
             {
                 self.marks[index].label = None;
             } else {
-                kept.push((mark.kind, bounds));
+                kept.push((message.kind, bounds));
             }
         }
     }
@@ -212,9 +216,9 @@ impl Moving {
     fn count_queues(&mut self, scene: &Scene, layout: &Layout) {
         self.queues.clear();
         let held = scene.flights.chunk_by(|a, b| (a.from, a.to, a.due) == (b.from, b.to, b.due));
-        for flights in held.filter(|it| it[0].due.is_none() && !layout.separates(it[0].from, it[0].to)) {
+        for flights in held.filter(|queue| queue[0].due.is_none() && !layout.separates(queue[0].from, queue[0].to)) {
             let (link, id) = (link_of(&flights[0]), flights[0].id);
-            let has_more = flights.len() >= HELD_MOST && scene.more.iter().any(|more| *more > 0);
+            let has_more = flights.len() >= MAX_HELD_PER_LINK && scene.more.iter().any(|omitted| *omitted > 0);
             let length = flights.len() as u16;
             match self.queues.binary_search_by_key(&link, |queue| queue.0) {
                 Ok(index) => {
@@ -236,80 +240,82 @@ impl Moving {
     pub fn find(&self, scene: &Scene, id: u32) -> Option<&FlyingMessage> {
         let flight = scene.flights.iter().find(|flight| flight.id == id);
         let id = flight.and_then(|flight| self.queue_of(flight)).map_or(id, |(id, _)| id);
-        self.marks.iter().find(|mark| mark.id == id)
+        self.marks.iter().find(|message| message.id == id)
     }
 
     /// Returns the message nearest to a point, if it is within `tolerance` pixels.
-    pub fn hit(&self, x: f32, y: f32, reach: f32) -> Option<&FlyingMessage> {
-        let far = |m: &FlyingMessage| f32::hypot(m.x - x, m.y - y);
-        let near = self.marks.iter().min_by(|a, b| far(a).total_cmp(&far(b)))?;
-        (far(near) <= reach).then_some(near)
+    pub fn hit(&self, x: f32, y: f32, tolerance: f32) -> Option<&FlyingMessage> {
+        let distance = |m: &FlyingMessage| f32::hypot(m.x - x, m.y - y);
+        let nearest = self.marks.iter().min_by(|a, b| distance(a).total_cmp(&distance(b)))?;
+        (distance(nearest) <= tolerance).then_some(nearest)
     }
 
     /// Whether two frames differ only in their timer arcs, and by less than a device pixel. This holds for most frames
     /// of an idle cluster.
-    pub fn looks_like(&self, other: &Self, ratio: f32) -> bool {
-        let round = std::f32::consts::TAU * self.arc * ratio;
-        let near = |(a, b): (&Sweep, &Sweep)| (a.at, a.hue) == (b.at, b.hue) && (a.part - b.part).abs() * round < 1.0;
-        self.sweeps.len() == other.sweeps.len()
-            && self.sweeps.iter().zip(&other.sweeps).all(near)
+    pub fn looks_like(&self, other: &Self, pixel_ratio: f32) -> bool {
+        let circumference = std::f32::consts::TAU * self.arc_radius * pixel_ratio;
+        let is_close = |(a, b): (&TimerArc, &TimerArc)| {
+            (a.center, a.color) == (b.center, b.color) && (a.remaining - b.remaining).abs() * circumference < 1.0
+        };
+        self.timer_arcs.len() == other.timer_arcs.len()
+            && self.timer_arcs.iter().zip(&other.timer_arcs).all(is_close)
             && self.marks == other.marks
-            && (self.arc, self.scale) == (other.arc, other.scale)
+            && (self.arc_radius, self.scale) == (other.arc_radius, other.scale)
     }
 
     /// Timers, trails, and over them the messages, with the emphasized ones on top.
     pub fn shapes(&self) -> Vec<Shape> {
-        let arc = |sweep: &Sweep, part| [sweep.at.0, sweep.at.1, self.arc, part];
-        let tracks = self.sweeps.iter().map(|sweep| arc(sweep, 1.0)).collect();
+        let arc = |timer: &TimerArc, fraction| [timer.center.0, timer.center.1, self.arc_radius, fraction];
+        let tracks = self.timer_arcs.iter().map(|timer| arc(timer, 1.0)).collect();
         let mut out = vec![Shape::new(Form::Circles, Pen::line("line", 1.0), tracks)];
-        for sweep in self.sweeps.iter().filter(|sweep| sweep.part > 0.0) {
-            let at = vec![arc(sweep, sweep.part)];
-            out.push(Shape::new(Form::Circles, Pen::line(sweep.hue, 2.0), at));
+        for timer in self.timer_arcs.iter().filter(|timer| timer.remaining > 0.0) {
+            let instances = vec![arc(timer, timer.remaining)];
+            out.push(Shape::new(Form::Circles, Pen::line(timer.color, 2.0), instances));
         }
         for emphasis in [Emphasis::Dimmed, Emphasis::Normal, Emphasis::Strong] {
             self.add_messages(emphasis, &mut out);
         }
-        out.extend(self.marks.iter().filter_map(|mark| Some(mark.label?.shape((mark.x, mark.y)))));
-        out.extend(self.marks.iter().filter_map(|mark| mark.queue.label((mark.x, mark.y), self.scale)));
+        out.extend(self.marks.iter().filter_map(|message| Some(message.label?.shape((message.x, message.y)))));
+        out.extend(self.marks.iter().filter_map(|message| message.queue.label((message.x, message.y), self.scale)));
         out.retain(|shape| !shape.at.is_empty());
         out
     }
 
     fn add_messages(&self, emphasis: Emphasis, out: &mut Vec<Shape>) {
-        let marks: Vec<_> = self.marks.iter().filter(|mark| mark.emphasis == emphasis).collect();
+        let messages: Vec<_> = self.marks.iter().filter(|message| message.emphasis == emphasis).collect();
         let scale = self.scale * emphasis.scale();
         let trails = match emphasis {
             Emphasis::Dimmed => None,
             Emphasis::Normal => self.trails,
-            Emphasis::Strong => Some((if marks.len() > 10 { 1.25 } else { 2.5 }, 1.0)),
+            Emphasis::Strong => Some((if messages.len() > 10 { 1.25 } else { 2.5 }, 1.0)),
         };
         let mut glyphs = Vec::new();
-        for kind in Kind::ALL.into_iter().filter(|_| !marks.is_empty()) {
+        for kind in Kind::ALL.into_iter().filter(|_| !messages.is_empty()) {
             let glyph = glyph::of(kind);
             for held in [false, true] {
-                let these = marks.iter().filter(|mark| (mark.kind, mark.held) == (kind, held));
-                let at: Vec<_> = these.clone().map(|m| [m.x, m.y, 0.0, scale]).collect();
-                if at.is_empty() {
+                let batch = messages.iter().filter(|message| (message.kind, message.held) == (kind, held));
+                let instances: Vec<_> = batch.clone().map(|m| [m.x, m.y, 0.0, scale]).collect();
+                if instances.is_empty() {
                     continue;
                 }
                 if let Some((width, opacity)) = trails.filter(|_| !held) {
-                    let at = these.clone().map(|m| [m.tail.0, m.tail.1, m.x, m.y]).collect();
-                    out.push(Shape::new(Form::Lines, Pen::line(glyph.hue, width).opacity(opacity), at));
+                    let instances = batch.clone().map(|m| [m.tail.0, m.tail.1, m.x, m.y]).collect();
+                    out.push(Shape::new(Form::Lines, Pen::line(glyph.hue, width).opacity(opacity), instances));
                 }
                 if emphasis == Emphasis::Strong {
                     // The rest of the path shows who will receive the message.
-                    let at = these.clone().map(|m| [m.x, m.y, m.target.0, m.target.1]).collect();
-                    out.push(Shape::new(Form::Lines, Pen::line(glyph.hue, 1.5).opacity(0.35), at));
-                    let heads = these.map(|m| arrowhead(glyph.hue, m.tail, m.target));
+                    let instances = batch.clone().map(|m| [m.x, m.y, m.target.0, m.target.1]).collect();
+                    out.push(Shape::new(Form::Lines, Pen::line(glyph.hue, 1.5).opacity(0.35), instances));
+                    let heads = batch.map(|m| arrowhead(glyph.hue, m.tail, m.target));
                     out.extend(heads.map(|head| Shape { pen: head.pen.opacity(0.35), ..head }));
                 }
                 let pen = if held { glyph.pen().opacity(0.55) } else { emphasis.pen(kind) };
-                glyphs.push(Shape::new(Form::Path(glyph.path.into()), pen, at));
+                glyphs.push(Shape::new(Form::Path(glyph.path.into()), pen, instances));
             }
         }
         if trails.is_some() {
             // Trails and links must not show through the shapes.
-            let halos = marks.iter().map(|m| [m.x, m.y, 10.5 * scale, 1.0]).collect();
+            let halos = messages.iter().map(|m| [m.x, m.y, 10.5 * scale, 1.0]).collect();
             out.push(Shape::new(Form::Circles, Pen::fill("bg"), halos));
         }
         out.append(&mut glyphs);
@@ -317,29 +323,36 @@ impl Moving {
 }
 
 /// Returns the fraction of its path that a message has traveled.
-fn way_made(flight: &FlightScene, now: Time, still: bool) -> f32 {
+fn flight_progress(flight: &FlightScene, now: Time, reduced_motion: bool) -> f32 {
     let held = f32::from(flight.held_at) / 1000.0;
     let Some(due) = flight.due else { return held };
-    if still {
+    if reduced_motion {
         return 0.5;
     }
     // A message that is released by a heal continues from where it was held.
-    let done = now.since(flight.sent).0 as f32 / due.since(flight.sent).0.max(1) as f32;
-    held + (1.0 - held) * done.min(1.0)
+    let elapsed_fraction = now.since(flight.sent).0 as f32 / due.since(flight.sent).0.max(1) as f32;
+    held + (1.0 - held) * elapsed_fraction.min(1.0)
 }
 
-fn mark(flight: &FlightScene, emphasis: Emphasis, layout: &Layout, part: f32, epochs: bool) -> Option<FlyingMessage> {
+fn place_message(
+    flight: &FlightScene,
+    emphasis: Emphasis,
+    layout: &Layout,
+    progress: f32,
+    show_epochs: bool,
+) -> Option<FlyingMessage> {
     let lane = layout.lane();
-    let ahead = if layout.disc < 18.0 { 9.0 } else { 14.0 };
-    let (a, b) = layout.way(flight.from, flight.to, lane, ahead)?;
+    let padding = if layout.disc < 18.0 { 9.0 } else { 14.0 };
+    let (a, b) = layout.way(flight.from, flight.to, lane, padding)?;
     let (tail, target) = layout.way(flight.from, flight.to, lane, 4.0)?;
     let (dx, dy) = (b.0 - a.0, b.1 - a.1);
-    let far = f32::hypot(dx, dy).max(1.0);
-    let (x, y) = (a.0 + dx * part, a.1 + dy * part);
+    let distance = f32::hypot(dx, dy).max(1.0);
+    let (x, y) = (a.0 + dx * progress, a.1 + dy * progress);
     let is_strong = emphasis == Emphasis::Strong;
-    let has_epoch = emphasis == Emphasis::Normal && epochs && shows_epoch(flight.kind) && (0.03..0.93).contains(&part);
+    let has_epoch =
+        emphasis == Emphasis::Normal && show_epochs && shows_epoch(flight.kind) && (0.03..0.93).contains(&progress);
     let label = flight.epoch.filter(|_| is_strong || has_epoch).map(|epoch| {
-        let (ux, uy) = (dx / far, dy / far);
+        let (ux, uy) = (dx / distance, dy / distance);
         // To the right of the path, unless that is outside the ring and near the monitors' labels.
         let (center, _) = layout.ring_of(flight.from);
         let is_outward = -uy * (x - center.0) + ux * (y - center.1) > lane + 1.0;
@@ -354,8 +367,8 @@ fn mark(flight: &FlightScene, emphasis: Emphasis, layout: &Layout, part: f32, ep
         let half_width = label.half_width(layout);
         let across = 12.0 + nx.abs() * half_width + ny.abs() * size / 2.0;
         // Near either end, the label stays behind or ahead of the message, clear of the monitor.
-        let margin = (ux.abs() * half_width).min(far / 2.0);
-        let along = (far * part).max(margin).min(far - margin) - far * part;
+        let margin = (ux.abs() * half_width).min(distance / 2.0);
+        let along = (distance * progress).max(margin).min(distance - margin) - distance * progress;
         MessageLabel { offset: ((nx * across + ux * along).round(), (ny * across + uy * along).round()), ..label }
     });
     Some(FlyingMessage {

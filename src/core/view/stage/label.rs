@@ -3,7 +3,7 @@
 use super::findings;
 use super::gauge::Gauge;
 use super::overlay::MonitorOverlay;
-use super::overlay_drawing::{is_roomy, label_lines};
+use super::overlay_drawing::{has_room_for_overlays, label_lines};
 use super::scene::{MonScene, Scene};
 use crate::mon::{MonId, Rank, Span};
 use crate::scenario::StateName;
@@ -100,12 +100,12 @@ pub struct Label {
 }
 
 impl Label {
-    pub(super) fn add(&mut self, name: bool, line: Line) {
+    pub(super) fn add(&mut self, is_heading: bool, line: Line) {
         if line.is_empty() {
             return;
         }
-        self.height += if name { 18 } else { 16 };
-        self.lines.push(LabelLine { baseline: self.height - 4, name, line });
+        self.height += if is_heading { 18 } else { 16 };
+        self.lines.push(LabelLine { baseline: self.height - 4, name: is_heading, line });
     }
 
     /// Adds the epoch badge: beside the name if there is room, or else as the next line.
@@ -136,9 +136,9 @@ impl Label {
             let indent = if badge.baseline == name.baseline { name.width(detail, scale) + BADGE_GAP } else { 0.0 };
             indent + badge_width(&badge.line, detail, scale)
         });
-        let words = self.text_lines().map(|line| line.width(detail, scale)).chain(badge);
+        let text_widths = self.text_lines().map(|line| line.width(detail, scale)).chain(badge);
         let ballot = self.ballot.iter().map(|b| f32::from(b.width()));
-        words.chain(ballot).fold(0.0, f32::max)
+        text_widths.chain(ballot).fold(0.0, f32::max)
     }
 }
 
@@ -166,27 +166,27 @@ impl Around<'_> {
     }
 }
 
-pub fn label(mon: &MonScene, detail: Detail, around: Around<'_>) -> Label {
-    with_overlays(base_label(mon, detail, around), mon, detail, around)
+pub fn label(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
+    with_overlays(base_label(mon, detail, context), mon, detail, context)
 }
 
 /// The name, the state, the epoch, the votes and the overlays. Timers and hints would give away an answer.
-pub(super) fn label_for_question(mon: &MonScene, detail: Detail, around: Around<'_>) -> Label {
+pub(super) fn label_for_question(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
     if mon.state == Some(StateName::Electing) {
-        return label(&MonScene { timer: None, ..mon.clone() }, detail, around);
+        return label(&MonScene { timer: None, ..mon.clone() }, detail, context);
     }
     let mut label = Label::default();
-    let full = base_label(mon, detail, around);
-    full.text_lines().take(2).for_each(|line| label.add(line.name, line.line.clone()));
-    if let Some(badge) = full.badge() {
+    let base = base_label(mon, detail, context);
+    base.text_lines().take(2).for_each(|line| label.add(line.name, line.line.clone()));
+    if let Some(badge) = base.badge() {
         label.add_badge(badge.line.clone(), detail);
     }
-    with_overlays(label, mon, detail, around)
+    with_overlays(label, mon, detail, context)
 }
 
-fn with_overlays(mut label: Label, mon: &MonScene, detail: Detail, around: Around<'_>) -> Label {
+fn with_overlays(mut label: Label, mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
     if detail <= Detail::Name {
-        for (line, gauge) in label_lines(mon, detail, around) {
+        for (line, gauge) in label_lines(mon, detail, context) {
             label.add(false, line);
             label.height += gauge.map_or(0, Gauge::height);
         }
@@ -194,63 +194,63 @@ fn with_overlays(mut label: Label, mon: &MonScene, detail: Detail, around: Aroun
     label
 }
 
-fn base_label(mon: &MonScene, detail: Detail, around: Around<'_>) -> Label {
+fn base_label(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
     let mut label = Label::default();
     match detail {
         Detail::Bare => return label,
         Detail::Name | Detail::Radial => {
-            label.add(true, name_and_exceptions(mon, around));
+            label.add(true, name_and_exceptions(mon, context));
             return label;
         }
         Detail::Full | Detail::Short | Detail::Tiny => {}
     }
-    let lang = around.lang;
+    let lang = context.lang;
     label.add(true, Phrase::Mon.with("mon", &mon.name).line(lang));
-    let crowded = detail == Detail::Tiny && around.all() > 5;
-    if crowded && votes(mon).is_some() {
-        label.add(false, waits_for(mon, detail, around));
+    let is_crowded = detail == Detail::Tiny && context.all() > 5;
+    if is_crowded && votes(mon).is_some() {
+        label.add(false, status_line(mon, detail, context));
         return label;
     }
-    let is_stacked = detail == Detail::Tiny && !crowded;
+    let is_stacked = detail == Detail::Tiny && !is_crowded;
     if is_stacked {
         // There is no room for state and epoch side by side.
-        let acked = Some(waits_for(mon, detail, around)).filter(|line| !line.is_empty() && is_voter(mon));
+        let acked = Some(status_line(mon, detail, context)).filter(|line| !line.is_empty() && is_voter(mon));
         // An overlay takes the place of the word "candidate", which the vote boxes imply.
-        if votes(mon).is_none() || is_roomy(around) || mon.overlay == MonitorOverlay::default() {
-            label.add(false, acked.unwrap_or_else(|| state_alone(mon, detail, lang)));
+        if votes(mon).is_none() || has_room_for_overlays(context) || mon.overlay == MonitorOverlay::default() {
+            label.add(false, acked.unwrap_or_else(|| state_only_line(mon, detail, lang)));
         }
         if shows_epoch(mon) {
             label.add_badge(epoch_badge(mon, lang), detail);
         }
     } else {
         // A crowded ring has room for only one of state and epoch.
-        let has_badge = shows_epoch(mon) && !(crowded && mon.state == Some(StateName::Probing));
-        if !(crowded && has_badge) {
-            label.add(false, state_alone(mon, detail, lang));
+        let has_badge = shows_epoch(mon) && !(is_crowded && mon.state == Some(StateName::Probing));
+        if !(is_crowded && has_badge) {
+            label.add(false, state_only_line(mon, detail, lang));
         }
         if has_badge {
             label.add_badge(epoch_badge(mon, lang), detail);
         }
     }
-    let shown_votes = if around.all() > 5 { leading_votes(mon, around) } else { votes(mon) };
-    if let Some(votes) = shown_votes.filter(|_| !crowded) {
-        let (cell, space) = match (detail, around.all()) {
+    let shown_votes = if context.all() > 5 { leading_votes(mon, context) } else { votes(mon) };
+    if let Some(votes) = shown_votes.filter(|_| !is_crowded) {
+        let (cell_size, height) = match (detail, context.all()) {
             (Detail::Full, _) => (16, 26),
             (Detail::Short, ..=5) => (14, 22),
             (Detail::Short, _) => (10, 17),
             _ => (6, 17),
         };
         label.ballot = Some(Ballot {
-            top: label.height + if cell == 6 { 3 } else { 4 },
-            cell,
+            top: label.height + if cell_size == 6 { 3 } else { 4 },
+            cell: cell_size,
             votes: votes.to_vec(),
-            all: around.all() as u8,
-            need: around.need() as u8,
+            all: context.all() as u8,
+            need: context.need() as u8,
         });
-        label.height += space;
+        label.height += height;
     }
-    if detail == Detail::Full || (around.all() <= 5 && detail == Detail::Short) {
-        label.add(false, waits_for(mon, detail, around));
+    if detail == Detail::Full || (context.all() <= 5 && detail == Detail::Short) {
+        label.add(false, status_line(mon, detail, context));
     }
     label
 }
@@ -261,11 +261,11 @@ fn votes(mon: &MonScene) -> Option<&[Rank]> {
 
 /// The votes of a candidate, unless it can reach a rival that has more votes, or as many and a lower rank.
 /// A paused candidate is behind all others.
-pub(super) fn leading_votes<'a>(mon: &'a MonScene, around: Around<'_>) -> Option<&'a [Rank]> {
+pub(super) fn leading_votes<'a>(mon: &'a MonScene, context: Around<'_>) -> Option<&'a [Rank]> {
     let standing = |mon: &MonScene| Some((!mon.paused, votes(mon)?.len(), std::cmp::Reverse(mon.rank)));
     let is_ahead =
-        |rival: &MonScene| standing(rival) > standing(mon) && !around.scene.cuts.contains(&(mon.id, rival.id));
-    votes(mon).filter(|_| !around.scene.monitors.iter().any(is_ahead))
+        |rival: &MonScene| standing(rival) > standing(mon) && !context.scene.cuts.contains(&(mon.id, rival.id));
+    votes(mon).filter(|_| !context.scene.monitors.iter().any(is_ahead))
 }
 
 fn is_voter(mon: &MonScene) -> bool {
@@ -277,7 +277,7 @@ fn shows_epoch(mon: &MonScene) -> bool {
     !matches!(mon.state, None | Some(StateName::Down | StateName::Synchronizing)) && mon.epoch > Some(0)
 }
 
-fn state_alone(mon: &MonScene, detail: Detail, lang: Lang) -> Line {
+fn state_only_line(mon: &MonScene, detail: Detail, lang: Lang) -> Line {
     let is_long = detail == Detail::Tiny && mon.state == Some(StateName::Synchronizing);
     let phrase = if is_long { Phrase::TinySync } else { Phrase::LabelStateAlone };
     phrase.with("state", state_word(mon, lang)).toned_line(tone(mon), lang)
@@ -310,7 +310,7 @@ fn epoch_badge(mon: &MonScene, lang: Lang) -> Line {
 
 pub(in crate::view) fn state_line(mon: &MonScene, lang: Lang) -> Line {
     if !shows_epoch(mon) {
-        return state_alone(mon, Detail::Full, lang);
+        return state_only_line(mon, Detail::Full, lang);
     }
     Phrase::LabelState
         .with("state", state_word(mon, lang))
@@ -319,65 +319,65 @@ pub(in crate::view) fn state_line(mon: &MonScene, lang: Lang) -> Line {
 }
 
 /// Returns the last line of a label, such as the monitor's votes, quorum or pending timeout.
-fn waits_for(mon: &MonScene, detail: Detail, around: Around<'_>) -> Line {
-    let (lang, full) = (around.lang, detail == Detail::Full);
-    let left = mon.timer.and_then(|t| Some(lang.span_left(t.at?.since(around.scene.now))));
-    let left = left.as_deref();
-    let timed = |with: Phrase, without: Phrase| {
-        if full && left.is_some() { with } else { without }
+fn status_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line {
+    let (lang, is_full) = (context.lang, detail == Detail::Full);
+    let time_left = mon.timer.and_then(|t| Some(lang.span_left(t.at?.since(context.scene.now))));
+    let time_left = time_left.as_deref();
+    let choose_phrase = |with_timer: Phrase, without_timer: Phrase| {
+        if is_full && time_left.is_some() { with_timer } else { without_timer }
     };
     // Decided for the whole monmap, so that the widest label is known in advance.
-    let lists_names = around.scene.monitors.iter().map(|m| m.name.len() + 1).sum::<usize>() <= MAX_QUORUM_CHARS;
-    let quorum = if mon.state == Some(StateName::Leader) { around.scene.names_of(mon.quorum) } else { String::new() };
-    let acked = mon.leader_acked.map(|rank| around.name_of(rank));
+    let lists_names = context.scene.monitors.iter().map(|m| m.name.len() + 1).sum::<usize>() <= MAX_QUORUM_CHARS;
+    let quorum = if mon.state == Some(StateName::Leader) { context.scene.names_of(mon.quorum) } else { String::new() };
+    let acked = mon.leader_acked.map(|rank| context.name_of(rank));
     let Some(state) = mon.state else {
         return Line::default();
     };
     let phrase = match state {
         _ if mon.paused => Phrase::LabelPaused,
-        StateName::Down => return down_line(mon, full, lang),
+        StateName::Down => return down_line(mon, is_full, lang),
         StateName::Synchronizing if detail == Detail::Full => Phrase::LabelCopies,
-        StateName::Leader if mon.active && around.scene.leader != Some(mon.id) => Phrase::LabelStale,
+        StateName::Leader if mon.active && context.scene.leader != Some(mon.id) => Phrase::LabelStale,
         StateName::Leader if detail != Detail::Tiny && lists_names => Phrase::LabelQuorum,
         StateName::Leader if detail != Detail::Tiny => Phrase::LabelQuorumOf,
-        StateName::Peon if left.is_some() && full => Phrase::LabelLease,
-        StateName::Peon if left.is_some() && detail == Detail::Short => Phrase::ShortLease,
-        StateName::Probing if detail != Detail::Tiny => timed(Phrase::LabelFound, Phrase::LabelFoundAlone),
+        StateName::Peon if time_left.is_some() && is_full => Phrase::LabelLease,
+        StateName::Peon if time_left.is_some() && detail == Detail::Short => Phrase::ShortLease,
+        StateName::Probing if detail != Detail::Tiny => choose_phrase(Phrase::LabelFound, Phrase::LabelFoundAlone),
         StateName::Electing if !mon.participating => Phrase::LabelNoPart,
-        StateName::Electing if mon.electing_me && detail == Detail::Tiny && around.all() > 5 => Phrase::TinyVotes,
+        StateName::Electing if mon.electing_me && detail == Detail::Tiny && context.all() > 5 => Phrase::TinyVotes,
         StateName::Electing if mon.electing_me && detail == Detail::Tiny => return Line::default(),
-        StateName::Electing if mon.electing_me => timed(Phrase::LabelVotes, Phrase::LabelVotesAlone),
+        StateName::Electing if mon.electing_me => choose_phrase(Phrase::LabelVotes, Phrase::LabelVotesAlone),
         StateName::Electing if acked.is_some() && detail == Detail::Tiny => Phrase::TinyAcked,
-        StateName::Electing if acked.is_some() => timed(Phrase::LabelAcked, Phrase::LabelAckedAlone),
-        StateName::Electing if left.is_some() => Phrase::LabelWaits,
+        StateName::Electing if acked.is_some() => choose_phrase(Phrase::LabelAcked, Phrase::LabelAckedAlone),
+        StateName::Electing if time_left.is_some() => Phrase::LabelWaits,
         _ => return Line::default(),
     };
     phrase
-        .with("left", left.unwrap_or_default())
+        .with("left", time_left.unwrap_or_default())
         .with("votes", mon.acked_me.len() as u64)
         .with("found", mon.outside_quorum as u64)
-        .with("need", around.need() as u64)
-        .with("all", around.all() as u64)
+        .with("need", context.need() as u64)
+        .with("all", context.all() as u64)
         .with("n", mon.quorum.len() as u64)
         .with("quorum", &quorum)
         .with("mon", acked.unwrap_or_default())
         .toned_line(tone(mon), lang)
 }
 
-fn down_line(mon: &MonScene, full: bool, lang: Lang) -> Line {
-    let Some(down) = mon.down.filter(|_| full) else {
+fn down_line(mon: &MonScene, is_full: bool, lang: Lang) -> Line {
+    let Some(down) = mon.down.filter(|_| is_full) else {
         return Line::default();
     };
     let phrase = match down {
-        d if d.killed => Phrase::LabelKilled,
-        d if d.since.0 == 0 => Phrase::LabelNotBooted,
+        down if down.killed => Phrase::LabelKilled,
+        down if down.since.0 == 0 => Phrase::LabelNotBooted,
         _ => Phrase::LabelStopped,
     };
     phrase.with("at", thousandths(down.since.0)).line(lang)
 }
 
-fn name_and_exceptions(mon: &MonScene, around: Around<'_>) -> Line {
-    let lang = around.lang;
+fn name_and_exceptions(mon: &MonScene, context: Around<'_>) -> Line {
+    let lang = context.lang;
     let mut line = Phrase::Mon.with("mon", &mon.name).line(lang);
     let phrase = match mon.state {
         Some(StateName::Synchronizing) => Phrase::NameSync,
@@ -386,31 +386,31 @@ fn name_and_exceptions(mon: &MonScene, around: Around<'_>) -> Line {
         Some(StateName::Down | StateName::Probing) => Phrase::NameState,
         Some(StateName::Electing) if !mon.participating => Phrase::NameState,
         Some(StateName::Electing) if mon.electing_me && mon.acked_me.len() > 1 => Phrase::NameVotes,
-        _ if mon.epoch.is_some_and(|epoch| epoch != around.usual_epoch) => Phrase::NameEpoch,
+        _ if mon.epoch.is_some_and(|epoch| epoch != context.usual_epoch) => Phrase::NameEpoch,
         _ => return line,
     };
-    let more = phrase
+    let suffix = phrase
         .with("votes", mon.acked_me.len() as u64)
-        .with("all", around.all() as u64)
+        .with("all", context.all() as u64)
         .with("epoch", u64::from(mon.epoch.unwrap_or_default()))
         .with("state", state_word(mon, lang))
         .text(lang);
-    line.push(Role::Dim, &more);
+    line.push(Role::Dim, &suffix);
     line
 }
 
 /// Returns the maximum width of a monitor's label, with its typical and maximum heights.
-pub fn extent(id: MonId, detail: Detail, around: Around<'_>, scale: f32) -> Extent {
+pub fn extent(id: MonId, detail: Detail, context: Around<'_>, scale: f32) -> Extent {
     let mut extent = Extent::default();
-    for (sample, state) in samples(id, around) {
-        let label = label(&sample, detail, around);
+    for (sample, state) in samples(id, context) {
+        let label = label(&sample, detail, context);
         extent.width = extent.width.max(label.width(detail, scale));
         extent.highest = extent.highest.max(f32::from(label.height));
         if state == StateName::Peon {
             extent.usual = f32::from(label.height);
         }
     }
-    findings::reserve(&mut extent, id, detail, around, scale);
+    findings::reserve_space(&mut extent, id, detail, context, scale);
     extent
 }
 
@@ -422,12 +422,12 @@ pub struct Extent {
 }
 
 /// Returns a copy of a monitor in each state, with the values that make its label largest.
-fn samples(id: MonId, around: Around<'_>) -> Vec<(MonScene, StateName)> {
-    let Some(mon) = around.scene.monitors.iter().find(|m| m.id == id) else {
+fn samples(id: MonId, context: Around<'_>) -> Vec<(MonScene, StateName)> {
+    let Some(mon) = context.scene.monitors.iter().find(|m| m.id == id) else {
         return Vec::new();
     };
-    let ranks: Vec<Rank> = around.scene.monitors.iter().filter_map(|m| m.rank).collect();
-    let longest = around.scene.monitors.iter().max_by_key(|m| m.name.len());
+    let ranks: Vec<Rank> = context.scene.monitors.iter().filter_map(|m| m.rank).collect();
+    let longest = context.scene.monitors.iter().max_by_key(|m| m.name.len());
     let states = [
         StateName::Down,
         StateName::Probing,
@@ -436,7 +436,7 @@ fn samples(id: MonId, around: Around<'_>) -> Vec<(MonScene, StateName)> {
         StateName::Leader,
         StateName::Peon,
     ];
-    let mut out = Vec::new();
+    let mut samples = Vec::new();
     for state in states {
         let mut sample = mon.clone();
         sample.state = Some(state);
@@ -449,18 +449,18 @@ fn samples(id: MonId, around: Around<'_>) -> Vec<(MonScene, StateName)> {
         sample.quorum = ranks.iter().copied().collect();
         sample.outside_quorum = 1;
         sample.leader_acked = longest.and_then(|m| m.rank);
-        sample.down = Some(super::scene::DownScene { since: around.scene.now + Span::from_secs(99), killed: true });
+        sample.down = Some(super::scene::DownScene { since: context.scene.now + Span::from_secs(99), killed: true });
         sample.timer = Some(super::scene::TimerScene {
             timer: crate::mon::Timer::Election,
-            at: Some(around.scene.now + Span::from_ms(8_800)),
+            at: Some(context.scene.now + Span::from_ms(8_800)),
             length: Span::from_secs(9),
         });
         if state == StateName::Electing {
             let mut candidate = sample.clone();
             candidate.electing_me = true;
-            out.push((candidate, state));
+            samples.push((candidate, state));
         }
-        out.push((sample, state));
+        samples.push((sample, state));
     }
-    out
+    samples
 }

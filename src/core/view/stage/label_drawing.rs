@@ -4,7 +4,7 @@ use super::label::{BADGE_GAP, Ballot, Detail, Label, LabelLine, badge_width};
 use super::layout::{Layout, Place};
 use super::scene::Scene;
 use crate::mon::Rank;
-use crate::view::draw::{Anchor, Form, Pen, Shape, Type, hand};
+use crate::view::draw::{Anchor, Form, Pen, Shape, Type, unit_vector};
 use crate::view::wording::{Line, Role, Tone};
 
 /// If there is an epoch badge, its background is the first shape.
@@ -29,7 +29,7 @@ pub(super) fn label_shapes(label: &Label, place: Place, layout: &Layout, scene: 
 }
 
 fn badge_shapes(badge: &LabelLine, left: f32, width: f32, top: f32, is_inline: bool) -> [Shape; 2] {
-    let hue = match badge.line.0.first().map(|run| run.role) {
+    let color = match badge.line.0.first().map(|run| run.role) {
         Some(Role::Tone(Tone::Electing)) => "electing",
         Some(Role::Tone(Tone::Leader)) => "leader",
         _ => "edge",
@@ -37,7 +37,7 @@ fn badge_shapes(badge: &LabelLine, left: f32, width: f32, top: f32, is_inline: b
     let (baseline, height) = (top + f32::from(badge.baseline), if is_inline { 19.0 } else { 15.0 });
     let frame = [left, baseline - 4.0 - height / 2.0, width, height];
     [
-        Shape::new(Form::Boxes(height / 2.0), Pen::fill(hue).opacity(0.18), vec![frame]),
+        Shape::new(Form::Boxes(height / 2.0), Pen::fill(color).opacity(0.18), vec![frame]),
         Shape::text(
             badge.line.clone(),
             (left + width / 2.0, baseline),
@@ -47,18 +47,18 @@ fn badge_shapes(badge: &LabelLine, left: f32, width: f32, top: f32, is_inline: b
 }
 
 fn text(line: &LabelLine, place: Place, detail: Detail) -> Shape {
-    let look = match line.name {
+    let font = match line.name {
         true if detail > Detail::Short => Type::new("ink", 12.0).weight(600),
         true => Type::new("ink", 14.0).weight(600),
         false => Type::new("ink-2", 12.0),
     };
-    let look = look.anchor(place.side);
+    let font = font.anchor(place.side);
     if place.turn == 0.0 {
-        return Shape::text(line.line.clone(), (place.x, place.y + f32::from(line.baseline)), look);
+        return Shape::text(line.line.clone(), (place.x, place.y + f32::from(line.baseline)), font);
     }
     // Rotated text is centered vertically on its anchor.
-    let (x, y) = hand(place.turn / 360.0);
-    let mut text = Shape::text(line.line.clone(), (place.x - 4.0 * x, place.y - 4.0 * y), look);
+    let (x, y) = unit_vector(place.turn / 360.0);
+    let mut text = Shape::text(line.line.clone(), (place.x - 4.0 * x, place.y - 4.0 * y), font);
     text.at[0][3] = place.turn;
     text
 }
@@ -68,29 +68,29 @@ fn ballot_shapes(ballot: &Ballot, place: Place, scene: &Scene) -> Vec<Shape> {
     let left = place.left_edge(f32::from(ballot.width()));
     let top = place.y + f32::from(ballot.top);
     let cells = (0..u16::from(ballot.all)).map(|i| left + f32::from(ballot.left(i)));
-    let boxes = |pen, at: Vec<f32>| {
+    let boxes = |pen, lefts: Vec<f32>| {
         let corner = if ballot.cell > 6 { 2.0 } else { 0.5 };
-        let at = at.into_iter().map(|x| [x, top, cell, height]).collect();
-        Shape::new(Form::Boxes(corner), pen, at)
+        let instances = lefts.into_iter().map(|x| [x, top, cell, height]).collect();
+        Shape::new(Form::Boxes(corner), pen, instances)
     };
     let votes = ballot.votes.len();
     let (empty, full) = (Pen::line("electing", 1.0), Pen::fill("electing"));
-    let mut out = vec![
+    let mut shapes = vec![
         boxes(full.edged("electing", 1.0), cells.clone().take(votes).collect()),
         boxes(empty, cells.clone().skip(votes).collect()),
     ];
-    out.retain(|shape| !shape.at.is_empty());
+    shapes.retain(|shape| !shape.at.is_empty());
     if ballot.numbered() {
-        let look = Type::new("panel", 11.0).weight(700).anchor(Anchor::Middle);
+        let font = Type::new("panel", 11.0).weight(700).anchor(Anchor::Middle);
         let names_fit = scene.monitors.iter().all(|mon| mon.name.chars().count() == 1);
         let voter = |(x, rank): (f32, &Rank)| {
             let mon = scene.monitors.iter().find(|mon| names_fit && mon.rank == Some(*rank));
             let text = mon.map_or_else(|| rank.0.to_string(), |mon| mon.name.clone());
-            Shape::text(Line::plain(text), (x + cell / 2.0, top + cell / 2.0 + 4.0), look)
+            Shape::text(Line::plain(text), (x + cell / 2.0, top + cell / 2.0 + 4.0), font)
         };
-        out.extend(cells.zip(&ballot.votes).map(voter));
+        shapes.extend(cells.zip(&ballot.votes).map(voter));
     }
-    let mark = left + f32::from(ballot.mark());
-    out.push(Shape::line(Pen::line("ink", 1.5), (mark, top - 3.5), (mark, top + height + 3.5)));
-    out
+    let majority_x = left + f32::from(ballot.mark());
+    shapes.push(Shape::line(Pen::line("ink", 1.5), (majority_x, top - 3.5), (majority_x, top + height + 3.5)));
+    shapes
 }

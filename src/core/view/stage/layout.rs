@@ -6,7 +6,7 @@
 use super::label::{Around, Detail, Extent, extent};
 use super::overlay_drawing::FOOTER_ROW_HEIGHT;
 use super::partition_layout::{Side, layout_sides};
-use super::ring_layout::{Ring, SMALL, attempts};
+use super::ring_layout::{Ring, SMALL_NODE_RADIUS, layout_candidates};
 use super::scene::{MonScene, Scene};
 use crate::mon::MonId;
 use crate::view::draw::{Anchor, Point};
@@ -30,12 +30,17 @@ impl Rect {
         }
     }
 
-    pub(super) fn moved(self, dx: f32, dy: f32) -> Self {
+    pub(super) fn translated(self, dx: f32, dy: f32) -> Self {
         Self { left: self.left + dx, top: self.top + dy, right: self.right + dx, bottom: self.bottom + dy }
     }
 
-    pub(super) fn grown(self, by: f32) -> Self {
-        Self { left: self.left - by, top: self.top - by, right: self.right + by, bottom: self.bottom + by }
+    pub(super) fn expanded(self, margin: f32) -> Self {
+        Self {
+            left: self.left - margin,
+            top: self.top - margin,
+            right: self.right + margin,
+            bottom: self.bottom + margin,
+        }
     }
 
     pub fn meets(self, other: Self) -> bool {
@@ -43,9 +48,9 @@ impl Rect {
     }
 
     /// Whether the rectangle intersects a circle.
-    pub fn meets_disc(self, (x, y): Point, r: f32) -> bool {
+    pub fn meets_disc(self, (x, y): Point, radius: f32) -> bool {
         let (dx, dy) = (x - x.min(self.right).max(self.left), y - y.min(self.bottom).max(self.top));
-        dx * dx + dy * dy < r * r
+        dx * dx + dy * dy < radius * radius
     }
 
     /// Whether the rectangle intersects the line segment from `a` to `b`.
@@ -54,15 +59,15 @@ impl Rect {
         let (dx, dy) = (b.0 - a.0, b.1 - a.1);
         let (mut from, mut to) = (0.0_f32, 1.0_f32);
         let edges = [(-dx, a.0 - self.left), (dx, self.right - a.0), (-dy, a.1 - self.top), (dy, self.bottom - a.1)];
-        for (step, room) in edges {
+        for (step, distance) in edges {
             if step == 0.0 {
-                if room < 0.0 {
+                if distance < 0.0 {
                     return false;
                 }
             } else if step < 0.0 {
-                from = from.max(room / step);
+                from = from.max(distance / step);
             } else {
-                to = to.min(room / step);
+                to = to.min(distance / step);
             }
         }
         from <= to
@@ -119,13 +124,13 @@ pub struct Spot {
 }
 
 impl Spot {
-    pub(super) fn moved(self, dx: f32, dy: f32) -> Self {
-        let moved = |place: Place| Place { x: place.x + dx, y: place.y + dy, ..place };
+    pub(super) fn translated(self, dx: f32, dy: f32) -> Self {
+        let translate = |label: Place| Place { x: label.x + dx, y: label.y + dy, ..label };
         Self {
             x: self.x + dx,
             y: self.y + dy,
-            label: moved(self.label),
-            label_parted: moved(self.label_parted),
+            label: translate(self.label),
+            label_parted: translate(self.label_parted),
             ..self
         }
     }
@@ -141,7 +146,7 @@ pub struct Layout {
     pub detail: Detail,
     /// The monitors in rank order, followed by those outside the monmap.
     pub spots: Vec<Spot>,
-    pub(super) by_id: Vec<usize>,
+    pub(super) index_by_id: Vec<usize>,
     /// The sides of a partition, if they are drawn apart.
     pub(super) sides: Vec<Side>,
     /// The font's relative width, from [`Room::text`].
@@ -149,23 +154,23 @@ pub struct Layout {
 }
 
 impl Layout {
-    pub fn new(room: &Room, scene: &Scene, lang: Lang) -> Self {
-        Self::with_aspect(room, scene, lang, 1.0)
+    pub fn new(viewport: &Room, scene: &Scene, lang: Lang) -> Self {
+        Self::with_aspect(viewport, scene, lang, 1.0)
     }
 
-    pub(crate) fn with_aspect(room: &Room, scene: &Scene, lang: Lang, aspect: f32) -> Self {
+    pub(crate) fn with_aspect(viewport: &Room, scene: &Scene, lang: Lang, aspect: f32) -> Self {
         let reserved = f32::from(scene.overlay.footer_rows()) * FOOTER_ROW_HEIGHT;
-        let above_footer = Room { height: (room.height - reserved).max(0.0), ..room.clone() };
-        let layout =
-            layout_sides(&above_footer, scene, lang).unwrap_or_else(|| Self::best(&above_footer, scene, lang, aspect));
-        Self { height: room.height, ..layout }
+        let above_footer = Room { height: (viewport.height - reserved).max(0.0), ..viewport.clone() };
+        let layout = layout_sides(&above_footer, scene, lang)
+            .unwrap_or_else(|| Self::best_fit(&above_footer, scene, lang, aspect));
+        Self { height: viewport.height, ..layout }
     }
 
     pub(super) fn sort_spots(&mut self, order: &[MonId]) {
         self.spots = order.iter().filter_map(|id| self.spots.iter().find(|spot| spot.id == *id).copied()).collect();
         let ids = 0..=order.iter().map(|id| id.index()).max().unwrap_or_default();
         let position = |id| self.spots.iter().position(|spot| spot.id.index() == id).unwrap_or(usize::MAX);
-        self.by_id = ids.map(position).collect();
+        self.index_by_id = ids.map(position).collect();
     }
 
     /// Whether there is a wall between two monitors.
@@ -179,56 +184,58 @@ impl Layout {
         side.map_or((self.middle, self.radius), |side| (side.center, side.radius))
     }
 
-    fn best(room: &Room, scene: &Scene, lang: Lang, aspect: f32) -> Self {
-        let centred = Self::centred(room, scene, lang, aspect);
-        if centred.detail <= Detail::Tiny || room.clear.is_empty() || centred.spots.len() > 9 {
-            return centred;
+    fn best_fit(viewport: &Room, scene: &Scene, lang: Lang, aspect: f32) -> Self {
+        let centered = Self::centered(viewport, scene, lang, aspect);
+        if centered.detail <= Detail::Tiny || viewport.clear.is_empty() || centered.spots.len() > 9 {
+            return centered;
         }
         // A low stage may have more room between the texts in its corners than below them.
-        let (at_left, at_right): (Vec<Rect>, _) = room.clear.iter().partition(|rect| rect.left < room.width / 2.0);
-        let left = at_left.iter().map(|rect| rect.right).fold(0.0, f32::max);
-        let right = at_right.iter().map(|rect| rect.left).fold(room.width, f32::min);
-        let between = Room { width: (right - left).max(0.0), clear: Vec::new(), ..*room };
-        let mut layout = Self::centred(&between, scene, lang, aspect);
-        let is_covered = |spot: &Spot| room.clear.iter().any(|rect| rect.meets_disc((spot.x, spot.y), centred.disc));
-        let is_clearer = centred.spots.iter().any(is_covered) && layout.radius > 4.0 * layout.disc;
-        if layout.detail >= centred.detail && !is_clearer {
-            return centred;
+        let (left_obstacles, right_obstacles): (Vec<Rect>, _) =
+            viewport.clear.iter().partition(|rect| rect.left < viewport.width / 2.0);
+        let left = left_obstacles.iter().map(|rect| rect.right).fold(0.0, f32::max);
+        let right = right_obstacles.iter().map(|rect| rect.left).fold(viewport.width, f32::min);
+        let inner_viewport = Room { width: (right - left).max(0.0), clear: Vec::new(), ..*viewport };
+        let mut layout = Self::centered(&inner_viewport, scene, lang, aspect);
+        let is_covered =
+            |spot: &Spot| viewport.clear.iter().any(|rect| rect.meets_disc((spot.x, spot.y), centered.disc));
+        let is_clearer = centered.spots.iter().any(is_covered) && layout.radius > 4.0 * layout.disc;
+        if layout.detail >= centered.detail && !is_clearer {
+            return centered;
         }
-        (layout.width, layout.middle.0) = (room.width, layout.middle.0 + left);
-        layout.spots.iter_mut().for_each(|spot| *spot = spot.moved(left, 0.0));
+        (layout.width, layout.middle.0) = (viewport.width, layout.middle.0 + left);
+        layout.spots.iter_mut().for_each(|spot| *spot = spot.translated(left, 0.0));
         layout
     }
 
-    fn centred(room: &Room, scene: &Scene, lang: Lang, aspect: f32) -> Self {
-        let order = order(scene);
-        let around = Around { scene, usual_epoch: 88, lang };
+    fn centered(viewport: &Room, scene: &Scene, lang: Lang, aspect: f32) -> Self {
+        let order = rank_order(scene);
+        let context = Around { scene, usual_epoch: 88, lang };
         let mut extents: Vec<Extent> = Vec::new();
-        let mut measured = None;
-        for (detail, r) in attempts(order.len()) {
-            if measured != Some(detail) {
-                extents = order.iter().map(|id| extent(*id, detail, around, room.text)).collect();
-                measured = Some(detail);
+        let mut measured_detail = None;
+        for (detail, node_radius) in layout_candidates(order.len()) {
+            if measured_detail != Some(detail) {
+                extents = order.iter().map(|id| extent(*id, detail, context, viewport.text)).collect();
+                measured_detail = Some(detail);
             }
-            let ring = Ring { room, order: &order, detail, extents: &extents, aspect };
-            if let Some(layout) = ring.largest(r) {
+            let ring = Ring { viewport, order: &order, detail, extents: &extents, aspect };
+            if let Some(layout) = ring.largest_layout(node_radius) {
                 return layout;
             }
         }
         // No labeled layout fits, so fall back to small unlabeled circles.
         let extents = vec![Extent::default(); order.len()];
-        let ring = Ring { room, order: &order, detail: Detail::Bare, extents: &extents, aspect };
-        let (w, h) = (room.width / 2.0, room.height / 2.0);
-        ring.laid_out((w.min(h) - 18.0).max(0.0), 7.0, (w, h))
+        let ring = Ring { viewport, order: &order, detail: Detail::Bare, extents: &extents, aspect };
+        let (half_width, half_height) = (viewport.width / 2.0, viewport.height / 2.0);
+        ring.layout_at((half_width.min(half_height) - 18.0).max(0.0), 7.0, (half_width, half_height))
     }
 
     pub fn spot(&self, id: MonId) -> Option<&Spot> {
-        self.by_id.get(id.index()).and_then(|i| self.spots.get(*i))
+        self.index_by_id.get(id.index()).and_then(|i| self.spots.get(*i))
     }
 
     /// Whether the monitors are small enough to need thinner strokes and tighter timer arcs.
     pub fn small(&self) -> bool {
-        self.disc < SMALL
+        self.disc < SMALL_NODE_RADIUS
     }
 
     pub fn arc(&self) -> f32 {
@@ -255,13 +262,16 @@ impl Layout {
         }
         let (ux, uy) = (dx / length, dy / length);
         let pad = self.disc + pad;
-        let side = (-uy * lane, ux * lane);
-        Some(((a.x + ux * pad + side.0, a.y + uy * pad + side.1), (b.x - ux * pad + side.0, b.y - uy * pad + side.1)))
+        let offset = (-uy * lane, ux * lane);
+        Some((
+            (a.x + ux * pad + offset.0, a.y + uy * pad + offset.1),
+            (b.x - ux * pad + offset.0, b.y - uy * pad + offset.1),
+        ))
     }
 }
 
 /// Returns the monitors in rank order, followed by those outside the monmap in scenario order.
-pub(super) fn order(scene: &Scene) -> Vec<MonId> {
+pub(super) fn rank_order(scene: &Scene) -> Vec<MonId> {
     let key = |mon: &MonScene| (mon.rank.map_or(u8::MAX, |rank| rank.0), mon.id);
     let mut order: Vec<_> = scene.monitors.iter().filter(|mon| mon.exists()).map(key).collect();
     order.sort_by_cached_key(|(rank, id)| u64::from(*rank) << 8 | u64::from(id.0));

@@ -73,7 +73,7 @@ impl MonitorOverlay {
             paxos: overlays.contains(Overlay::Paxos).then(paxos),
             lease: overlays.contains(Overlay::Leases).then(|| lease_state(player, monitor)),
             score: overlays.contains(Overlay::Scores).then(|| total_score(monitor)).flatten(),
-            clock: clocks_set(player).any(|mon| mon == monitor.id).then_some(monitor.clock),
+            clock: mons_with_set_clock(player).any(|mon| mon == monitor.id).then_some(monitor.clock),
         }
     }
 
@@ -106,7 +106,7 @@ impl ClusterOverlay {
         Self {
             monmap: map.map(|map| MonmapSummary { epoch: map.epoch, size: map.len(), majority: map.majority() }),
             link_scores: if overlays.contains(Overlay::Scores) { link_scores(player) } else { Vec::new() },
-            clock_warning: clocks_set(player)
+            clock_warning: mons_with_set_clock(player)
                 .next()
                 .map(|_| player.world().clock_warning().iter().map(|skew| skew.mon).collect()),
         }
@@ -123,7 +123,7 @@ pub(in crate::view) fn total_score(monitor: &Monitor) -> Option<u32> {
     Some(ten_thousandths(monitor.elector.modern()?.logic.peer_tracker.total(monitor.rank).0.billionths()))
 }
 
-fn clocks_set(player: &Player) -> impl Iterator<Item = MonId> {
+fn mons_with_set_clock(player: &Player) -> impl Iterator<Item = MonId> {
     player.script().iter().filter_map(|entry| match entry.action {
         Action::Clock { mon, .. } => Some(mon),
         _ => None,

@@ -14,48 +14,49 @@ use crate::view::wording::{Lang, Line, Phrase, Tone};
 
 /// The height of each box below the ring, with its margins.
 pub(super) const FOOTER_ROW_HEIGHT: f32 = 28.0;
-const BOX: Pen = Pen::fill("panel").edged("edge", 1.0);
+const BOX_PEN: Pen = Pen::fill("panel").edged("edge", 1.0);
 const FONT_SIZE: f32 = 12.0;
 /// The padding at each side, and half the height.
 const FOOTER_PADDING: Point = (8.0, 11.0);
 
 /// Whether the ring leaves room for full overlay texts even on a phone.
-pub(super) fn is_roomy(around: Around<'_>) -> bool {
-    around.all() <= 3
+pub(super) fn has_room_for_overlays(context: Around<'_>) -> bool {
+    context.all() <= 3
 }
 
 /// The lines that the overlays add to a monitor's label, each with the gauge below it.
-pub(super) fn label_lines(mon: &MonScene, detail: Detail, around: Around<'_>) -> Vec<(Line, Option<Gauge>)> {
-    let (overlay, lang) = (mon.overlay, around.lang);
+pub(super) fn label_lines(mon: &MonScene, detail: Detail, context: Around<'_>) -> Vec<(Line, Option<Gauge>)> {
+    let (overlay, lang) = (mon.overlay, context.lang);
     let is_up = mon.state != Some(StateName::Down);
-    let is_terse = detail >= Detail::Tiny && !is_roomy(around);
+    let is_terse = detail >= Detail::Tiny && !has_room_for_overlays(context);
     // A small label has room for only one gauge.
     let is_single = overlay.lease.is_none() || overlay.paxos.is_none();
-    let has_gauges = detail <= Detail::Short || detail <= Detail::Name && around.all() <= 5 && is_single;
-    let either = |full: Phrase, terse: Phrase| if is_terse { terse } else { full };
+    let has_gauges = detail <= Detail::Short || detail <= Detail::Name && context.all() <= 5 && is_single;
+    let choose_phrase = |full: Phrase, terse: Phrase| if is_terse { terse } else { full };
     let mut lines = Vec::new();
     if let Some(offset) = overlay.clock.filter(|offset| *offset != ClockOffset::ZERO) {
-        let phrase = either(Phrase::ClockOffsetLabel, Phrase::ClockOffsetTerse);
+        let phrase = choose_phrase(Phrase::ClockOffsetLabel, Phrase::ClockOffsetTerse);
         lines.push((phrase.with("offset", lang.signed_clock_offset(offset)).line(lang), None));
     }
     if let Some(lease) = overlay.lease.filter(|_| is_up) {
-        let lease = lease.at(around.scene.now);
-        let said = match lease {
+        let lease = lease.at(context.scene.now);
+        let text = match lease {
             LeaseStatus::Valid(Some(until)) if detail == Detail::Full => {
-                Phrase::LeaseValidFor.with("left", lang.span_left(until.since(around.scene.now)))
+                Phrase::LeaseValidFor.with("left", lang.span_left(until.since(context.scene.now)))
             }
             LeaseStatus::Valid(_) => Phrase::LeaseValid.into(),
-            LeaseStatus::Expired => either(Phrase::LeaseExpired, Phrase::LeaseExpiredTerse).into(),
-            LeaseStatus::TimedOut => either(Phrase::LeaseTimedOut, Phrase::LeaseTimedOutTerse).into(),
+            LeaseStatus::Expired => choose_phrase(Phrase::LeaseExpired, Phrase::LeaseExpiredTerse).into(),
+            LeaseStatus::TimedOut => choose_phrase(Phrase::LeaseTimedOut, Phrase::LeaseTimedOutTerse).into(),
             LeaseStatus::None => Phrase::LeaseNone.into(),
         };
-        lines.push((said.toned_line(Tone::Peon, lang), has_gauges.then_some(Gauge::Lease(lease))));
+        lines.push((text.toned_line(Tone::Peon, lang), has_gauges.then_some(Gauge::Lease(lease))));
     }
     if let Some(paxos) = overlay.paxos {
         let line = |phrase: Phrase, version: u64| phrase.with("version", version).toned_line(Tone::Electing, lang);
-        let mut committed = line(either(Phrase::PaxosCommitted, Phrase::PaxosCommittedTerse), paxos.committed);
-        let accepted =
-            paxos.accepted.map(|version| line(either(Phrase::PaxosAccepted, Phrase::PaxosAcceptedTerse), version));
+        let mut committed = line(choose_phrase(Phrase::PaxosCommitted, Phrase::PaxosCommittedTerse), paxos.committed);
+        let accepted = paxos
+            .accepted
+            .map(|version| line(choose_phrase(Phrase::PaxosAccepted, Phrase::PaxosAcceptedTerse), version));
         if is_terse {
             committed.append(&accepted.unwrap_or_default());
             lines.push((committed, None));
@@ -65,19 +66,19 @@ pub(super) fn label_lines(mon: &MonScene, detail: Detail, around: Around<'_>) ->
         }
     }
     if let Some(score) = overlay.score.filter(|_| is_up) {
-        let said = either(Phrase::ScoreTotal, Phrase::ScoreTotalTerse).with("score", score_text(score));
-        lines.push((said.line(lang), None));
+        let text = choose_phrase(Phrase::ScoreTotal, Phrase::ScoreTotalTerse).with("score", score_text(score));
+        lines.push((text.line(lang), None));
     }
     lines
 }
 
 /// Draws the gauges of a label, which ends with the monitor's [`label_lines`].
-pub(super) fn gauges(mon: &MonScene, label: &Label, place: Place, detail: Detail, around: Around<'_>) -> Vec<Shape> {
+pub(super) fn gauges(mon: &MonScene, label: &Label, place: Place, detail: Detail, context: Around<'_>) -> Vec<Shape> {
     let mut shapes = Vec::new();
-    for ((_, gauge), line) in label_lines(mon, detail, around).iter().rev().zip(label.lines.iter().rev()) {
+    for ((_, gauge), line) in label_lines(mon, detail, context).iter().rev().zip(label.lines.iter().rev()) {
         if let Some(gauge) = gauge {
             let top = Place { x: place.x.round(), y: place.y.round() + f32::from(line.baseline + 4), ..place };
-            shapes.extend(gauge.shapes(top, around.scene.now));
+            shapes.extend(gauge.shapes(top, context.scene.now));
         }
     }
     shapes
@@ -90,9 +91,9 @@ pub(in crate::view) fn score_text(ten_thousandths: u32) -> String {
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
-pub(super) fn link_score(score: u32, at: Point) -> [Shape; 2] {
-    let hue = if score == 0 { "fault-ink" } else { "ink-2" };
-    boxed(Line::plain(score_text(score)), at, Type::new(hue, 11.0).weight(600), (4.0, 8.0))
+pub(super) fn link_score(score: u32, center: Point) -> [Shape; 2] {
+    let color = if score == 0 { "fault-ink" } else { "ink-2" };
+    boxed(Line::plain(score_text(score)), center, Type::new(color, 11.0).weight(600), (4.0, 8.0))
 }
 
 pub(super) fn footer(scene: &Scene, layout: &Layout, lang: Lang) -> impl Iterator<Item = Shape> {
@@ -112,8 +113,8 @@ fn clock_warning(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shape; 2
     let names: Vec<String> = skewed.iter().copied().filter_map(name).collect();
     let full = Some(Phrase::LogSkewFound.with("mons", lang.list(&names)).line(lang)).filter(|line| fits(line, layout));
     let line = full.unwrap_or_else(|| Line::plain("MON_CLOCK_SKEW"));
-    let at = footer_center(layout, scene.overlay.footer_rows());
-    Some(boxed(line, at, Type::new("fault-ink", FONT_SIZE), FOOTER_PADDING))
+    let center = footer_center(layout, scene.overlay.footer_rows());
+    Some(boxed(line, center, Type::new("fault-ink", FONT_SIZE), FOOTER_PADDING))
 }
 
 fn fits(line: &Line, layout: &Layout) -> bool {
@@ -131,8 +132,8 @@ fn monmap(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shape; 2]> {
             .line(lang)
     };
     let full = Some(line(Phrase::MonmapMembers)).filter(|line| fits(line, layout));
-    let at = footer_center(layout, 1);
-    Some(boxed(full.unwrap_or_else(|| line(Phrase::MonmapCount)), at, Type::new("ink", FONT_SIZE), FOOTER_PADDING))
+    let center = footer_center(layout, 1);
+    Some(boxed(full.unwrap_or_else(|| line(Phrase::MonmapCount)), center, Type::new("ink", FONT_SIZE), FOOTER_PADDING))
 }
 
 /// Returns an upper bound on the width of a line in common fonts.
@@ -141,8 +142,8 @@ fn width(line: &Line, size: f32) -> f32 {
 }
 
 /// Draws text in a box that is centered on a point.
-fn boxed(line: Line, (x, y): Point, look: Type, (padding, half_height): Point) -> [Shape; 2] {
-    let half_width = width(&line, look.size) / 2.0 + padding;
+fn boxed(line: Line, (x, y): Point, font: Type, (padding, half_height): Point) -> [Shape; 2] {
+    let half_width = width(&line, font.size) / 2.0 + padding;
     let frame = [x - half_width, y - half_height, 2.0 * half_width, 2.0 * half_height];
-    [Shape::new(Form::Boxes(4.0), BOX, vec![frame]), Shape::text(line, (x, y + 4.0), look.anchor(Anchor::Middle))]
+    [Shape::new(Form::Boxes(4.0), BOX_PEN, vec![frame]), Shape::text(line, (x, y + 4.0), font.anchor(Anchor::Middle))]
 }

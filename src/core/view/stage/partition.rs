@@ -3,7 +3,7 @@
 use super::layout::{Layout, Rect, Room};
 use super::partition_layout::{Side, walls};
 use super::scene::Scene;
-use super::scene_of_player::HELD_MOST;
+use super::scene_of_player::MAX_HELD_PER_LINK;
 use crate::mon::{MonId, State};
 use crate::text::Strings;
 use crate::view::draw::text_width::text_width;
@@ -52,22 +52,22 @@ const fn font_size(stage_width: f32) -> f32 {
     if stage_width < 640.0 { 12.0 } else { 16.0 }
 }
 
-pub(super) const fn caption_size(room: &Room) -> f32 {
-    font_size(room.width)
+pub(super) const fn caption_size(viewport: &Room) -> f32 {
+    font_size(viewport.width)
 }
 
-fn count_line(running: usize, all: usize, lang: Lang) -> Line {
-    Strings::SideCount.with("running", running as u64).with("all", all as u64).line(lang)
+fn count_line(running: usize, total: usize, lang: Lang) -> Line {
+    Strings::SideCount.with("running", running as u64).with("all", total as u64).line(lang)
 }
 
 /// The width and height that any caption fits in. Captions take two lines if they would crowd the stage.
-pub(super) fn widest_caption(room: &Room, sides: usize, monitors: usize, lang: Lang) -> Point {
-    let size = caption_size(room);
-    let width = |text: &str| text_width(text, size, true, room.text);
+pub(super) fn widest_caption(viewport: &Room, sides: usize, monitors: usize, lang: Lang) -> Point {
+    let size = caption_size(viewport);
+    let width = |text: &str| text_width(text, size, true, viewport.text);
     let statuses = [Strings::SideQuorum, Strings::SideNoQuorum, Strings::SideNoMajority];
     let status = statuses.map(|status| width(lang.say(status))).into_iter().fold(0.0, f32::max);
     let count = width(&count_line(monitors, monitors, lang).text());
-    if (count + status) * sides as f32 <= room.width * 0.75 {
+    if (count + status) * sides as f32 <= viewport.width * 0.75 {
         (count + status, size + 4.0)
     } else {
         (count.max(status), 2.0 * (size + 4.0))
@@ -78,15 +78,15 @@ pub(super) fn widest_caption(room: &Room, sides: usize, monitors: usize, lang: L
 fn caption(side: &Side, scene: &Scene, lang: Lang) -> [Line; 2] {
     let members = || scene.monitors.iter().filter(|mon| mon.rank.is_some());
     let running = members().filter(|mon| side.members.contains(&mon.id) && mon.state != Some(State::Down)).count();
-    let all = members().count();
+    let total = members().count();
     let (status, tone): (Phrase, _) = match scene.leader {
         Some(leader) if side.members.contains(&leader) => (Strings::SideQuorum, Tone::Leader),
-        _ if running > all / 2 => (Strings::SideNoQuorum, Tone::Electing),
+        _ if running > total / 2 => (Strings::SideNoQuorum, Tone::Electing),
         _ => (Strings::SideNoMajority, Tone::Fault),
     };
     let mut line = Line::default();
     line.push(Role::Tone(tone), lang.say(status));
-    [count_line(running, all, lang), line]
+    [count_line(running, total, lang), line]
 }
 
 /// While a question is open, the captions do not say which side has a majority.
@@ -100,15 +100,15 @@ pub(super) fn partition_shapes(scene: &Scene, layout: &Layout, is_question: bool
             (2, _) => (left, Anchor::Start),
             _ => (f32::midpoint(left, right), Anchor::Middle),
         };
-        let look = Type::new("ink", size).weight(600).anchor(anchor);
+        let font = Type::new("ink", size).weight(600).anchor(anchor);
         let [mut count, status] = caption(side, scene, lang);
         let status = if is_question { Line::plain("?") } else { status };
         if bottom - top > 2.0 * size {
-            shapes.push(Shape::text(status, (x, bottom - 4.0), look));
+            shapes.push(Shape::text(status, (x, bottom - 4.0), font));
         } else {
             count.append(&status);
         }
-        shapes.push(Shape::text(count, (x, top + size), look));
+        shapes.push(Shape::text(count, (x, top + size), font));
     }
     shapes.extend(queue_label(scene, layout, lang));
     shapes
@@ -133,7 +133,7 @@ pub(in crate::view) fn queue_label(scene: &Scene, layout: &Layout, lang: Lang) -
     for queue in scene.flights.chunk_by(|a, b| (a.from, a.to, a.due) == (b.from, b.to, b.due)) {
         if queue[0].due.is_none() && layout.separates(queue[0].from, queue[0].to) {
             count += queue.len() as u64;
-        } else if queue[0].due.is_none() && queue.len() >= HELD_MOST {
+        } else if queue[0].due.is_none() && queue.len() >= MAX_HELD_PER_LINK {
             // Some of the messages that the scene omits may belong to this queue, which is not at the wall.
             is_exact = false;
         }

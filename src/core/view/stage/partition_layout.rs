@@ -1,9 +1,9 @@
 //! Lays out the sides of a partition as rings in a row, with a wall between neighbors.
 
 use super::label::{Around, Detail, Extent, extent};
-use super::layout::{Layout, Place, Rect, Room, order};
+use super::layout::{Layout, Place, Rect, Room, rank_order};
 use super::partition::{caption_size, widest_caption};
-use super::ring_layout::{MARGIN, Ring, around_disc, attempts};
+use super::ring_layout::{MARGIN, Ring, layout_candidates, node_clearance};
 use super::scene::Scene;
 use crate::mon::MonId;
 use crate::view::draw::{Anchor, Point};
@@ -31,7 +31,7 @@ pub fn separated_sides(scene: &Scene) -> Vec<Vec<MonId>> {
     if scene.groups.len() < 2 {
         return Vec::new();
     }
-    let order = order(scene);
+    let order = rank_order(scene);
     let mut sides: Vec<Vec<MonId>> = Vec::new();
     let mut side_of_group = vec![None; scene.groups.len()];
     for mon in &order {
@@ -48,27 +48,33 @@ pub fn separated_sides(scene: &Scene) -> Vec<Vec<MonId>> {
 }
 
 /// Returns `None` if there is no partition, or if its sides do not fit side by side.
-pub(super) fn layout_sides(room: &Room, scene: &Scene, lang: Lang) -> Option<Layout> {
+pub(super) fn layout_sides(viewport: &Room, scene: &Scene, lang: Lang) -> Option<Layout> {
     let sides = separated_sides(scene);
     if sides.is_empty() {
         return None;
     }
     let count = sides.iter().map(Vec::len).sum();
-    let around = Around { scene, usual_epoch: 88, lang };
-    let (mut extents, mut measured) = (Vec::<Vec<Extent>>::new(), None);
-    for (detail, disc) in attempts(count) {
-        if measured.replace(detail) != Some(detail) {
-            let measure = |side: &Vec<MonId>| side.iter().map(|id| extent(*id, detail, around, room.text)).collect();
+    let context = Around { scene, usual_epoch: 88, lang };
+    let (mut extents, mut measured_detail) = (Vec::<Vec<Extent>>::new(), None);
+    for (detail, node_radius) in layout_candidates(count) {
+        if measured_detail.replace(detail) != Some(detail) {
+            let measure =
+                |side: &Vec<MonId>| side.iter().map(|id| extent(*id, detail, context, viewport.text)).collect();
             extents = sides.iter().map(measure).collect();
         }
         let rings =
-            sides.iter().zip(&extents).map(|(order, extents)| Ring { room, order, detail, extents, aspect: 1.0 });
-        let row = Row { room, rings: rings.collect(), disc, caption: widest_caption(room, sides.len(), count, lang) };
-        let fitting = |spread| [true, false].into_iter().find_map(|labels_below| row.arrange(spread, labels_below));
+            sides.iter().zip(&extents).map(|(order, extents)| Ring { viewport, order, detail, extents, aspect: 1.0 });
+        let row = Row {
+            viewport,
+            rings: rings.collect(),
+            node_radius,
+            caption: widest_caption(viewport, sides.len(), count, lang),
+        };
+        let try_spread = |spread| [true, false].into_iter().find_map(|labels_below| row.arrange(spread, labels_below));
         // Prefer longer links to larger monitors, because messages are easier to follow on them.
-        if let Some(tightest) = fitting(if disc > 20.0 { 1.3 } else { 1.0 }) {
-            let mut layout = SPREADS.into_iter().find_map(fitting).unwrap_or(tightest);
-            layout.sort_spots(&order(scene));
+        if let Some(tightest) = try_spread(if node_radius > 20.0 { 1.3 } else { 1.0 }) {
+            let mut layout = SPREADS.into_iter().find_map(try_spread).unwrap_or(tightest);
+            layout.sort_spots(&rank_order(scene));
             return Some(layout);
         }
     }
@@ -76,33 +82,33 @@ pub(super) fn layout_sides(room: &Room, scene: &Scene, lang: Lang) -> Option<Lay
 }
 
 struct Row<'a> {
-    room: &'a Room,
+    viewport: &'a Room,
     rings: Vec<Ring<'a>>,
-    disc: f32,
+    node_radius: f32,
     /// The width and height of the widest caption.
     caption: Point,
 }
 
 /// One side, laid out around the origin.
-struct Part {
+struct SideLayout {
     layout: Layout,
     boxes: Vec<Rect>,
     bounds: Rect,
 }
 
 impl Row<'_> {
-    fn part(&self, index: usize, spread: f32, labels_below: bool) -> Option<Part> {
+    fn layout_side(&self, index: usize, spread: f32, labels_below: bool) -> Option<SideLayout> {
         let ring = &self.rings[index];
         let count = ring.order.len();
-        let mut radius = ring.least_radius(self.disc) * spread;
+        let mut radius = ring.min_radius(self.node_radius) * spread;
         if count == 2 {
             radius = radius.max(ring.extents[0].highest / 2.0 + 4.0);
         }
-        let mut layout = ring.laid_out(radius, self.disc, (0.0, 0.0));
+        let mut layout = ring.layout_at(radius, self.node_radius, (0.0, 0.0));
         for (spot, extent) in layout.spots.iter_mut().zip(ring.extents).filter(|_| ring.detail != Detail::Radial) {
             if labels_below && (count == 1 || count == 3 && spot.y > 0.0) {
                 let x = if count == 1 { 0.0 } else { spot.x.abs().max(extent.width / 2.0 + 3.0).copysign(spot.x) };
-                let y = spot.y + around_disc(self.disc).0;
+                let y = spot.y + node_clearance(self.node_radius).0;
                 spot.label = Place { x, y, side: Anchor::Middle, turn: 0.0 };
             } else if count <= 2 {
                 // The label faces away from the wall.
@@ -113,18 +119,19 @@ impl Row<'_> {
         }
         let boxes = ring.boxes(&layout);
         let bounds = boxes.iter().copied().reduce(Rect::union)?;
-        Some(Part { layout, boxes, bounds })
+        Some(SideLayout { layout, boxes, bounds })
     }
 
     fn arrange(&self, spread: f32, labels_below: bool) -> Option<Layout> {
         let count = self.rings.len();
-        let parts: Vec<Part> = (0..count).map(|index| self.part(index, spread, labels_below)).collect::<Option<_>>()?;
-        let width_of = |part: &Part| (part.bounds.right - part.bounds.left).max(self.caption.0);
+        let parts: Vec<SideLayout> =
+            (0..count).map(|index| self.layout_side(index, spread, labels_below)).collect::<Option<_>>()?;
+        let width_of = |part: &SideLayout| (part.bounds.right - part.bounds.left).max(self.caption.0);
         let width = parts.iter().map(width_of).sum::<f32>() + WALL_GAP * (count - 1) as f32;
-        let header = self.caption.1 + caption_size(self.room) / 2.0 - 4.0;
+        let header = self.caption.1 + caption_size(self.viewport) / 2.0 - 4.0;
         let body = parts.iter().map(|part| part.bounds.bottom - part.bounds.top).fold(0.0, f32::max);
         let height = header + body + FOOTER_HEIGHT;
-        let spare = (self.room.width - 2.0 * MARGIN - width, self.room.height - MARGIN - height);
+        let spare = (self.viewport.width - 2.0 * MARGIN - width, self.viewport.height - MARGIN - height);
         if spare.0 < 0.0 || spare.1 < 0.0 {
             return None;
         }
@@ -143,18 +150,18 @@ impl Row<'_> {
                 let x = aligned(part.bounds.right - part.bounds.left) - part.bounds.left;
                 let y = top + header + (body - part.bounds.top - part.bounds.bottom) / 2.0;
                 let caption = Rect { left: 0.0, top: 0.0, right: self.caption.0, bottom: self.caption.1 };
-                let caption = caption.moved(aligned(self.caption.0), top);
-                let mut boxes = part.boxes.iter().map(|it| it.moved(x, y)).chain([caption]);
-                if boxes.any(|it| self.room.clear.iter().any(|clear| clear.meets(it))) {
+                let caption = caption.translated(aligned(self.caption.0), top);
+                let mut boxes = part.boxes.iter().map(|rect| rect.translated(x, y)).chain([caption]);
+                if boxes.any(|rect| self.viewport.clear.iter().any(|obstacle| obstacle.meets(rect))) {
                     return None;
                 }
-                layout.spots.extend(part.layout.spots.iter().map(|spot| spot.moved(x, y)));
+                layout.spots.extend(part.layout.spots.iter().map(|spot| spot.translated(x, y)));
                 let members = self.rings[index].order.to_vec();
                 layout.sides.push(Side { members, center: (x, y), radius: part.layout.radius, column, caption });
                 left = column.right + WALL_GAP + extra_gap;
             }
-            layout.middle = (self.room.width / 2.0, top + height / 2.0);
-            let is_covered = walls(&layout).any(|wall| self.room.clear.iter().any(|clear| clear.meets(wall)));
+            layout.middle = (self.viewport.width / 2.0, top + height / 2.0);
+            let is_covered = walls(&layout).any(|wall| self.viewport.clear.iter().any(|obstacle| obstacle.meets(wall)));
             (!is_covered).then_some(layout)
         })
     }
@@ -162,8 +169,8 @@ impl Row<'_> {
 
 /// The walls between neighboring sides.
 pub(super) fn walls(layout: &Layout) -> impl Iterator<Item = Rect> {
-    layout.sides.iter().zip(layout.sides.iter().skip(1)).map(|(one, next)| {
-        let (x, Rect { top, bottom, .. }) = (f32::midpoint(one.column.right, next.column.left), one.column);
+    layout.sides.iter().zip(layout.sides.iter().skip(1)).map(|(side, next)| {
+        let (x, Rect { top, bottom, .. }) = (f32::midpoint(side.column.right, next.column.left), side.column);
         Rect { left: x - 6.0, top, right: x + 6.0, bottom: bottom - FOOTER_HEIGHT }
     })
 }

@@ -1,6 +1,6 @@
 //! Marks how the state of each real monitor is known: inferred states get a hatched rim.
 
-use super::display::{DEAD, Disc, REST, StagePicture};
+use super::display::{DEAD_LINK, Disc, INTACT_LINK, StagePicture};
 use super::findings::{mark_link, mark_monitor};
 use super::label::{Detail, Label, state_word};
 use super::label_drawing::label_shapes;
@@ -21,15 +21,15 @@ impl StagePicture {
         for disc in &mut picture.discs {
             if let Some((mon, provenance)) = scene.mon(disc.id).zip(provenance.get(disc.id.index())) {
                 let label = disc.label.clone();
-                mark(disc, mon, *provenance, layout, lang);
+                mark_provenance(disc, mon, *provenance, layout, lang);
                 mark_monitor(disc, scene, layout, lang);
                 if disc.label != label {
                     disc.words = label_shapes(&disc.label, disc.place, layout, scene);
                 }
             }
         }
-        for link in picture.links.iter_mut().filter(|link| !is_seen_working(scene, link.a, link.b)) {
-            link.shapes.iter_mut().filter(|shape| shape.pen == REST).for_each(|shape| shape.pen = DEAD);
+        for link in picture.links.iter_mut().filter(|link| !is_link_confirmed(scene, link.a, link.b)) {
+            link.shapes.iter_mut().filter(|shape| shape.pen == INTACT_LINK).for_each(|shape| shape.pen = DEAD_LINK);
         }
         picture.links.iter_mut().for_each(|link| mark_link(link, scene, lang));
         picture
@@ -37,21 +37,21 @@ impl StagePicture {
 }
 
 /// Returns the pen for the rim of a monitor whose state is inferred.
-const fn hatching(hue: &'static str, width: f32) -> Pen {
-    Pen::line(hue, width).dashed(2.0, 3.0)
+const fn hatching(color: &'static str, width: f32) -> Pen {
+    Pen::line(color, width).dashed(2.0, 3.0)
 }
 
-fn is_seen_working(scene: &Scene, a: MonId, b: MonId) -> bool {
-    let Some((one, other)) = scene.mon(a).zip(scene.mon(b)) else { return false };
+fn is_link_confirmed(scene: &Scene, a: MonId, b: MonId) -> bool {
+    let Some((first, second)) = scene.mon(a).zip(scene.mon(b)) else { return false };
     let in_quorum = |mon: &MonScene| mon.state.is_some_and(State::in_quorum);
     let has_acked = |from: &MonScene, to: &MonScene| from.leader_acked.is_some() && from.leader_acked == to.rank;
-    in_quorum(one) && in_quorum(other)
-        || has_acked(one, other)
-        || has_acked(other, one)
+    in_quorum(first) && in_quorum(second)
+        || has_acked(first, second)
+        || has_acked(second, first)
         || scene.groups.iter().any(|group| group.contains(&a) && group.contains(&b))
 }
 
-fn mark(disc: &mut Disc, mon: &MonScene, provenance: Provenance, layout: &Layout, lang: Lang) {
+fn mark_provenance(disc: &mut Disc, mon: &MonScene, provenance: Provenance, layout: &Layout, lang: Lang) {
     if let Some(rank) = mon.rank.filter(|_| !provenance.is_rank_known) {
         let numeral = rank.0.to_string();
         disc.shapes.retain(|shape| !matches!(&shape.form, Form::Text(line, ..) if line.text() == numeral));
@@ -62,14 +62,14 @@ fn mark(disc: &mut Disc, mon: &MonScene, provenance: Provenance, layout: &Layout
         disc.shapes[0].pen.stroke = "";
         disc.shapes.insert(1, Shape::circle(rim, disc.at, disc.r));
     }
-    let known = lang.say(provenance.known.phrase());
+    let source_label = lang.say(provenance.known.phrase());
     let partial = provenance.partial_state(mon.state);
-    let word = state_word(mon, lang);
-    if let (Some(partial), Some(start)) = (partial, disc.name.rfind(word)) {
-        disc.name.replace_range(start..start + word.len(), lang.say(partial));
+    let state_text = state_word(mon, lang);
+    if let (Some(partial), Some(start)) = (partial, disc.name.rfind(state_text)) {
+        disc.name.replace_range(start..start + state_text.len(), lang.say(partial));
     }
     if mon.state.is_some() {
-        disc.name = Phrase::RecordedKnownAs.with("what", &disc.name).with("known", known).text(lang);
+        disc.name = Phrase::RecordedKnownAs.with("what", &disc.name).with("known", source_label).text(lang);
     }
     // The last line of a simulated label has timers and counts that no log reports.
     let has_votes = disc.label.ballot.is_some() || mon.leader_acked.is_some();
@@ -90,7 +90,7 @@ fn mark(disc: &mut Disc, mon: &MonScene, provenance: Provenance, layout: &Layout
         lines.len() == 2 && !(is_tiny && badge.is_some()) && (layout.detail == Detail::Full || layout.spots.len() <= 5);
     if has_room && mon.state.is_some() {
         let mut caption = Line::default();
-        caption.push(Role::Dim, known);
+        caption.push(Role::Dim, source_label);
         lines.push(caption);
     }
     disc.label = Label::default();

@@ -1,20 +1,20 @@
 //! Draws regions around monitors: the filled quorum, and the outlines of groups that are not drawn apart.
 
 use super::layout::{Layout, Spot};
-use super::ring_layout::OUTLINE;
+use super::ring_layout::OUTLINE_PADDING;
 use super::scene::{MonScene, Scene};
 use crate::mon::{MonId, State};
 use crate::view::draw::svg::tenths;
 use crate::view::draw::{Form, Pen, Point, Shape};
 
-const QUORUM: Pen = Pen::fill("leader").opacity(0.13);
-const GROUP: Pen = Pen::line("fault", 1.25).dashed(2.0, 4.0);
+const QUORUM_FILL: Pen = Pen::fill("leader").opacity(0.13);
+const GROUP_OUTLINE: Pen = Pen::line("fault", 1.25).dashed(2.0, 4.0);
 
 /// A region for each quorum whose members have all accepted its leader.
 pub(super) fn quorum_regions(scene: &Scene, layout: &Layout) -> Vec<Shape> {
     let padding = layout.arc() + if layout.small() { 3.0 } else { 7.0 };
     let quorums: Vec<_> = scene.monitors.iter().filter_map(|leader| accepted_quorum(leader, scene, layout)).collect();
-    let mut shapes: Vec<_> = quorums.iter().filter_map(|members| hull(members, layout, padding, QUORUM)).collect();
+    let mut shapes: Vec<_> = quorums.iter().filter_map(|members| hull(members, layout, padding, QUORUM_FILL)).collect();
     // On a crowded ring, the hull also covers monitors that are out of quorum.
     let outsiders = layout.spots.iter().filter(|spot| !quorums.iter().any(|members| members.contains(&spot.id)));
     let holes: Vec<_> = outsiders.map(|spot| [spot.x, spot.y, layout.arc(), 1.0]).collect();
@@ -38,7 +38,7 @@ fn accepted_quorum(leader: &MonScene, scene: &Scene, layout: &Layout) -> Option<
 
 pub(super) fn group_outlines(scene: &Scene, layout: &Layout) -> Vec<Shape> {
     let groups = scene.groups.iter().filter(|_| layout.sides.is_empty());
-    groups.filter_map(|group| hull(group, layout, layout.disc + OUTLINE, GROUP)).collect()
+    groups.filter_map(|group| hull(group, layout, layout.disc + OUTLINE_PADDING, GROUP_OUTLINE)).collect()
 }
 
 /// The rounded hull of monitors on one ring, where rank order is already convex and clockwise.
@@ -51,14 +51,14 @@ fn hull(members: &[MonId], layout: &Layout, padding: f32, pen: Pen) -> Option<Sh
     let edge = |index: usize| {
         let (a, b) = (spots[index % count], spots[(index + 1) % count]);
         let (dx, dy) = (b.x - a.x, b.y - a.y);
-        let by = padding / f32::hypot(dx, dy).max(1.0);
-        let (nx, ny) = (dy * by, -dx * by);
+        let scale = padding / f32::hypot(dx, dy).max(1.0);
+        let (nx, ny) = (dy * scale, -dx * scale);
         ((a.x + nx, a.y + ny), (b.x + nx, b.y + ny))
     };
-    let at = |(x, y): Point| [tenths(x), tenths(y)].join(" ");
-    let (mut path, radius) = (["M", &at(edge(0).0)].concat(), tenths(padding));
+    let format_point = |(x, y): Point| [tenths(x), tenths(y)].join(" ");
+    let (mut path, radius) = (["M", &format_point(edge(0).0)].concat(), tenths(padding));
     for index in 0..count {
-        let (end, next) = (at(edge(index).1), at(edge(index + 1).0));
+        let (end, next) = (format_point(edge(index).1), format_point(edge(index + 1).0));
         path += &["L", &end, "A", &radius, " ", &radius, " 0 0 1 ", &next].concat();
     }
     Some(Shape::path(pen, path + "Z", [0.0, 0.0, 0.0, 1.0]))

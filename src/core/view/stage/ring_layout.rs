@@ -3,18 +3,18 @@
 use super::label::{Detail, Extent};
 use super::layout::{Layout, Place, Rect, Room, Spot};
 use crate::mon::MonId;
-use crate::view::draw::{Anchor, Point, hand};
+use crate::view::draw::{Anchor, Point, unit_vector};
 
 /// Returns the label details and node radii to try for `n` monitors, best first.
-pub(super) fn attempts(n: usize) -> impl Iterator<Item = (Detail, f32)> {
+pub(super) fn layout_candidates(n: usize) -> impl Iterator<Item = (Detail, f32)> {
     use Detail::{Bare, Full, Name, Radial, Short, Tiny};
-    let (first, base) = match n {
+    let (max_detail, base_radius) = match n {
         ..=5 => (Full, 36.0),
         6..=9 => (Short, 26.0),
         10..=15 => (Name, 20.0),
         _ => (Radial, 15.0),
     };
-    let attempts: [(Detail, &[f32]); 8] = [
+    let table: [(Detail, &[f32]); 8] = [
         (Full, &[1.33, 1.17, 1.0, 0.85]),
         (Short, &[1.33, 1.17, 1.0, 0.85, 0.7, 0.62]),
         (Tiny, &[0.85, 0.75, 0.67, 0.55]),
@@ -24,31 +24,32 @@ pub(super) fn attempts(n: usize) -> impl Iterator<Item = (Detail, f32)> {
         (Radial, &[1.17, 1.0, 0.87, 0.75, 0.6]),
         (Bare, &[0.87, 0.75, 0.67, 0.6, 0.5, 0.4]),
     ];
-    let fits = move |(detail, _): &(Detail, &[f32])| *detail >= first && (*detail != Radial || n >= 10);
-    let each =
-        move |(detail, factors): (Detail, &'static [f32])| factors.iter().map(move |f| (detail, (base * f).round()));
-    attempts.into_iter().filter(fits).flat_map(each)
+    let is_allowed = move |(detail, _): &(Detail, &[f32])| *detail >= max_detail && (*detail != Radial || n >= 10);
+    let with_radii = move |(detail, factors): (Detail, &'static [f32])| {
+        factors.iter().map(move |f| (detail, (base_radius * f).round()))
+    };
+    table.into_iter().filter(is_allowed).flat_map(with_radii)
 }
 
 /// Monitors with a smaller radius have thinner strokes and tighter timer arcs.
-pub(super) const SMALL: f32 = 18.0;
+pub(super) const SMALL_NODE_RADIUS: f32 = 18.0;
 /// The space kept free at the edges of the viewport.
 pub(super) const MARGIN: f32 = 6.0;
 /// The space around a monitor for its timer arc and selection ring.
-const HALO: f32 = 15.0;
+const HALO_WIDTH: f32 = 15.0;
 /// The space above a monitor for the leader's crown.
-const CROWN: f32 = 27.0;
+const CROWN_HEIGHT: f32 = 27.0;
 /// The distance from the monitors to a partition outline.
-pub(in crate::view) const OUTLINE: f32 = 11.5;
+pub(in crate::view) const OUTLINE_PADDING: f32 = 11.5;
 
 /// Returns the space that a monitor needs, measured from its center: to the sides and below, and above.
-pub(super) fn around_disc(r: f32) -> (f32, f32) {
-    let halo = if r < SMALL { 10.0 } else { HALO };
-    (r + halo, r + CROWN * (r / 34.0).clamp(0.6, 1.0))
+pub(super) fn node_clearance(node_radius: f32) -> (f32, f32) {
+    let halo = if node_radius < SMALL_NODE_RADIUS { 10.0 } else { HALO_WIDTH };
+    (node_radius + halo, node_radius + CROWN_HEIGHT * (node_radius / 34.0).clamp(0.6, 1.0))
 }
 
 pub(super) struct Ring<'a> {
-    pub room: &'a Room,
+    pub viewport: &'a Room,
     pub order: &'a [MonId],
     pub detail: Detail,
     pub extents: &'a [Extent],
@@ -58,41 +59,43 @@ pub(super) struct Ring<'a> {
 
 impl Ring<'_> {
     /// Returns the smallest ring radius that leaves room for messages between the monitors.
-    pub(super) fn least_radius(&self, r: f32) -> f32 {
+    pub(super) fn min_radius(&self, node_radius: f32) -> f32 {
         let n = self.order.len();
-        let chord = 2.0 * hand(0.5 / n.max(2) as f32).0;
-        let free = match n {
-            ..=5 => f32::max(30.0, 1.6 * r),
+        let chord = 2.0 * unit_vector(0.5 / n.max(2) as f32).0;
+        let gap = match n {
+            ..=5 => f32::max(30.0, 1.6 * node_radius),
             6..=9 => 16.0,
             10..=15 => 6.0,
             _ => 2.0,
         };
-        let arc = if r < SMALL { 4.0 } else { 7.0 };
-        if n < 2 { 0.0 } else { (2.0 * (r + arc) + free) / chord }
+        let arc_gap = if node_radius < SMALL_NODE_RADIUS { 4.0 } else { 7.0 };
+        if n < 2 { 0.0 } else { (2.0 * (node_radius + arc_gap) + gap) / chord }
     }
 
     /// Returns the largest ring that fits, or `None` if its links would be too short to show messages.
-    pub(super) fn largest(&self, r: f32) -> Option<Layout> {
-        let (n, least) = (self.order.len(), self.least_radius(r));
+    pub(super) fn largest_layout(&self, node_radius: f32) -> Option<Layout> {
+        let (n, min_radius) = (self.order.len(), self.min_radius(node_radius));
         // Enlarged monitors are used only on a very large ring.
-        let roomy = n <= 9 && r > if n <= 5 { 37.0 } else { 27.0 };
-        let least = if roomy { f32::max(least, 6.3 * r) } else { least };
-        let mut radius = if n < 2 { 0.0 } else { self.room.width.max(self.room.height) / 2.0 };
+        let is_enlarged = n <= 9 && node_radius > if n <= 5 { 37.0 } else { 27.0 };
+        let min_radius = if is_enlarged { f32::max(min_radius, 6.3 * node_radius) } else { min_radius };
+        let mut radius = if n < 2 { 0.0 } else { self.viewport.width.max(self.viewport.height) / 2.0 };
         // Placing labels is expensive, so first skip the radii at which the circles alone do not fit.
-        let hands = || (0..n).map(|i| hand(i as f32 / n as f32));
-        let spread =
-            |along: fn(Point) -> f32| hands().map(along).fold(0.0, f32::max) - hands().map(along).fold(0.0, f32::min);
-        let (wide, high) = (spread(|at| at.0) * self.aspect, spread(|at| at.1));
-        let (reach, top) = around_disc(r);
-        let (width, height) = (self.room.width - 2.0 * (MARGIN + reach), self.room.height - 2.0 * MARGIN - reach - top);
-        while radius >= least && (radius * wide > width || radius * high > height) {
+        let directions = || (0..n).map(|i| unit_vector(i as f32 / n as f32));
+        let spread = |axis: fn(Point) -> f32| {
+            directions().map(axis).fold(0.0, f32::max) - directions().map(axis).fold(0.0, f32::min)
+        };
+        let (unit_width, unit_height) = (spread(|point| point.0) * self.aspect, spread(|point| point.1));
+        let (reach, top) = node_clearance(node_radius);
+        let (width, height) =
+            (self.viewport.width - 2.0 * (MARGIN + reach), self.viewport.height - 2.0 * MARGIN - reach - top);
+        while radius >= min_radius && (radius * unit_width > width || radius * unit_height > height) {
             radius -= 2.0;
         }
-        while radius >= least {
-            let layout = self.laid_out(radius, r, (0.0, 0.0));
-            if let Some(middle) = self.place(&layout) {
-                let mut layout = self.laid_out(radius, r, middle);
-                self.keep_inside(&mut layout);
+        while radius >= min_radius {
+            let layout = self.layout_at(radius, node_radius, (0.0, 0.0));
+            if let Some(center) = self.find_center(&layout) {
+                let mut layout = self.layout_at(radius, node_radius, center);
+                self.keep_labels_inside(&mut layout);
                 return Some(layout);
             }
             radius -= 2.0;
@@ -101,66 +104,66 @@ impl Ring<'_> {
     }
 
     /// Positions the monitors and their labels on a ring around `center`.
-    pub(super) fn laid_out(&self, radius: f32, disc: f32, middle: Point) -> Layout {
+    pub(super) fn layout_at(&self, radius: f32, node_radius: f32, center: Point) -> Layout {
         let n = self.order.len();
         let mut layout = Layout {
-            width: self.room.width,
-            height: self.room.height,
-            middle,
+            width: self.viewport.width,
+            height: self.viewport.height,
+            middle: center,
             radius,
-            disc,
+            disc: node_radius,
             detail: self.detail,
             spots: Vec::with_capacity(n),
-            by_id: Vec::new(),
+            index_by_id: Vec::new(),
             sides: Vec::new(),
-            text_scale: self.room.text,
+            text_scale: self.viewport.text,
         };
         for (i, id) in self.order.iter().enumerate() {
             let turn = i as f32 / n as f32;
-            let away = hand(turn);
-            if layout.by_id.len() <= id.index() {
-                layout.by_id.resize(id.index() + 1, usize::MAX);
+            let outward = unit_vector(turn);
+            if layout.index_by_id.len() <= id.index() {
+                layout.index_by_id.resize(id.index() + 1, usize::MAX);
             }
-            layout.by_id[id.index()] = i;
+            layout.index_by_id[id.index()] = i;
             layout.spots.push(Spot {
                 id: *id,
-                x: middle.0 + radius * self.aspect * away.0,
-                y: middle.1 + radius * away.1,
+                x: center.0 + radius * self.aspect * outward.0,
+                y: center.1 + radius * outward.1,
                 turn,
-                away,
+                away: outward,
                 label: Place::default(),
                 label_parted: Place::default(),
             });
         }
-        for parted in [false, true] {
-            self.put_labels(&mut layout, parted);
+        for is_partitioned in [false, true] {
+            self.place_labels(&mut layout, is_partitioned);
         }
         layout
     }
 
-    fn put_labels(&self, layout: &mut Layout, parted: bool) {
-        let mut taken: Vec<Rect> = Vec::with_capacity(layout.spots.len());
+    fn place_labels(&self, layout: &mut Layout, is_partitioned: bool) {
+        let mut occupied: Vec<Rect> = Vec::with_capacity(layout.spots.len());
         for i in 0..layout.spots.len() {
-            let place = match self.detail {
-                Detail::Radial => radial(&layout.spots[i], layout.disc),
-                _ => self.beside(layout, i, parted, &taken),
+            let position = match self.detail {
+                Detail::Radial => place_radially(&layout.spots[i], layout.disc),
+                _ => self.place_beside(layout, i, is_partitioned, &occupied),
             };
-            taken.push(self.bounds(place, i));
+            occupied.push(self.bounds(position, i));
             let spot = &mut layout.spots[i];
-            if parted {
-                spot.label_parted = place;
+            if is_partitioned {
+                spot.label_parted = position;
             } else {
-                spot.label = place;
+                spot.label = position;
             }
         }
     }
 
     /// Resets a label to its normal position if moving it outside a partition outline would leave the viewport.
-    fn keep_inside(&self, layout: &mut Layout) {
-        let (width, height) = (self.room.width, self.room.height);
+    fn keep_labels_inside(&self, layout: &mut Layout) {
+        let (width, height) = (self.viewport.width, self.viewport.height);
         for (i, spot) in layout.spots.iter_mut().enumerate() {
-            let b = self.bounds(spot.label_parted, i);
-            if b.left < 0.0 || b.right > width || b.top < 0.0 || b.bottom > height {
+            let bounds = self.bounds(spot.label_parted, i);
+            if bounds.left < 0.0 || bounds.right > width || bounds.top < 0.0 || bounds.bottom > height {
                 spot.label_parted = spot.label;
             }
         }
@@ -168,85 +171,90 @@ impl Ring<'_> {
 
     /// Places a label on the outer side of its monitor, and shifts it vertically until it is clear of monitors, links
     /// and other labels.
-    fn beside(&self, layout: &Layout, i: usize, parted: bool, taken: &[Rect]) -> Place {
+    fn place_beside(&self, layout: &Layout, i: usize, is_partitioned: bool, occupied: &[Rect]) -> Place {
         let (spot, extent) = (&layout.spots[i], self.extents[i]);
-        let side = if spot.away.0 > -0.02 { Anchor::Start } else { Anchor::End };
+        let anchor = if spot.away.0 > -0.02 { Anchor::Start } else { Anchor::End };
         let gap = match self.detail {
             Detail::Full => 18.0,
             Detail::Tiny => 12.0,
             _ => 16.0,
         };
         let reach = layout.disc + gap;
-        let lean = if spot.away.0.abs() < 0.3 { 0.375 } else { 0.175 };
-        let mut place = Place {
-            x: spot.x + if side == Anchor::Start { reach } else { -reach },
-            y: spot.y - extent.usual / 2.0 + extent.usual * lean * spot.away.1,
-            side,
+        let vertical_bias = if spot.away.0.abs() < 0.3 { 0.375 } else { 0.175 };
+        let mut position = Place {
+            x: spot.x + if anchor == Anchor::Start { reach } else { -reach },
+            y: spot.y - extent.usual / 2.0 + extent.usual * vertical_bias * spot.away.1,
+            side: anchor,
             turn: 0.0,
         };
         let step = if spot.away.1 > 0.01 { 2.0 } else { -2.0 };
         for _ in 0..50 {
-            if self.is_free(layout, i, self.bounds(place, i), parted, taken) {
+            if self.is_free(layout, i, self.bounds(position, i), is_partitioned, occupied) {
                 break;
             }
-            place.y += step;
+            position.y += step;
         }
-        place
+        position
     }
 
-    fn is_free(&self, layout: &Layout, i: usize, bounds: Rect, parted: bool, taken: &[Rect]) -> bool {
+    fn is_free(&self, layout: &Layout, i: usize, bounds: Rect, is_partitioned: bool, occupied: &[Rect]) -> bool {
         let n = layout.spots.len();
-        if taken.iter().any(|other| bounds.meets(other.grown(3.0))) {
+        if occupied.iter().any(|other| bounds.meets(other.expanded(3.0))) {
             return false;
         }
         let own = &layout.spots[i];
-        let (before, after) = ((i + n - 1) % n, (i + 1) % n);
-        for near in [i, before, after, (i + 2) % n, (before + n - 1) % n] {
-            let spot = &layout.spots[near];
+        let (previous, next) = ((i + n - 1) % n, (i + 1) % n);
+        for neighbor in [i, previous, next, (i + 2) % n, (previous + n - 1) % n] {
+            let spot = &layout.spots[neighbor];
             // A label may be close to its own monitor, but must clear the halos of the others.
-            let halo = if near == i { 9.0 } else { HALO - 2.0 };
+            let halo = if neighbor == i { 9.0 } else { HALO_WIDTH - 2.0 };
             if bounds.meets_disc((spot.x, spot.y), layout.disc + halo) {
                 return false;
             }
         }
-        let clearance = if parted { layout.disc + OUTLINE + 2.0 } else { 9.0 };
-        [before, after].into_iter().filter(|near| *near != i).all(|near| {
-            let other = &layout.spots[near];
-            let (a, b) = outwards((own.x, own.y), (other.x, other.y), own.away, clearance);
+        let clearance = if is_partitioned { layout.disc + OUTLINE_PADDING + 2.0 } else { 9.0 };
+        [previous, next].into_iter().filter(|neighbor| *neighbor != i).all(|neighbor| {
+            let other = &layout.spots[neighbor];
+            let (a, b) = shift_outward((own.x, own.y), (other.x, other.y), own.away, clearance);
             !bounds.meets_line(a, b)
         })
     }
 
     /// Returns the bounds of monitor `i`'s largest label.
-    fn bounds(&self, place: Place, i: usize) -> Rect {
+    fn bounds(&self, position: Place, i: usize) -> Rect {
         let Extent { width, highest, .. } = self.extents[i];
         if self.detail == Detail::Radial {
-            let away = hand(i as f32 / self.order.len() as f32);
-            let (x, y) = (place.x + width * away.0, place.y + width * away.1);
-            return Rect { left: place.x.min(x), right: place.x.max(x), top: place.y.min(y), bottom: place.y.max(y) }
-                .grown(6.0);
+            let outward = unit_vector(i as f32 / self.order.len() as f32);
+            let (x, y) = (position.x + width * outward.0, position.y + width * outward.1);
+            return Rect {
+                left: position.x.min(x),
+                right: position.x.max(x),
+                top: position.y.min(y),
+                bottom: position.y.max(y),
+            }
+            .expanded(6.0);
         }
-        let left = place.left_edge(width);
+        let left = position.left_edge(width);
         let right = left + width;
-        Rect { left, right, top: place.y, bottom: place.y + highest }
+        Rect { left, right, top: position.y, bottom: position.y + highest }
     }
 
     /// Returns the bounding box of each monitor and each label.
     pub(super) fn boxes(&self, layout: &Layout) -> Vec<Rect> {
-        let (reach, top) = around_disc(layout.disc);
-        let discs = layout.spots.iter().map(|s| Rect {
-            left: s.x - reach,
-            right: s.x + reach,
-            top: s.y - top,
-            bottom: s.y + reach,
+        let (reach, top) = node_clearance(layout.disc);
+        let circles = layout.spots.iter().map(|spot| Rect {
+            left: spot.x - reach,
+            right: spot.x + reach,
+            top: spot.y - top,
+            bottom: spot.y + reach,
         });
-        let mut boxes: Vec<Rect> = discs.collect();
+        let mut boxes: Vec<Rect> = circles.collect();
         if self.detail != Detail::Bare {
             // Partition outlines shift the labels, so small rings also reserve room for the shifted positions.
-            let parted = layout.spots.len() <= 7 && self.detail <= Detail::Short && self.aspect <= 1.0;
+            let reserve_partitioned = layout.spots.len() <= 7 && self.detail <= Detail::Short && self.aspect <= 1.0;
             for (i, spot) in layout.spots.iter().enumerate() {
                 boxes.push(self.bounds(spot.label, i));
-                if parted {
+                if reserve_partitioned {
                     boxes.push(self.bounds(spot.label_parted, i));
                 }
             }
@@ -255,46 +263,48 @@ impl Ring<'_> {
     }
 
     /// Finds a center for a ring laid out around the origin, so that it fits the viewport and avoids all obstacles.
-    fn place(&self, layout: &Layout) -> Option<Point> {
+    fn find_center(&self, layout: &Layout) -> Option<Point> {
         let boxes = self.boxes(layout);
-        let all = boxes.iter().copied().reduce(Rect::union)?;
-        let (least_x, most_x) = (MARGIN - all.left, self.room.width - MARGIN - all.right);
-        let (least_y, most_y) = (MARGIN - all.top, self.room.height - MARGIN - all.bottom);
-        if least_x > most_x || least_y > most_y {
+        let bounds = boxes.iter().copied().reduce(Rect::union)?;
+        let (min_x, max_x) = (MARGIN - bounds.left, self.viewport.width - MARGIN - bounds.right);
+        let (min_y, max_y) = (MARGIN - bounds.top, self.viewport.height - MARGIN - bounds.bottom);
+        if min_x > max_x || min_y > max_y {
             return None;
         }
-        let x = (self.room.width / 2.0).min(most_x).max(least_x);
+        let x = (self.viewport.width / 2.0).min(max_x).max(min_x);
         // Try the vertical center first, then move down to clear the obstacles.
         (0..=8)
-            .map(|k| (least_y + most_y) / 2.0 + (most_y - least_y) / 16.0 * k as f32)
+            .map(|step| (min_y + max_y) / 2.0 + (max_y - min_y) / 16.0 * step as f32)
             .find(|y| {
-                let covered = |b: &Rect| self.room.clear.iter().any(|c| c.meets(b.moved(x, *y).grown(2.0)));
-                !boxes.iter().any(covered)
+                let is_obstructed = |b: &Rect| {
+                    self.viewport.clear.iter().any(|obstacle| obstacle.meets(b.translated(x, *y).expanded(2.0)))
+                };
+                !boxes.iter().any(is_obstructed)
             })
             .map(|y| (x, y))
     }
 }
 
 /// Places a label along the ring's radius, rotated so that it is never upside down.
-fn radial(spot: &Spot, disc: f32) -> Place {
-    let reach = disc + if disc < 18.0 { 10.0 } else { 14.0 };
-    let left = spot.away.0 < -0.001;
-    let turn = spot.turn * 360.0 - 90.0 + if left { 180.0 } else { 0.0 };
+fn place_radially(spot: &Spot, node_radius: f32) -> Place {
+    let reach = node_radius + if node_radius < 18.0 { 10.0 } else { 14.0 };
+    let is_left = spot.away.0 < -0.001;
+    let rotation = spot.turn * 360.0 - 90.0 + if is_left { 180.0 } else { 0.0 };
     Place {
         x: spot.x + reach * spot.away.0,
         y: spot.y + reach * spot.away.1,
-        side: if left { Anchor::End } else { Anchor::Start },
-        turn,
+        side: if is_left { Anchor::End } else { Anchor::Start },
+        turn: rotation,
     }
 }
 
 /// Shifts a line segment sideways by `distance` pixels, to the side that `outward` points to.
-fn outwards(a: Point, b: Point, away: Point, by: f32) -> (Point, Point) {
+fn shift_outward(a: Point, b: Point, outward: Point, distance: f32) -> (Point, Point) {
     let (dx, dy) = (b.0 - a.0, b.1 - a.1);
     let length = f32::hypot(dx, dy).max(1.0);
     let (mut nx, mut ny) = (-dy / length, dx / length);
-    if nx * away.0 + ny * away.1 < 0.0 {
+    if nx * outward.0 + ny * outward.1 < 0.0 {
         (nx, ny) = (-nx, -ny);
     }
-    ((a.0 + nx * by, a.1 + ny * by), (b.0 + nx * by, b.1 + ny * by))
+    ((a.0 + nx * distance, a.1 + ny * distance), (b.0 + nx * distance, b.1 + ny * distance))
 }

@@ -11,60 +11,60 @@ use crate::sim::EventKind;
 use crate::sim::network::{Flight, Wire};
 
 /// The maximum number of held messages that a scene lists for each direction of a link.
-pub(super) const HELD_MOST: usize = 16;
+pub(super) const MAX_HELD_PER_LINK: usize = 16;
 
 /// Returns the scene at the player's current time.
 pub fn gather(player: &Player) -> Scene {
     let world = player.world();
-    let deed = |(deed, unwritable): (&Scripted, Span)| DeedScene {
-        at: deed.at,
-        action: deed.action.clone(),
-        by: deed.by,
+    let action_scene = |(entry, unwritable): (&Scripted, Span)| DeedScene {
+        at: entry.at,
+        action: entry.action.clone(),
+        by: entry.by,
         unwritable,
     };
-    let (flights, more) = on_their_way(world.wire(), world.monitors().len());
+    let (flights, omitted_counts) = messages_in_flight(world.wire(), world.monitors().len());
     Scene {
         now: player.now(),
-        monitors: world.monitors().iter().map(|m| mon_scene(player, m)).collect(),
+        monitors: world.monitors().iter().map(|monitor| mon_scene(player, monitor)).collect(),
         flights,
-        more,
+        more: omitted_counts,
         cuts: world.wire().cuts().collect(),
         filters: filters(world.wire(), world.monitors().len()),
         groups: world.partition().to_vec(),
         leader: world.serving(),
         unwritable_since: world.unwritable_since(),
-        because: player.unwritable_because().map(deed),
+        because: player.unwritable_because().map(action_scene),
         splits: splits(player),
-        last_deed: player.last_deed().map(deed),
+        last_deed: player.last_deed().map(action_scene),
         overlay: ClusterOverlay::of(player),
         focus: Focus::default(),
     }
 }
 
 /// Returns every ordered pair of monitor ids.
-fn pairs(monitors: usize) -> impl Iterator<Item = (MonId, MonId)> {
-    let ids = move || (0..monitors).map(|id| MonId(id as u8));
+fn pairs(monitor_count: usize) -> impl Iterator<Item = (MonId, MonId)> {
+    let ids = move || (0..monitor_count).map(|id| MonId(id as u8));
     ids().flat_map(move |from| ids().map(move |to| (from, to)))
 }
 
-fn filters(wire: &Wire, monitors: usize) -> Vec<(MonId, MonId, u32)> {
+fn filters(wire: &Wire, monitor_count: usize) -> Vec<(MonId, MonId, u32)> {
     let filter = |(from, to)| Some((from, to, wire.link(from, to).filter?.0));
-    pairs(monitors).filter_map(filter).collect()
+    pairs(monitor_count).filter_map(filter).collect()
 }
 
 /// Returns the visible messages in flight, and the number of omitted messages of each kind.
-fn on_their_way(wire: &Wire, monitors: usize) -> (Vec<FlightScene>, [u32; Kind::COUNT]) {
+fn messages_in_flight(wire: &Wire, monitor_count: usize) -> (Vec<FlightScene>, [u32; Kind::COUNT]) {
     let mut flights: Vec<FlightScene> = wire.flying().map(flight_scene).collect();
-    for (from, to) in pairs(monitors) {
+    for (from, to) in pairs(monitor_count) {
         let held = wire.held(from, to);
-        let hidden = held.len().saturating_sub(HELD_MOST);
+        let hidden = held.len().saturating_sub(MAX_HELD_PER_LINK);
         flights.extend(held.skip(hidden).flatten().map(flight_scene));
     }
-    let mut more = *wire.counts();
+    let mut omitted_counts = *wire.counts();
     for flight in &flights {
-        more[flight.kind as usize] -= 1;
+        omitted_counts[flight.kind as usize] -= 1;
     }
-    (flights, more)
+    (flights, omitted_counts)
 }
 
 fn splits(player: &Player) -> Vec<(MonId, MonId)> {
@@ -74,7 +74,7 @@ fn splits(player: &Player) -> Vec<(MonId, MonId)> {
     };
     let owner = |rank| world.owner(leader.monmap.addr(rank)?);
     let pairs = leader.reported_splits(player.now());
-    pairs.filter_map(|(one, other)| Some((owner(one)?, owner(other)?))).collect()
+    pairs.filter_map(|(a, b)| Some((owner(a)?, owner(b)?))).collect()
 }
 
 fn flight_scene(flight: &Flight) -> FlightScene {
@@ -90,28 +90,28 @@ fn flight_scene(flight: &Flight) -> FlightScene {
     }
 }
 
-pub(in crate::view) fn mon_scene(player: &Player, m: &Monitor) -> MonScene {
-    let process = player.world().process(m.id);
+pub(in crate::view) fn mon_scene(player: &Player, monitor: &Monitor) -> MonScene {
+    let process = player.world().process(monitor.id);
     let killed = process.ended_by.and_then(|id| player.event(id)).is_some_and(|event| event.kind == EventKind::User);
     MonScene {
-        id: m.id,
-        name: name(player, m.id),
+        id: monitor.id,
+        name: name(player, monitor.id),
         // A monitor that is down keeps its rank in the monmap.
-        rank: if process.up { m.rank } else { player.world().seat_of(m.id) },
-        state: Some(m.state),
-        epoch: Some(m.elector.epoch()),
-        electing_me: m.elector.electing_me(),
-        acked_me: m.elector.acked_me(),
-        leader_acked: m.elector.leader_acked(),
-        leader: m.leader.filter(|_| m.state.in_quorum()),
-        quorum: if m.state.in_quorum() { m.quorum } else { RankSet::EMPTY },
-        participating: m.elector.participating(),
+        rank: if process.up { monitor.rank } else { player.world().seat_of(monitor.id) },
+        state: Some(monitor.state),
+        epoch: Some(monitor.elector.epoch()),
+        electing_me: monitor.elector.electing_me(),
+        acked_me: monitor.elector.acked_me(),
+        leader_acked: monitor.elector.leader_acked(),
+        leader: monitor.leader.filter(|_| monitor.state.in_quorum()),
+        quorum: if monitor.state.in_quorum() { monitor.quorum } else { RankSet::EMPTY },
+        participating: monitor.elector.participating(),
         paused: process.paused_by.is_some(),
-        active: m.paxos.phase == Phase::Active,
-        outside_quorum: m.outside_quorum.len(),
+        active: monitor.paxos.phase == Phase::Active,
+        outside_quorum: monitor.outside_quorum.len(),
         down: (!process.up).then_some(DownScene { since: process.since, killed }),
-        timer: deciding_timer(m),
-        overlay: MonitorOverlay::of(player, m),
+        timer: deciding_timer(monitor),
+        overlay: MonitorOverlay::of(player, monitor),
     }
 }
 
@@ -119,16 +119,16 @@ fn name(player: &Player, mon: MonId) -> String {
     player.scenario().monitors.get(mon.index()).map_or_else(String::new, |spec| spec.name.clone())
 }
 
-fn deciding_timer(m: &Monitor) -> Option<TimerScene> {
-    let timer = match m.state {
+fn deciding_timer(monitor: &Monitor) -> Option<TimerScene> {
+    let timer = match monitor.state {
         State::Electing => Timer::Election,
         State::Probing => Timer::Probe,
         State::Peon => Timer::LeaseTimeout,
-        State::Leader if m.armed(Timer::Collect).is_some() => Timer::Collect,
-        State::Leader if m.armed(Timer::Accept).is_some() => Timer::Accept,
+        State::Leader if monitor.armed(Timer::Collect).is_some() => Timer::Collect,
+        State::Leader if monitor.armed(Timer::Accept).is_some() => Timer::Accept,
         State::Leader => Timer::LeaseRenew,
         State::Synchronizing => Timer::Sync,
         State::Down => return None,
     };
-    m.armed(timer).map(|armed| TimerScene { timer, at: Some(armed.at), length: armed.length })
+    monitor.armed(timer).map(|armed| TimerScene { timer, at: Some(armed.at), length: armed.length })
 }

@@ -30,35 +30,35 @@ pub(in crate::view) struct LaneAnnotations {
 }
 
 impl Strip<'_> {
-    pub(super) fn annotations(&self, annotations: &Annotations, out: &mut Vec<Shape>) {
-        for (id, lane) in (0..).zip(&annotations.lanes) {
-            self.uncertain_periods(lane, self.heights.lane(MonId(id)), out);
+    pub(super) fn draw_annotations(&self, draw_annotations: &Annotations, out: &mut Vec<Shape>) {
+        for (id, lane) in (0..).zip(&draw_annotations.lanes) {
+            self.draw_uncertain_periods(lane, self.heights.lane(MonId(id)), out);
         }
-        self.elections(&annotations.elections, out);
+        self.draw_elections(&draw_annotations.elections, out);
         let radius = (self.heights.pitch / 2.0).clamp(2.0, 4.0);
-        for (id, lane) in (0..).zip(&annotations.lanes) {
+        for (id, lane) in (0..).zip(&draw_annotations.lanes) {
             let y = self.heights.lane(MonId(id));
             let cross = |(_, x): (usize, f32)| {
                 [[x - radius, y - radius, x + radius, y + radius], [x + radius, y - radius, x - radius, y + radius]]
             };
-            let stops = self.spaced(&lane.stops, radius).flat_map(cross).collect();
-            let starts = self.spaced(&lane.starts, radius).map(|(_, x)| [x, y, radius + 0.5, 1.0]).collect();
+            let stops = self.spaced_positions(&lane.stops, radius).flat_map(cross).collect();
+            let starts = self.spaced_positions(&lane.starts, radius).map(|(_, x)| [x, y, radius + 0.5, 1.0]).collect();
             out.push(Shape::new(Form::Lines, Pen::line("fault", 2.0), stops));
             out.push(Shape::new(Form::Circles, Pen::fill("ink").edged("panel", 1.0), starts));
         }
         // Beside a simulation, the axis is in seconds.
         if !matches!(self.style, Style::Aligned { .. }) {
-            self.time_of_day(annotations.clock, out);
+            self.draw_time_of_day(draw_annotations.clock, out);
         }
         out.retain(|shape| !shape.at.is_empty());
     }
 
     fn visible_range(&self) -> (Time, Time) {
-        (self.time(-MIN_PERIOD_WIDTH), self.time(self.room.width + MIN_PERIOD_WIDTH))
+        (self.time(-MIN_PERIOD_WIDTH), self.time(self.viewport.width + MIN_PERIOD_WIDTH))
     }
 
     /// The index and position of the visible times, leaving out those within `step` pixels of the previous one.
-    fn spaced(&self, times: &[Time], step: f32) -> impl Iterator<Item = (usize, f32)> {
+    fn spaced_positions(&self, times: &[Time], step: f32) -> impl Iterator<Item = (usize, f32)> {
         let (from, to) = self.visible_range();
         let mut index = times.partition_point(|at| *at < from);
         std::iter::from_fn(move || {
@@ -69,16 +69,16 @@ impl Strip<'_> {
         })
     }
 
-    fn uncertain_periods(&self, lane: &LaneAnnotations, y: f32, out: &mut Vec<Shape>) {
+    fn draw_uncertain_periods(&self, lane: &LaneAnnotations, y: f32, out: &mut Vec<Shape>) {
         let (from, to) = self.visible_range();
         let periods = &lane.uncertain[lane.uncertain.partition_point(|period| period.1 < from)..];
         let (mut hatching, mut x) = (Vec::new(), 0.0_f32);
         for (start, end, state) in periods.iter().take_while(|period| period.0 <= to) {
-            let (left, right) = self.in_sight((self.x(*start), self.x(*end)));
+            let (left, right) = self.clip_to_viewport((self.x(*start), self.x(*end)));
             let height = match state {
                 None if right - left >= 2.0 * MIN_PERIOD_WIDTH && self.heights.pitch >= 10.0 => {
-                    let look = Type::new("ink-2", 12.0).weight(600).anchor(Anchor::Middle);
-                    let mut mark = Shape::text(Line::plain("?"), ((left + right) / 2.0, y + 4.0), look);
+                    let font = Type::new("ink-2", 12.0).weight(600).anchor(Anchor::Middle);
+                    let mut mark = Shape::text(Line::plain("?"), ((left + right) / 2.0, y + 4.0), font);
                     mark.pen = mark.pen.edged("panel", 6.0);
                     out.push(mark);
                     continue;
@@ -87,34 +87,34 @@ impl Strip<'_> {
                 Some(State::Leader | State::Electing) => self.heights.bar,
                 _ => continue,
             };
-            let half = height / 2.0 + 1.0;
+            let half_height = height / 2.0 + 1.0;
             x = x.max((left / HATCH_STEP).ceil() * HATCH_STEP);
             while x < right {
-                hatching.push([x - half / 2.0, y + half, x + half / 2.0, y - half]);
+                hatching.push([x - half_height / 2.0, y + half_height, x + half_height / 2.0, y - half_height]);
                 x += HATCH_STEP;
             }
         }
         out.push(Shape::new(Form::Lines, Pen::line("panel", 1.75), hatching));
     }
 
-    fn elections(&self, elections: &[Time], out: &mut Vec<Shape>) {
-        let look = Type::new("electing-ink", 12.0).weight(600).anchor(Anchor::Middle);
+    fn draw_elections(&self, draw_elections: &[Time], out: &mut Vec<Shape>) {
+        let font = Type::new("electing-ink", 12.0).weight(600).anchor(Anchor::Middle);
         let (top, bottom) = (self.heights.top, self.heights.bottom);
-        let (mut lines, mut free) = (Vec::new(), 0.0);
-        for (index, x) in self.spaced(elections, MIN_ELECTION_STEP) {
+        let (mut lines, mut next_free_x) = (Vec::new(), 0.0);
+        for (index, x) in self.spaced_positions(draw_elections, MIN_ELECTION_STEP) {
             lines.push([x, top - 3.0, x, bottom]);
             let number = (index + 1).to_string();
-            let half = text_width(&number, 12.0, true, self.room.text) / 2.0;
-            if x - half >= free && x + half <= self.room.width {
-                out.push(Shape::text(Line::plain(number), (x, top - 6.0), look));
-                free = x + half + MIN_NUMBER_GAP;
+            let half_width = text_width(&number, 12.0, true, self.viewport.text) / 2.0;
+            if x - half_width >= next_free_x && x + half_width <= self.viewport.width {
+                out.push(Shape::text(Line::plain(number), (x, top - 6.0), font));
+                next_free_x = x + half_width + MIN_NUMBER_GAP;
             }
         }
         out.push(Shape::new(Form::Lines, Pen::line("electing", 1.5), lines));
     }
 
-    fn time_of_day(&self, clock: WallClock, out: &mut Vec<Shape>) {
-        let (y, width) = (self.heights.axis(), self.x(self.facts.until).clamp(1.0, self.room.width.max(1.0)));
+    fn draw_time_of_day(&self, clock: WallClock, out: &mut Vec<Shape>) {
+        let (y, width) = (self.heights.axis(), self.x(self.facts.until).clamp(1.0, self.viewport.width.max(1.0)));
         let mut ticks: Vec<(f32, Time)> = if self.scale.is_squeezed() {
             let count = ((width / MIN_TICK_STEP / 1.3) as u16).max(1);
             (0..=count).map(|index| f32::from(index) * width / f32::from(count)).map(|x| (x, self.time(x))).collect()
@@ -128,10 +128,14 @@ impl Strip<'_> {
         let mut lines = vec![[0.0, y, width, y]];
         for (x, at) in ticks {
             let text = clock.text(at);
-            let half = text_width(&text, 11.0, false, self.room.text) / 2.0;
+            let half_width = text_width(&text, 11.0, false, self.viewport.text) / 2.0;
             lines.push([x, y, x, y + 4.0]);
-            let look = Type::new("ink-2", 11.0).anchor(Anchor::Middle);
-            out.push(Shape::text(Line::plain(text), (x.min(self.room.width - half).max(half), y + 15.0), look));
+            let font = Type::new("ink-2", 11.0).anchor(Anchor::Middle);
+            out.push(Shape::text(
+                Line::plain(text),
+                (x.min(self.viewport.width - half_width).max(half_width), y + 15.0),
+                font,
+            ));
         }
         out.push(Shape::new(Form::Lines, Pen::line("edge", 1.0), lines));
     }

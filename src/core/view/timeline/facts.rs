@@ -12,7 +12,7 @@ use crate::sim::EventId;
 
 /// The number of flights per entry of `latest_end`. Range queries skip blocks that ended earlier, and still find a
 /// message that was sent long before the range and arrives in it.
-const BLOCK: usize = 256;
+const FLIGHTS_PER_BLOCK: usize = 256;
 
 /// A change of a monitor's state or epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -87,27 +87,27 @@ pub struct Facts {
     /// The waits that delayed the election of a leader, in time order.
     pub(super) waits: Vec<Wait>,
     /// The number of waits that belong to finished outages, and the end of the last such outage.
-    pub(super) over: (usize, Time),
+    pub(super) finished_waits: (usize, Time),
     /// The id of the first event in the retained trace, where message data begins.
-    pub(super) begin: u32,
-    pub(super) read: u32,
+    pub(super) first_event_id: u32,
+    pub(super) last_read_id: u32,
     /// The id of the last event that was added to the lanes and marks.
-    pub(super) told: u32,
+    pub(super) last_history_id: u32,
     /// The time of the last event read.
-    pub(super) latest: Time,
+    pub(super) last_event_time: Time,
     lanes: Vec<Vec<Step>>,
     flights: Vec<Flight>,
     latest_end: Vec<Time>,
     /// The number of leading blocks in which every message has ended or is held.
-    quiet: usize,
+    settled_blocks: usize,
     /// The second and later deliveries of duplicated messages.
-    copies: Vec<Flight>,
+    duplicates: Vec<Flight>,
     marks: Vec<Landmark>,
     folding: Folding,
     /// Incremented whenever content that was already drawn changes position.
-    moved: u32,
+    layout_revision: u32,
     /// The limit on `history_len`, above which the facts are cleared and read again.
-    pub(super) most: usize,
+    pub(super) max_history_len: usize,
     /// Until this time, the first election is not shown as an outage.
     pub(super) startup_limit: Time,
     pub(super) annotations: Option<Annotations>,
@@ -120,14 +120,14 @@ pub struct Facts {
 impl Facts {
     /// Creates empty facts for the named monitors. `folding` supplies the typical message latency.
     pub fn new(names: Vec<String>, folding: Folding) -> Self {
-        Self { lanes: vec![Vec::new(); names.len()], names, folding, most: usize::MAX, ..Self::default() }
+        Self { lanes: vec![Vec::new(); names.len()], names, folding, max_history_len: usize::MAX, ..Self::default() }
     }
 
     /// Discards all data read so far, and increments the layout revision.
     pub(super) fn clear(&mut self) {
         let names = std::mem::take(&mut self.names);
-        let (moved, created_later) = (self.moved + 1, std::mem::take(&mut self.created_later));
-        *self = Self { moved, created_later, ..Self::new(names, self.folding.emptied()) };
+        let (layout_revision, created_later) = (self.layout_revision + 1, std::mem::take(&mut self.created_later));
+        *self = Self { layout_revision, created_later, ..Self::new(names, self.folding.cleared()) };
     }
 
     pub(in crate::view) fn annotate(&mut self, annotations: Annotations) {
@@ -140,13 +140,13 @@ impl Facts {
 
     /// When the messages of an undisturbed first election had all arrived.
     pub fn startup_end(&self) -> Option<Time> {
-        let (elected, _) = self.writable().get(1).filter(|(at, _)| *at <= self.startup_limit)?;
-        Some(self.stretches().iter().take_while(|stretch| stretch.from <= *elected).last()?.to)
+        let (elected_at, _) = self.writable().get(1).filter(|(at, _)| *at <= self.startup_limit)?;
+        Some(self.stretches().iter().take_while(|stretch| stretch.from <= *elected_at).last()?.to)
     }
 
     /// Returns the id of the last event that was read.
     pub const fn upto(&self) -> u32 {
-        self.read
+        self.last_read_id
     }
 
     pub const fn folding(&self) -> &Folding {
@@ -160,13 +160,13 @@ impl Facts {
 
     pub fn set_writable(&mut self, writable: Vec<(Time, bool)>) {
         if self.folding.set_writable(writable) {
-            self.moved += 1;
+            self.layout_revision += 1;
         }
     }
 
     pub(super) fn set_lane_count(&mut self, count: usize) {
         let unused = self.lanes.len().saturating_sub(count);
-        self.moved += u32::from(std::mem::replace(&mut self.unused_lanes, unused) != unused);
+        self.layout_revision += u32::from(std::mem::replace(&mut self.unused_lanes, unused) != unused);
     }
 
     pub fn waits(&self) -> &[Wait] {
@@ -175,7 +175,7 @@ impl Facts {
 
     /// Returns a counter that changes whenever content that was already drawn changes position.
     pub const fn moved(&self) -> u32 {
-        self.moved
+        self.layout_revision
     }
 
     pub fn marks(&self) -> &[Landmark] {
@@ -200,16 +200,16 @@ impl Facts {
     /// counts as in flight only for the duration of [`Folding::held`].
     pub fn flights_in(&self, from: Time, to: Time) -> impl Iterator<Item = &Flight> {
         let count = self.flights.partition_point(|flight| flight.sent <= to);
-        let blocks = self.flights[..count].chunks(BLOCK).zip(&self.latest_end);
+        let blocks = self.flights[..count].chunks(FLIGHTS_PER_BLOCK).zip(&self.latest_end);
         blocks
             .filter(move |(_, latest)| **latest >= from)
             .flat_map(|(block, _)| block)
-            .chain(self.copies.iter().filter(move |copy| copy.sent <= to))
-            .filter(move |flight| self.seen_until(flight) >= from)
+            .chain(self.duplicates.iter().filter(move |copy| copy.sent <= to))
+            .filter(move |flight| self.visible_until(flight) >= from)
     }
 
     /// Returns the last time at which a message's arrow is visible.
-    pub(super) fn seen_until(&self, flight: &Flight) -> Time {
+    pub(super) fn visible_until(&self, flight: &Flight) -> Time {
         match flight.fate {
             Fate::Unknown => flight.sent + self.folding.held(),
             Fate::Flying if self.is_held(flight) => flight.sent + self.folding.held(),
@@ -220,15 +220,15 @@ impl Facts {
 
     /// Returns the messages sent in `from..to`.
     pub fn sent_in(&self, from: Time, to: Time) -> &[Flight] {
-        let before = |at| self.flights.partition_point(|flight| flight.sent < at);
-        &self.flights[before(from)..before(to).max(before(from))]
+        let count_before = |at| self.flights.partition_point(|flight| flight.sent < at);
+        &self.flights[count_before(from)..count_before(to).max(count_before(from))]
     }
 
     pub fn flight(&self, send: EventId) -> Option<&Flight> {
-        self.place(send).map(|place| &self.flights[place])
+        self.flight_index(send).map(|index| &self.flights[index])
     }
 
-    fn place(&self, send: EventId) -> Option<usize> {
+    fn flight_index(&self, send: EventId) -> Option<usize> {
         self.flights.binary_search_by_key(&send, |flight| flight.send).ok()
     }
 
@@ -236,56 +236,56 @@ impl Facts {
     pub fn is_held(&self, flight: &Flight) -> bool {
         let end = match flight.fate {
             Fate::Unknown => return false,
-            Fate::Flying => self.latest,
+            Fate::Flying => self.last_event_time,
             Fate::Landed | Fate::Lost => flight.end,
         };
         end.since(flight.sent) > self.folding.held()
     }
 
     /// Returns the number of entries that outlive the messages: state changes, marks, stretches and waits.
-    pub(super) fn lasting(&self) -> usize {
+    pub(super) fn history_len(&self) -> usize {
         let steps: usize = self.lanes.iter().map(Vec::len).sum();
         steps + self.marks.len() + self.stretches().len() + self.waits.len()
     }
 
     /// Gives a finite end to blocks whose only unfinished messages are held. Held messages may never arrive, and would
     /// otherwise force every query to scan their block.
-    pub(super) fn settle(&mut self) {
-        while let Some(last) = self.flights.get((self.quiet + 1) * BLOCK - 1) {
+    pub(super) fn settle_blocks(&mut self) {
+        while let Some(last) = self.flights.get((self.settled_blocks + 1) * FLIGHTS_PER_BLOCK - 1) {
             if last.fate == Fate::Flying && !self.is_held(last) {
                 return;
             }
-            self.find_latest(self.quiet);
-            if self.latest_end[self.quiet] == Time(u64::MAX) {
+            self.update_latest_end(self.settled_blocks);
+            if self.latest_end[self.settled_blocks] == Time(u64::MAX) {
                 return;
             }
-            self.quiet += 1;
+            self.settled_blocks += 1;
         }
     }
 
     /// Recomputes the last time at which any message of a block is visible.
-    fn find_latest(&mut self, block: usize) {
-        let flights = self.flights[block * BLOCK..].iter().take(BLOCK);
-        if let Some(latest) = flights.map(|flight| self.seen_until(flight)).max() {
+    fn update_latest_end(&mut self, block: usize) {
+        let flights = self.flights[block * FLIGHTS_PER_BLOCK..].iter().take(FLIGHTS_PER_BLOCK);
+        if let Some(latest) = flights.map(|flight| self.visible_until(flight)).max() {
             self.latest_end[block] = latest;
         }
     }
 
     /// Discards messages sent before `event`, in whole blocks and only once enough have accumulated.
     pub(super) fn forget_before(&mut self, event: u32) {
-        let gone = self.flights.partition_point(|f| f.send.get() < event);
-        if gone > self.flights.len() / 8 + BLOCK {
-            self.forget_flights(gone / BLOCK * BLOCK);
+        let stale_count = self.flights.partition_point(|f| f.send.get() < event);
+        if stale_count > self.flights.len() / 8 + FLIGHTS_PER_BLOCK {
+            self.forget_flights(stale_count / FLIGHTS_PER_BLOCK * FLIGHTS_PER_BLOCK);
         }
     }
 
     /// Discards the oldest `count` messages.
     pub(super) fn forget_flights(&mut self, count: usize) {
         self.flights.drain(..count);
-        self.latest_end.drain(..count.div_ceil(BLOCK));
-        self.quiet = self.quiet.saturating_sub(count.div_ceil(BLOCK));
-        let first = self.flights.first().map_or(self.latest, |first| first.sent);
-        self.copies.retain(|copy| copy.sent >= first);
+        self.latest_end.drain(..count.div_ceil(FLIGHTS_PER_BLOCK));
+        self.settled_blocks = self.settled_blocks.saturating_sub(count.div_ceil(FLIGHTS_PER_BLOCK));
+        let first = self.flights.first().map_or(self.last_event_time, |first| first.sent);
+        self.duplicates.retain(|copy| copy.sent >= first);
     }
 
     /// Appends a mark. Marks must be added in time order.
@@ -311,7 +311,7 @@ impl Facts {
 
     /// Records a sent message. Messages must be added in send order.
     pub fn send(&mut self, flight: Flight) {
-        if self.flights.len().is_multiple_of(BLOCK) {
+        if self.flights.len().is_multiple_of(FLIGHTS_PER_BLOCK) {
             self.latest_end.push(Time::ZERO);
         }
         self.flights.push(flight);
@@ -319,15 +319,15 @@ impl Facts {
         if let Some(latest) = self.latest_end.last_mut() {
             *latest = Time(u64::MAX);
         }
-        if opens(flight.kind) {
+        if expands_scale(flight.kind) {
             self.open(flight.sent, flight.sent);
         }
     }
 
     /// Sets the expected arrival time of a message in flight.
-    pub(super) fn expect(&mut self, send: EventId, due: Time) {
-        if let Some(place) = self.place(send) {
-            let flight = &mut self.flights[place];
+    pub(super) fn set_arrival_time(&mut self, send: EventId, due: Time) {
+        if let Some(index) = self.flight_index(send) {
+            let flight = &mut self.flights[index];
             if flight.fate == Fate::Flying {
                 flight.end = due;
             }
@@ -336,26 +336,26 @@ impl Facts {
 
     /// Records that the event `last` delivered or dropped a message.
     pub fn land(&mut self, send: EventId, fate: Fate, end: Time, last: EventId) {
-        let Some(place) = self.place(send) else {
+        let Some(index) = self.flight_index(send) else {
             return;
         };
-        let flight = &mut self.flights[place];
-        let landed = Flight { end, last, fate, ..*flight };
+        let flight = &mut self.flights[index];
+        let finished = Flight { end, last, fate, ..*flight };
         if flight.fate != Fate::Flying {
-            return self.copies.push(landed);
+            return self.duplicates.push(finished);
         }
-        *flight = landed;
-        self.find_latest(place / BLOCK);
-        if opens(landed.kind) {
-            let held = end.since(landed.sent) > self.folding.held();
-            self.open(if held { end } else { landed.sent }, end);
+        *flight = finished;
+        self.update_latest_end(index / FLIGHTS_PER_BLOCK);
+        if expands_scale(finished.kind) {
+            let was_held = end.since(finished.sent) > self.folding.held();
+            self.open(if was_held { end } else { finished.sent }, end);
         }
     }
 
     /// Marks the period from `from` to `to` as active, so that the compressed scale expands it.
     pub fn open(&mut self, from: Time, to: Time) {
-        if self.folding.open(from, to) {
-            self.moved += 1;
+        if self.folding.expand(from, to) {
+            self.layout_revision += 1;
         }
     }
 
@@ -366,6 +366,6 @@ impl Facts {
 }
 
 /// Whether messages of this kind expand the compressed scale. Leases and pings do not, because they never stop.
-pub(crate) const fn opens(kind: Kind) -> bool {
+pub(crate) const fn expands_scale(kind: Kind) -> bool {
     !matches!(kind, Kind::Lease | Kind::LeaseAck | Kind::Ping)
 }

@@ -10,19 +10,19 @@ use crate::sim::invariants::Property;
 use crate::sim::trace::MARKS_KEPT;
 use crate::sim::{Event, EventId, EventKind};
 use crate::view::narration::lane_count;
-use crate::view::verdict::{MAX_STARTUP, Telling, action};
+use crate::view::verdict::{STARTUP_DEADLINE, Telling, action};
 use crate::view::wording::{Lang, Phrase};
 
 /// Creates empty facts for a player's run. Call [`Facts::read`] to fill them.
 pub fn facts_of(player: &Player) -> Facts {
     let scenario = player.scenario();
     let (shortest, longest) = scenario.network.latency;
-    let usual = Span(u64::midpoint(shortest.0, longest.0));
-    let slowest = player.script().iter().map(|entry| match &entry.action {
+    let typical_latency = Span(u64::midpoint(shortest.0, longest.0));
+    let max_latencies = player.script().iter().map(|entry| match &entry.action {
         Action::Latency { range, .. } => range.1,
         _ => longest,
     });
-    let folding = Folding::new(usual, slowest.max().unwrap_or(longest));
+    let folding = Folding::new(typical_latency, max_latencies.max().unwrap_or(longest));
     let names = scenario.monitors.iter().map(|spec| spec.name.clone());
     let mut facts = Facts::new(names.collect(), folding);
     facts.created_later = (scenario.seats()..scenario.monitors.len()).map(|index| MonId(index as u8)).collect();
@@ -38,71 +38,73 @@ impl Facts {
     }
 
     /// Outages, waits and the current time need the player, which callers of release `432a30c` do not pass.
-    pub(crate) fn read_events(&mut self, known: &[Event], marks: &[Event], player: Option<&Player>) {
-        if self.lasting() > self.most {
+    pub(crate) fn read_events(&mut self, events: &[Event], marks: &[Event], player: Option<&Player>) {
+        if self.history_len() > self.max_history_len {
             // Start over, to drop the history that the trace itself no longer retains.
             self.clear();
         }
         let reigns = player.map(Player::reigns).unwrap_or_default();
-        let begins = |reign: &crate::player::Reign| (reign.at, reign.leader.is_some());
+        let to_transition = |reign: &crate::player::Reign| (reign.at, reign.leader.is_some());
         let writable = self.writable();
-        let changed = writable.len() != reigns.len() || writable.last() != reigns.last().map(begins).as_ref();
-        if changed {
-            self.set_writable(reigns.iter().map(begins).collect());
+        let has_changed =
+            writable.len() != reigns.len() || writable.last() != reigns.last().map(to_transition).as_ref();
+        if has_changed {
+            self.set_writable(reigns.iter().map(to_transition).collect());
         }
-        let fault = player.and_then(|it| it.script().iter().find(|entry| !matches!(entry.action, Action::Boot(_))));
-        self.startup_limit = fault.map_or(MAX_STARTUP, |fault| fault.at.min(MAX_STARTUP));
-        let before = self.read;
-        let begin = known.first().map_or(1, |first| first.id.get());
-        if begin < self.begin || begin > self.read + 1 {
+        let fault =
+            player.and_then(|player| player.script().iter().find(|entry| !matches!(entry.action, Action::Boot(_))));
+        self.startup_limit = fault.map_or(STARTUP_DEADLINE, |fault| fault.at.min(STARTUP_DEADLINE));
+        let previous_id = self.last_read_id;
+        let first_id = events.first().map_or(1, |first| first.id.get());
+        if first_id < self.first_event_id || first_id > self.last_read_id + 1 {
             // A seek has moved the retained trace to another part of the run.
             self.forget_flights(self.flights().len());
-            self.read = begin - 1;
+            self.last_read_id = first_id - 1;
         }
-        self.begin = begin;
-        self.forget_before(begin);
-        self.tell(marks, begin);
-        for event in known.iter().skip((self.read + 1 - begin) as usize) {
-            self.read = event.id.get();
-            self.latest = event.at;
-            self.take(event);
-            if self.read > self.told {
-                self.told = self.read;
-                self.keep(event);
+        self.first_event_id = first_id;
+        self.forget_before(first_id);
+        self.read_marks(marks, first_id);
+        for event in events.iter().skip((self.last_read_id + 1 - first_id) as usize) {
+            self.last_read_id = event.id.get();
+            self.last_event_time = event.at;
+            self.record_activity(event);
+            if self.last_read_id > self.last_history_id {
+                self.last_history_id = self.last_read_id;
+                self.record_history(event);
             }
         }
-        self.tell(marks, u32::MAX);
+        self.read_marks(marks, u32::MAX);
         for flight in player.iter().flat_map(|player| player.world().wire().flying()) {
             if let Some(due) = flight.due {
-                self.expect(flight.sent_by, due);
+                self.set_arrival_time(flight.sent_by, due);
             }
         }
-        self.settle();
-        self.now = player.map_or(self.latest, Player::now);
-        self.until = player.map_or(self.latest, Player::known_until);
-        if let Some(player) = player.filter(|_| changed || self.read != before) {
+        self.settle_blocks();
+        self.now = player.map_or(self.last_event_time, Player::now);
+        self.until = player.map_or(self.last_event_time, Player::known_until);
+        if let Some(player) = player.filter(|_| has_changed || self.last_read_id != previous_id) {
             self.find_waits(player);
         }
-        if self.most == usize::MAX {
-            self.most = self.lasting() + MARKS_KEPT;
+        if self.max_history_len == usize::MAX {
+            self.max_history_len = self.history_len() + MARKS_KEPT;
         }
     }
 
     /// Adds the unread marks whose event id is less than `end_id`.
-    fn tell(&mut self, marks: &[Event], before: u32) {
-        let new = marks.partition_point(|mark| mark.id.get() <= self.told);
-        for mark in &marks[new..] {
-            if mark.id.get() >= before {
+    fn read_marks(&mut self, marks: &[Event], end_id: u32) {
+        let first_unread = marks.partition_point(|mark| mark.id.get() <= self.last_history_id);
+        for mark in &marks[first_unread..] {
+            if mark.id.get() >= end_id {
                 return;
             }
-            self.told = mark.id.get();
-            self.keep(mark);
+            self.last_history_id = mark.id.get();
+            self.record_history(mark);
             self.open(mark.at, mark.at);
         }
     }
 
     /// Records an event's message, if any, and expands the scale around activity.
-    fn take(&mut self, event: &Event) {
+    fn record_activity(&mut self, event: &Event) {
         match event.kind {
             EventKind::Send => {
                 if let (Some(from), Some(to), Some(kind)) = (event.mon, event.peer, event.message) {
@@ -134,7 +136,7 @@ impl Facts {
     }
 
     /// Records a state change or a mark. These are kept for the whole run.
-    fn keep(&mut self, event: &Event) {
+    fn record_history(&mut self, event: &Event) {
         let kind = match event.kind {
             EventKind::State | EventKind::Epoch => {
                 let step = Step {
@@ -159,14 +161,14 @@ impl Facts {
 }
 
 /// If a quorum's names are longer than this in total, the label shows its size instead.
-const NAMES_MOST: usize = 24;
+const MAX_QUORUM_CHARS: usize = 24;
 
 /// Returns the names of an event's quorum, or `None` if ranks may have changed before the event.
 fn quorum_names(player: &Player, event: &Event) -> Option<String> {
-    let changes = |action: &Action| matches!(action, Action::Add(_) | Action::Remove(_));
-    let mut before = player.script().iter().take_while(|by| by.at <= event.at);
+    let changes_monmap = |action: &Action| matches!(action, Action::Add(_) | Action::Remove(_));
+    let mut earlier_entries = player.script().iter().take_while(|entry| entry.at <= event.at);
     let scenario = player.scenario();
-    if scenario.is_new() || before.any(|entry| changes(&entry.action)) {
+    if scenario.is_new() || earlier_entries.any(|entry| changes_monmap(&entry.action)) {
         return None;
     }
     let by_rank = scenario.by_rank();
@@ -190,7 +192,7 @@ impl Notes for Player {
         };
         match mark.kind {
             MarkKind::Victory => {
-                let names = quorum_names(self, event).filter(|names| names.len() <= NAMES_MOST);
+                let names = quorum_names(self, event).filter(|names| names.len() <= MAX_QUORUM_CHARS);
                 let phrase = match names {
                     Some(_) => Phrase::StripLeads,
                     None => Phrase::StripLeadsMany,
@@ -205,11 +207,11 @@ impl Notes for Player {
                 let Some(entry) = self.script().get(event.index as usize) else {
                     return String::new();
                 };
-                let who = lang.say(match entry.by {
+                let actor = lang.say(match entry.by {
                     By::User => Phrase::WhoYou,
                     By::Author => Phrase::WhoScript,
                 });
-                action(&entry.action, &name, Telling::Past { who }, lang)
+                action(&entry.action, &name, Telling::Past { who: actor }, lang)
             }
             MarkKind::Violation => {
                 let property = Property::ALL.get(event.index as usize);
@@ -222,7 +224,7 @@ impl Notes for Player {
 }
 
 /// The maximum number of later events searched for an event's effects.
-const FAR: usize = 100_000;
+const MAX_EFFECT_SEARCH_EVENTS: usize = 100_000;
 
 /// The events causally related to one event: its chain of causes, and its direct and indirect effects.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -234,19 +236,19 @@ impl Family {
     /// Collects an event's family from the retained trace. Effects are followed through the election timer only,
     /// because the other timers would connect every event to every other.
     pub fn of(player: &Player, id: EventId) -> Self {
-        let at = |id: EventId| player.known_event(id);
+        let event_by_id = |id: EventId| player.known_event(id);
         let mut members = Vec::new();
         let mut next = Some(id);
-        while let Some(event) = next.and_then(at) {
+        while let Some(event) = next.and_then(event_by_id) {
             members.push(event.id);
             // A cause comes before what it causes.
             next = event.cause.filter(|cause| *cause < event.id);
         }
         members.reverse();
-        for event in player.known_between(id.get(), u32::MAX).iter().take(FAR) {
+        for event in player.known_between(id.get(), u32::MAX).iter().take(MAX_EFFECT_SEARCH_EVENTS) {
             // Exclude the other effects of the event's ancestors.
-            let own = |cause: &EventId| *cause >= id && members.binary_search(cause).is_ok();
-            if follows(event) && event.cause.as_ref().is_some_and(own) {
+            let is_descendant = |cause: &EventId| *cause >= id && members.binary_search(cause).is_ok();
+            if propagates_causality(event) && event.cause.as_ref().is_some_and(is_descendant) {
                 members.push(event.id);
             }
         }
@@ -258,7 +260,7 @@ impl Family {
     }
 }
 
-fn follows(event: &Event) -> bool {
+fn propagates_causality(event: &Event) -> bool {
     match event.kind {
         EventKind::Timer => event.timer == Some(Timer::Election),
         EventKind::Send | EventKind::Deliver | EventKind::Drop => {

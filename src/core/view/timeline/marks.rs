@@ -9,10 +9,10 @@ use crate::view::draw::Anchor;
 use crate::view::draw::text_width::text_width;
 
 /// The maximum distance that a label extends from its mark, in pixels.
-const LABEL: f32 = 260.0;
+const MAX_LABEL_WIDTH: f32 = 260.0;
 
 /// Only one mark is drawn in each column of this width, in pixels.
-const MARK: i64 = 8;
+const MARK_COLUMN_WIDTH: i64 = 8;
 
 impl Strip<'_> {
     pub(super) fn marks_in(&self, from: Time, to: Time) -> impl Iterator<Item = &Landmark> {
@@ -29,15 +29,15 @@ impl Strip<'_> {
         }
     }
 
-    pub(super) fn marks(&self, picture: &mut Picture, from: f32, to: f32) {
-        let (start, end) = (self.time(from - LABEL), self.time(to + LABEL));
-        let mut painted = [i64::MIN; 2];
+    pub(super) fn draw_marks(&self, picture: &mut Picture, from: f32, to: f32) {
+        let (start, end) = (self.time(from - MAX_LABEL_WIDTH), self.time(to + MAX_LABEL_WIDTH));
+        let mut last_columns = [i64::MIN; 2];
         for mark in self.marks_in(start, end) {
-            let (sub, x) = (self.scale.x(mark.at), self.x(mark.at));
+            let (subpixels, x) = (self.scale.x(mark.at), self.x(mark.at));
             let y = self.mark_y(mark);
             // Marks above the lanes and marks inside them are thinned out separately.
-            let last = &mut painted[usize::from(y > self.heights.top)];
-            let column = sub / (MARK * SUB);
+            let last = &mut last_columns[usize::from(y > self.heights.top)];
+            let column = subpixels / (MARK_COLUMN_WIDTH * SUB);
             if std::mem::replace(last, column) == column && mark.kind != MarkKind::Violation {
                 continue;
             }
@@ -47,25 +47,25 @@ impl Strip<'_> {
                 MarkKind::Victory => picture.crowns.push((x + 7.0, self.heights.top - 4.0)),
                 MarkKind::Deed if mark.mon.is_none() => {
                     let bottom = self.heights.bottom;
-                    picture.stroke(Layer::Deed, [x, self.heights.top - 18.0, x, bottom]);
+                    picture.add_stroke(Layer::Deed, [x, self.heights.top - 18.0, x, bottom]);
                 }
                 // Crosses are reserved for actions that stop a monitor.
-                MarkKind::Deed if !self.ends_process(mark) => picture.stroke(Layer::Tick, [x, y - 5.0, x, y + 5.0]),
-                MarkKind::Deed | MarkKind::End => picture.cross(Layer::Broken, (x, y), 4.0),
+                MarkKind::Deed if !self.ends_process(mark) => picture.add_stroke(Layer::Tick, [x, y - 5.0, x, y + 5.0]),
+                MarkKind::Deed | MarkKind::End => picture.add_cross(Layer::Broken, (x, y), 4.0),
                 MarkKind::Violation => {
                     let (top, bottom) = (self.heights.top, self.heights.bottom);
-                    picture.stroke(Layer::Broken, [x, top, x, bottom]);
+                    picture.add_stroke(Layer::Broken, [x, top, x, bottom]);
                 }
             }
-            if let Some((left, words)) = self.mark_label(mark) {
-                let row = self.row(mark);
+            if let Some((left, label)) = self.mark_label(mark) {
+                let row = self.label_row(mark);
                 let in_lane = row > self.heights.top;
                 let y = row + if in_lane { 4.0 } else { 3.0 };
-                let look = match mark.kind {
+                let style = match mark.kind {
                     MarkKind::Violation => TextLook::Alarm,
                     _ => TextLook::Note,
                 };
-                picture.text((left, y), Anchor::Start, look, words);
+                picture.add_text((left, y), Anchor::Start, style, label);
             }
         }
     }
@@ -80,46 +80,46 @@ impl Strip<'_> {
     /// edge.
     fn mark_label(&self, mark: &Landmark) -> Option<(f32, String)> {
         let x = self.x(mark.at);
-        let row = self.row(mark);
+        let row = self.label_row(mark);
         let in_lane = row > self.heights.top;
         let has_room = if in_lane { self.heights.pitch >= 12.0 } else { self.scale.phases.is_none() };
-        if !self.is_in_sight(x, x) || !has_room {
+        if !self.is_visible(x, x) || !has_room {
             return None;
         }
-        let (words, left, right) = self.after_mark(mark);
-        if self.is_in_sight(left, right) {
-            return self.is_free(mark, right + 6.0).then_some((left, words));
+        let (label, left, right) = self.trailing_label(mark);
+        if self.is_visible(left, right) {
+            return self.is_row_free(mark, right + 6.0).then_some((left, label));
         }
         let left = x - 8.0 - (right - left);
         // The label must clear the previous mark in this row, and that mark's label.
         let marks = self.facts.marks();
-        let earlier = marks.partition_point(|other| other.event < mark.event);
-        let near = marks[..earlier].iter().rev();
-        let mut near = near.take_while(|other| self.x(other.at) > left - LABEL);
-        let last = near.find(|other| self.is_met_in(other, row));
-        let free = last.is_none_or(|last| self.after_mark(last).2 + 6.0 <= left);
-        (left >= 0.0 && free && !in_lane).then_some((left, words))
+        let index = marks.partition_point(|other| other.event < mark.event);
+        let nearby = marks[..index].iter().rev();
+        let mut nearby = nearby.take_while(|other| self.x(other.at) > left - MAX_LABEL_WIDTH);
+        let last = nearby.find(|other| self.occupies_row(other, row));
+        let has_gap = last.is_none_or(|last| self.trailing_label(last).2 + 6.0 <= left);
+        (left >= 0.0 && has_gap && !in_lane).then_some((left, label))
     }
 
     /// Returns the y coordinate of a mark's label: in the monitor's lane if the monitor is down, which leaves the lane
     /// empty, or else above all lanes.
-    fn row(&self, mark: &Landmark) -> f32 {
-        let down = mark.mon.is_some_and(|mon| {
+    fn label_row(&self, mark: &Landmark) -> f32 {
+        let is_down = mark.mon.is_some_and(|mon| {
             let steps = self.facts.lane(mon);
             let next = steps.partition_point(|step| step.at <= mark.at);
             let last = next.checked_sub(1).map(|last| steps[last].state);
             last.is_none_or(|state| state == Some(State::Down))
         });
-        if down { self.mark_y(mark) } else { self.heights.top - 9.0 }
+        if is_down { self.mark_y(mark) } else { self.heights.top - 9.0 }
     }
 
     /// Whether a mark or its label is in the given row.
-    fn is_met_in(&self, mark: &Landmark, row: f32) -> bool {
-        self.mark_y(mark) == row || self.row(mark) == row
+    fn occupies_row(&self, mark: &Landmark, row: f32) -> bool {
+        self.mark_y(mark) == row || self.label_row(mark) == row
     }
 
     /// Returns a mark's label, with its left and right edges when it is placed after the mark.
-    fn after_mark(&self, mark: &Landmark) -> (String, f32, f32) {
+    fn trailing_label(&self, mark: &Landmark) -> (String, f32, f32) {
         let x = self.x(mark.at);
         let gap = match mark.kind {
             MarkKind::Victory => 19.0,
@@ -127,18 +127,18 @@ impl Strip<'_> {
             MarkKind::Deed | MarkKind::End => 9.0,
             MarkKind::Violation => 5.0,
         };
-        let words = self.notes.note(mark, self.lang);
-        let wide = text_width(&words, 11.0, false, self.room.text);
-        (words, x + gap, x + gap + wide)
+        let label = self.notes.note(mark, self.lang);
+        let width = text_width(&label, 11.0, false, self.viewport.text);
+        (label, x + gap, x + gap + width)
     }
 
     /// Whether the row is empty from `mark` to `end_x`. This checks all marks, painted or not, so that scrolling does
     /// not change the result.
-    fn is_free(&self, mark: &Landmark, up_to: f32) -> bool {
-        let row = self.row(mark);
-        let later = self.marks_in(mark.at, self.time(up_to));
+    fn is_row_free(&self, mark: &Landmark, end_x: f32) -> bool {
+        let row = self.label_row(mark);
+        let later = self.marks_in(mark.at, self.time(end_x));
         later
             .filter(|other| other.event > mark.event)
-            .all(|other| !self.is_met_in(other, row) || self.x(other.at) > up_to)
+            .all(|other| !self.occupies_row(other, row) || self.x(other.at) > end_x)
     }
 }

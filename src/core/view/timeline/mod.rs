@@ -67,57 +67,57 @@ pub struct Heights {
     /// The bottom of the last lane.
     pub bottom: f32,
     /// The space below the last lane.
-    foot: f32,
+    footer_height: f32,
 }
 
 /// The space above the lanes, for crowns and quorum labels.
-const HEAD: f32 = 22.0;
+const HEADER_HEIGHT: f32 = 22.0;
 /// The space below the lanes, for outage labels and the axis.
-const FOOT: f32 = 50.0;
+const FOOTER_HEIGHT: f32 = 50.0;
 /// The distance from the axis line to the bottom of the timeline.
-const AXIS: f32 = 22.0;
+const AXIS_HEIGHT: f32 = 22.0;
 /// The height of the row of waits, which short timelines omit.
-const WAITS: f32 = 18.0;
-const WAITS_FROM: f32 = 112.0;
+const WAIT_ROW_HEIGHT: f32 = 18.0;
+const MIN_HEIGHT_FOR_WAIT_ROW: f32 = 112.0;
 /// The total space above and below the lanes, in pixels.
-pub(super) const MARGINS: f32 = HEAD + FOOT + WAITS;
+pub(super) const VERTICAL_MARGINS: f32 = HEADER_HEIGHT + FOOTER_HEIGHT + WAIT_ROW_HEIGHT;
 
 /// The space above the lanes in the compact styles, and below them for one or two lines of text.
-const COMPACT_HEAD: f32 = 6.0;
-const COMPACT_FOOT: (f32, f32) = (24.0, 39.0);
-const TWO_LINES_FROM: f32 = 72.0;
+const COMPACT_HEADER_HEIGHT: f32 = 6.0;
+const COMPACT_FOOTER_HEIGHTS: (f32, f32) = (24.0, 39.0);
+const MIN_HEIGHT_FOR_TWO_LINES: f32 = 72.0;
 /// The space above and below the lanes when the phase bar is the axis.
 const PHASE_MARGINS: (f32, f32) = (6.0, 2.0);
 /// The space above and below the lanes of a recording.
-const RECORDED_MARGINS: (f32, f32) = (18.0, AXIS + 2.0);
+const RECORDED_MARGINS: (f32, f32) = (18.0, AXIS_HEIGHT + 2.0);
 
 /// Returns the space below the lanes in a timeline of the given height.
 pub const fn foot(height: f32) -> f32 {
-    if height < WAITS_FROM { FOOT } else { FOOT + WAITS }
+    if height < MIN_HEIGHT_FOR_WAIT_ROW { FOOTER_HEIGHT } else { FOOTER_HEIGHT + WAIT_ROW_HEIGHT }
 }
 
 impl Heights {
-    fn of(room: Room, style: Style, facts: &Facts, scale: &Scale<'_>) -> Self {
-        let (head, foot) = match style {
-            _ if room.bare => (2.0, 2.0),
+    fn new(viewport: Room, style: Style, facts: &Facts, scale: &Scale<'_>) -> Self {
+        let (header_height, footer_height) = match style {
+            _ if viewport.bare => (2.0, 2.0),
             _ if scale.phases.is_some() => PHASE_MARGINS,
-            Style::Aligned { has_axis } => (2.0, if has_axis { AXIS + 2.0 } else { 2.0 }),
+            Style::Aligned { has_axis } => (2.0, if has_axis { AXIS_HEIGHT + 2.0 } else { 2.0 }),
             _ if facts.is_recorded() => RECORDED_MARGINS,
-            Style::Full => (HEAD, foot(room.height)),
-            _ if room.height < TWO_LINES_FROM => (COMPACT_HEAD, COMPACT_FOOT.0),
-            _ => (COMPACT_HEAD, COMPACT_FOOT.1),
+            Style::Full => (HEADER_HEIGHT, foot(viewport.height)),
+            _ if viewport.height < MIN_HEIGHT_FOR_TWO_LINES => (COMPACT_HEADER_HEIGHT, COMPACT_FOOTER_HEIGHTS.0),
+            _ => (COMPACT_HEADER_HEIGHT, COMPACT_FOOTER_HEIGHTS.1),
         };
         let lanes = if style == Style::Bar { 1 } else { facts.monitors() };
-        let pitch = ((room.height - head - foot) / lanes.max(1) as f32).max(1.0);
+        let pitch = ((viewport.height - header_height - footer_height) / lanes.max(1) as f32).max(1.0);
         let pitch = if style == Style::Bar { pitch.min(22.0) } else { pitch };
-        let roomy = pitch >= if scale.phases.is_some() { 15.0 } else { 19.0 };
+        let has_tall_lanes = pitch >= if scale.phases.is_some() { 15.0 } else { 19.0 };
         Self {
-            top: head,
+            top: header_height,
             pitch,
-            bar: if roomy { f32::min(14.0, pitch - 3.0) } else { (pitch * 0.55).max(2.0) },
-            thin: if roomy { 4.0 } else { (pitch * 0.25).max(1.0) },
-            bottom: head + pitch * lanes as f32,
-            foot,
+            bar: if has_tall_lanes { f32::min(14.0, pitch - 3.0) } else { (pitch * 0.55).max(2.0) },
+            thin: if has_tall_lanes { 4.0 } else { (pitch * 0.25).max(1.0) },
+            bottom: header_height + pitch * lanes as f32,
+            footer_height,
         }
     }
 
@@ -126,7 +126,7 @@ impl Heights {
     }
 
     pub fn axis(&self) -> f32 {
-        self.bottom + self.foot - AXIS
+        self.bottom + self.footer_height - AXIS_HEIGHT
     }
 }
 
@@ -143,7 +143,7 @@ pub struct Strip<'a> {
     scale: Scale<'a>,
     /// The scroll position of the left edge, in 256ths of a pixel from time zero.
     left: i64,
-    pub(crate) room: Room,
+    pub(crate) viewport: Room,
     heights: Heights,
     lang: Lang,
     style: Style,
@@ -161,17 +161,24 @@ pub struct Found {
 }
 
 /// The maximum distance from the pointer to an arrow or a mark, in pixels.
-const REACH: f32 = 6.0;
+const HIT_TOLERANCE: f32 = 6.0;
 
 impl<'a> Strip<'a> {
-    pub fn new(notes: &'a dyn Notes, facts: &'a Facts, scale: Scale<'a>, left: i64, room: Room, lang: Lang) -> Self {
-        let heights = Heights::of(room, Style::Full, facts, &scale);
-        Self { notes, facts, scale, left, room, heights, lang, style: Style::Full, hides_forecast: false }
+    pub fn new(
+        notes: &'a dyn Notes,
+        facts: &'a Facts,
+        scale: Scale<'a>,
+        left: i64,
+        viewport: Room,
+        lang: Lang,
+    ) -> Self {
+        let heights = Heights::new(viewport, Style::Full, facts, &scale);
+        Self { notes, facts, scale, left, viewport, heights, lang, style: Style::Full, hides_forecast: false }
     }
 
     #[must_use]
     pub fn styled(self, style: Style) -> Self {
-        Self { style, heights: Heights::of(self.room, style, self.facts, &self.scale), ..self }
+        Self { style, heights: Heights::new(self.viewport, style, self.facts, &self.scale), ..self }
     }
 
     /// Leaves out the waits that have not ended, whose labels would answer an open question.
@@ -182,7 +189,7 @@ impl<'a> Strip<'a> {
 
     /// Whether the timeline shows messages, marks and the time axis.
     const fn is_detailed(&self) -> bool {
-        !self.room.bare && matches!(self.style, Style::Full) && !self.facts.is_recorded()
+        !self.viewport.bare && matches!(self.style, Style::Full) && !self.facts.is_recorded()
     }
 
     pub const fn heights(&self) -> Heights {
@@ -190,11 +197,11 @@ impl<'a> Strip<'a> {
     }
 
     pub fn x(&self, at: Time) -> f32 {
-        self.px(self.scale.x(at))
+        self.viewport_x(self.scale.x(at))
     }
 
-    fn px(&self, sub: i64) -> f32 {
-        (sub - self.left) as f32 / SUB as f32
+    fn viewport_x(&self, subpixels: i64) -> f32 {
+        (subpixels - self.left) as f32 / SUB as f32
     }
 
     /// Returns the time at `x`, clamped to the known part of the run.
@@ -204,9 +211,9 @@ impl<'a> Strip<'a> {
 
     /// Returns the leftmost x that may need repainting once the run extends beyond `known_until`: the start of the last
     /// fold or of the last outage.
-    pub fn live_from(&self, known: Time) -> f32 {
-        let last = self.facts.stretches().iter().rev().find(|s| s.from <= known);
-        let from = last.map_or(Time::ZERO, |stretch| stretch.to).min(known);
+    pub fn live_from(&self, known_until: Time) -> f32 {
+        let last = self.facts.stretches().iter().rev().find(|s| s.from <= known_until);
+        let from = last.map_or(Time::ZERO, |stretch| stretch.to).min(known_until);
         let latest = self.facts.writable().iter().rev().take(2);
         let outage = latest.into_iter().find(|(_, writable)| !writable);
         self.x(outage.map_or(from, |(at, _)| from.min(*at)))
@@ -214,23 +221,23 @@ impl<'a> Strip<'a> {
 
     /// Returns the mark, message or monitor state at a point.
     pub fn hit(&self, x: f32, y: f32) -> Option<Found> {
-        let (from, to) = (self.time(x - REACH), self.time(x + REACH));
+        let (from, to) = (self.time(x - HIT_TOLERANCE), self.time(x + HIT_TOLERANCE));
         let found = |event, message| Found { event, message };
         let mark = self.marks_in(from, to).find(|mark| {
-            let at = (self.x(mark.at), self.mark_y(mark));
-            far((x, y), at, at) <= REACH
+            let position = (self.x(mark.at), self.mark_y(mark));
+            distance_to_segment((x, y), position, position) <= HIT_TOLERANCE
         });
         if let Some(mark) = mark {
             return Some(found(mark.event, false));
         }
-        let mut nearest = (REACH, None);
-        if !self.room.bare {
+        let mut nearest = (HIT_TOLERANCE, None);
+        if !self.viewport.bare {
             let is_drawn = |flight: &&Flight| self.scale.phases.is_none_or(|axis| axis.shows(flight));
             for flight in self.facts.flights_in(from, to).filter(is_drawn) {
                 for (a, b) in self.arrow(flight).lines() {
-                    let far = far((x, y), a, b);
-                    if far < nearest.0 {
-                        nearest = (far, Some(flight.last));
+                    let distance = distance_to_segment((x, y), a, b);
+                    if distance < nearest.0 {
+                        nearest = (distance, Some(flight.last));
                     }
                 }
             }
@@ -239,21 +246,25 @@ impl<'a> Strip<'a> {
             return Some(found(event, true));
         }
         let lane = (y - self.heights.top) / self.heights.pitch;
-        let is_known = x <= self.x(self.facts.until) + REACH;
+        let is_known = x <= self.x(self.facts.until) + HIT_TOLERANCE;
         if !is_known || lane < 0.0 || lane >= self.facts.monitors() as f32 {
             return None;
         }
         let steps = self.facts.lane(MonId(lane as u8));
         let at = self.time(x);
-        let place = steps.partition_point(|step| step.at <= at);
-        Some(found(steps[place.checked_sub(1)?].event, false))
+        let index = steps.partition_point(|step| step.at <= at);
+        Some(found(steps[index.checked_sub(1)?].event, false))
     }
 }
 
 /// Returns the distance from `point` to the line segment from `a` to `b`.
-fn far(p: Point, a: Point, b: Point) -> f32 {
+fn distance_to_segment(point: Point, a: Point, b: Point) -> f32 {
     let (dx, dy) = (b.0 - a.0, b.1 - a.1);
-    let square = dx * dx + dy * dy;
-    let along = if square > 0.0 { (((p.0 - a.0) * dx + (p.1 - a.1) * dy) / square).clamp(0.0, 1.0) } else { 0.0 };
-    f32::hypot(a.0 + dx * along - p.0, a.1 + dy * along - p.1)
+    let length_squared = dx * dx + dy * dy;
+    let fraction = if length_squared > 0.0 {
+        (((point.0 - a.0) * dx + (point.1 - a.1) * dy) / length_squared).clamp(0.0, 1.0)
+    } else {
+        0.0
+    };
+    f32::hypot(a.0 + dx * fraction - point.0, a.1 + dy * fraction - point.1)
 }

@@ -16,7 +16,7 @@ use crate::view::wording::{Lang, Line};
 pub(in crate::view) const BAR_HEIGHT: f32 = 28.0;
 
 /// Times outside the bar are placed this many pixels beyond its ends, so that their shapes are not visible.
-const OFF_SCREEN: i64 = 1_000;
+const OFF_SCREEN_OFFSET: i64 = 1_000;
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct PhaseAxis<'a> {
@@ -34,21 +34,21 @@ impl PhaseBar {
     }
 
     /// Draws the bar for an image, above lanes that fill `viewport`. The page shows buttons instead.
-    pub(in crate::view) fn shapes(&self, room: Room, lang: Lang) -> Vec<Shape> {
+    pub(in crate::view) fn shapes(&self, viewport: Room, lang: Lang) -> Vec<Shape> {
         let (mut shapes, mut left) = (Vec::new(), GUTTER);
         for segment in &self.segments {
-            let width = segment.share * room.width;
-            let (pen, ink) = match segment.index.cmp(&self.current) {
+            let width = segment.share * viewport.width;
+            let (pen, text_color) = match segment.index.cmp(&self.current) {
                 Ordering::Less => (Pen::fill("line").opacity(0.5), "ink"),
                 Ordering::Equal => (Pen::fill("ink"), "panel"),
                 Ordering::Greater => (Pen::line("line", 1.0), "ink-2"),
             };
             shapes.push(Shape::new(Form::Boxes(4.0), pen, vec![[left, 0.0, (width - 2.0).max(0.0), BAR_HEIGHT]]));
             let name = lang.owned(phase_name(segment.kind));
-            let timed = self.duration(segment).map(|span| format!("{name} {}", lang.span_fine(span)));
-            let fits = |label: &String| text_width(label, 12.0, false, room.text) + 7.0 <= width;
-            if let Some(label) = timed.into_iter().chain([name]).find(fits) {
-                shapes.push(Shape::text(Line::plain(label), (left + 4.0, 18.0), Type::new(ink, 12.0)));
+            let name_with_duration = self.duration(segment).map(|span| format!("{name} {}", lang.span_fine(span)));
+            let fits = |label: &String| text_width(label, 12.0, false, viewport.text) + 7.0 <= width;
+            if let Some(label) = name_with_duration.into_iter().chain([name]).find(fits) {
+                shapes.push(Shape::text(Line::plain(label), (left + 4.0, 18.0), Type::new(text_color, 12.0)));
             }
             left += width;
         }
@@ -68,8 +68,8 @@ impl<'a> PhaseAxis<'a> {
 
     pub fn x(self, at: Time) -> i64 {
         match self.segments().take_while(|(segment, ..)| segment.start <= at).last() {
-            None => -OFF_SCREEN * SUB,
-            Some((segment, ..)) if at > segment.end => self.width + OFF_SCREEN * SUB,
+            None => -OFF_SCREEN_OFFSET * SUB,
+            Some((segment, ..)) if at > segment.end => self.width + OFF_SCREEN_OFFSET * SUB,
             Some((segment, left, width)) => {
                 let (elapsed, length) = (at.since(segment.start), segment.end.since(segment.start));
                 left + (i128::from(elapsed.0) * i128::from(width) / i128::from(length.0.max(1))) as i64

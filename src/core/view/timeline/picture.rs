@@ -79,7 +79,7 @@ const PENS: [Pen; 30] = [
 ];
 
 /// The opacity of faded arrows while others are highlighted.
-const PALE: f32 = 0.16;
+const FADED_OPACITY: f32 = 0.16;
 
 impl Layer {
     pub const fn of_state(state: Option<State>) -> Self {
@@ -153,7 +153,7 @@ impl TextLook {
     }
 
     /// Returns the width of the background outline around the letters.
-    const fn halo(self) -> f32 {
+    const fn halo_width(self) -> f32 {
         match self {
             Self::Alarm | Self::Note => 4.0,
             _ => 0.0,
@@ -180,31 +180,31 @@ pub struct Picture {
 }
 
 impl Picture {
-    pub(super) fn stroke(&mut self, layer: Layer, numbers: [f32; 4]) {
-        self.strokes[layer as usize].push(numbers);
+    pub(super) fn add_stroke(&mut self, layer: Layer, coordinates: [f32; 4]) {
+        self.strokes[layer as usize].push(coordinates);
     }
 
-    pub(super) fn text(&mut self, at: Point, anchor: Anchor, look: TextLook, words: String) {
+    pub(super) fn add_text(&mut self, at: Point, anchor: Anchor, look: TextLook, words: String) {
         self.texts.push(Text { at, anchor, look, words });
     }
 
-    pub(super) fn cross(&mut self, layer: Layer, (x, y): Point, r: f32) {
-        self.stroke(layer, [x - r, y - r, x + r, y + r]);
-        self.stroke(layer, [x + r, y - r, x - r, y + r]);
+    pub(super) fn add_cross(&mut self, layer: Layer, (x, y): Point, radius: f32) {
+        self.add_stroke(layer, [x - radius, y - radius, x + radius, y + radius]);
+        self.add_stroke(layer, [x + radius, y - radius, x - radius, y + radius]);
     }
 
     /// Converts the picture to a display list. With `fade_messages`, arrows are drawn faintly.
-    pub fn shapes(mut self, pale: bool) -> Vec<Shape> {
+    pub fn shapes(mut self, fade_messages: bool) -> Vec<Shape> {
         let mut out = Vec::new();
-        for (place, (at, mut pen)) in self.strokes.into_iter().zip(PENS).enumerate() {
-            if pale && (Layer::Quiet as usize..=Layer::Cross as usize).contains(&place) {
-                pen.opacity *= PALE;
+        for (index, (instances, mut pen)) in self.strokes.into_iter().zip(PENS).enumerate() {
+            if fade_messages && (Layer::Quiet as usize..=Layer::Cross as usize).contains(&index) {
+                pen.opacity *= FADED_OPACITY;
             }
             let form = match pen.fill {
                 "" => Form::Lines,
                 _ => Form::Boxes(0.0),
             };
-            out.push(Shape::new(form, pen, at));
+            out.push(Shape::new(form, pen, instances));
         }
         let crowns = self.crowns.iter().map(|(x, y)| [*x, *y, 0.0, 0.5]);
         let form = Form::Path(CROWN.into());
@@ -212,10 +212,10 @@ impl Picture {
         out.retain(|shape| !shape.at.is_empty());
         self.texts.sort_by_cached_key(|text| text.look as u64);
         out.extend(self.texts.into_iter().map(|text| {
-            let look = text.look.of().anchor(text.anchor);
-            let mut shape = Shape::text(Line::plain(text.words), text.at, look);
-            if text.look.halo() > 0.0 {
-                shape.pen = shape.pen.edged("panel", text.look.halo()).round();
+            let font = text.look.of().anchor(text.anchor);
+            let mut shape = Shape::text(Line::plain(text.words), text.at, font);
+            if text.look.halo_width() > 0.0 {
+                shape.pen = shape.pen.edged("panel", text.look.halo_width()).round();
             }
             shape
         }));
@@ -227,48 +227,48 @@ impl Picture {
 pub const GUTTER: f32 = 80.0;
 
 /// The minimum lane pitch at which monitor names are drawn, in pixels.
-const NAMED_FROM: f32 = 11.0;
+const MIN_PITCH_FOR_NAMES: f32 = 11.0;
 
 impl Strip<'_> {
     /// Returns the display list for the range `from..to`, in pixels.
-    pub fn draw(&self, from: f32, to: f32, pale: bool) -> Vec<Shape> {
-        let mut shapes = self.picture(from, to).shapes(pale);
-        if let Some(annotations) = self.facts.annotations.as_ref().filter(|_| !self.room.bare) {
-            self.annotations(annotations, &mut shapes);
+    pub fn draw(&self, from: f32, to: f32, fade_messages: bool) -> Vec<Shape> {
+        let mut shapes = self.picture(from, to).shapes(fade_messages);
+        if let Some(annotations) = self.facts.annotations.as_ref().filter(|_| !self.viewport.bare) {
+            self.draw_annotations(annotations, &mut shapes);
         }
         shapes
     }
 
     /// Draws the lanes, the playhead and the monitor names for a static image. Anything that overflows the lanes is
     /// covered with the `background` color.
-    pub fn shapes(&self, ground: &'static str) -> Vec<Shape> {
-        let (room, h) = (self.room, self.heights);
-        let mut out = self.draw(0.0, room.width, false);
-        let (x, foot) = (self.x(self.facts.now), h.axis().max(h.bottom));
+    pub fn shapes(&self, background: &'static str) -> Vec<Shape> {
+        let (viewport, heights) = (self.viewport, self.heights);
+        let mut out = self.draw(0.0, viewport.width, false);
+        let (x, bottom) = (self.x(self.facts.now), heights.axis().max(heights.bottom));
         if self.facts.until > self.facts.now && !self.facts.is_recorded() {
             // Fade the part of the run after the playhead.
-            let mut after = Shape::filled_box("panel", [x, 0.0, (room.width - x).max(0.0), foot]);
-            after.pen.opacity = 0.72;
-            out.push(after);
+            let mut future_mask = Shape::filled_box("panel", [x, 0.0, (viewport.width - x).max(0.0), bottom]);
+            future_mask.pen.opacity = 0.72;
+            out.push(future_mask);
         }
         // The playhead stays within the lanes, clear of the labels above and below them.
-        let head = ["M-5 -4H5L1 2V", &tenths(h.bottom - h.top + 4.0), "H-1V2Z"].concat();
-        out.push(Shape::path(Pen::fill("ink"), head, [x, h.top, 0.0, 1.0]));
-        self.with_names(out, ground)
+        let playhead = ["M-5 -4H5L1 2V", &tenths(heights.bottom - heights.top + 4.0), "H-1V2Z"].concat();
+        out.push(Shape::path(Pen::fill("ink"), playhead, [x, heights.top, 0.0, 1.0]));
+        self.with_names(out, background)
     }
 
     /// Moves `out` to the right of the monitors' names, and covers anything that overflows the lanes.
-    pub(crate) fn with_names(&self, mut out: Vec<Shape>, ground: &'static str) -> Vec<Shape> {
-        let (room, h) = (self.room, self.heights);
-        for left in [-GUTTER, room.width] {
-            out.push(Shape::filled_box(ground, [left, 0.0, GUTTER, room.height]));
+    pub(crate) fn with_names(&self, mut out: Vec<Shape>, background: &'static str) -> Vec<Shape> {
+        let (viewport, heights) = (self.viewport, self.heights);
+        for left in [-GUTTER, viewport.width] {
+            out.push(Shape::filled_box(background, [left, 0.0, GUTTER, viewport.height]));
         }
-        let look = Type::new("ink-2", 12.0).anchor(Anchor::End);
+        let font = Type::new("ink-2", 12.0).anchor(Anchor::End);
         let exists = |id| !self.facts.created_later.contains(&MonId(id)) || !self.facts.lane(MonId(id)).is_empty();
         let names = self.facts.names.iter().zip(0..).filter(|(_, id)| exists(*id));
-        for (name, id) in names.filter(|_| h.pitch >= NAMED_FROM) {
+        for (name, id) in names.filter(|_| heights.pitch >= MIN_PITCH_FOR_NAMES) {
             let name = Phrase::Mon.with("mon", name).line(self.lang);
-            out.push(Shape::text(name, (-8.0, h.lane(MonId(id)) + 4.0), look));
+            out.push(Shape::text(name, (-8.0, heights.lane(MonId(id)) + 4.0), font));
         }
         out.iter_mut().for_each(|shape| shape.move_by(GUTTER, 0.0));
         out

@@ -11,18 +11,18 @@ use crate::mon::{Span, Time};
 pub const SUB: i64 = 256;
 
 /// The width of the typical message latency at zoom 1, in pixels.
-const FLIGHT_PX: u64 = 36;
+const PX_PER_FLIGHT: u64 = 36;
 
 /// The width of a second on the real-time scale at zoom 1, in pixels.
-const SECOND_PX: u64 = 36;
+const PX_PER_SECOND: u64 = 36;
 
 /// A fold's minimum width, and the width it gains each time its duration doubles beyond a second.
-const FOLD_PX: u64 = 30;
-const FOLD_MORE_PX: u64 = 11;
+const MIN_FOLD_PX: u64 = 30;
+const FOLD_PX_PER_DOUBLING: u64 = 11;
 
 /// The width of a second of a wait at zoom 1, in pixels. It applies up to `MAX_LINEAR_WAIT`.
-const WAIT_PX: u64 = 40;
-const WAIT_MOST: Span = Span::from_secs(10);
+const WAIT_PX_PER_SECOND: u64 = 40;
+const MAX_LINEAR_WAIT: Span = Span::from_secs(10);
 
 /// A period of activity that the compressed scale expands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,16 +30,16 @@ pub struct Stretch {
     pub from: Time,
     pub to: Time,
     /// The total duration of all earlier stretches.
-    open_before: Span,
+    expanded_before: Span,
     /// The total width of all earlier folds at zoom 1, in 256ths of a pixel.
-    folds_before: u64,
+    fold_width_before: u64,
 }
 
 /// The division of a run into expanded stretches and folded idle time.
 #[derive(Clone, Debug, Default)]
 pub struct Folding {
-    usual: Span,
-    longest: Span,
+    typical_latency: Span,
+    max_latency: Span,
     stretches: Vec<Stretch>,
     /// The times at which map updates became possible (`true`) or blocked (`false`).
     writable: Vec<(Time, bool)>,
@@ -47,22 +47,22 @@ pub struct Folding {
 
 impl Folding {
     /// Creates an empty folding for a network with the given message latencies.
-    pub fn new(usual: Span, longest: Span) -> Self {
-        Self { usual: Span(usual.0.clamp(500, 2_000_000)), longest, ..Self::default() }
+    pub fn new(typical_latency: Span, max_latency: Span) -> Self {
+        Self { typical_latency: Span(typical_latency.0.clamp(500, 2_000_000)), max_latency, ..Self::default() }
     }
 
     /// Returns an empty folding with the same latencies.
-    pub(super) fn emptied(&self) -> Self {
+    pub(super) fn cleared(&self) -> Self {
         Self { stretches: Vec::new(), writable: Vec::new(), ..*self }
     }
 
     pub const fn usual(&self) -> Span {
-        self.usual
+        self.typical_latency
     }
 
     /// Returns the flight time above which a message is considered held by a cut or a pause.
     pub const fn held(&self) -> Span {
-        Span(self.longest.0 * 3 + 20_000)
+        Span(self.max_latency.0 * 3 + 20_000)
     }
 
     pub fn stretches(&self) -> &[Stretch] {
@@ -75,18 +75,18 @@ impl Folding {
 
     /// Replaces the outage boundaries, and returns whether any existing stretch moved.
     pub(super) fn set_writable(&mut self, writable: Vec<(Time, bool)>) -> bool {
-        let same = self.writable.iter().zip(&writable);
-        let same = same.take_while(|(old, new)| old == new).count();
-        let changed = [&self.writable, &writable].map(|list| list.get(same).map(|(at, _)| *at));
+        let pairs = self.writable.iter().zip(&writable);
+        let common_len = pairs.take_while(|(old, new)| old == new).count();
+        let changed_at = [&self.writable, &writable].map(|list| list.get(common_len).map(|(at, _)| *at));
         self.writable = writable;
-        let Some(changed) = changed.into_iter().flatten().min() else {
+        let Some(changed_at) = changed_at.into_iter().flatten().min() else {
             return false;
         };
         // Whether a fold is a wait depends only on its start, so earlier folds are unaffected.
-        let first = self.stretches.partition_point(|s| s.to < changed) + 1;
-        let before = self.stretches.last().copied();
-        self.add_up(first.min(self.stretches.len()));
-        self.stretches.last().copied() != before
+        let first = self.stretches.partition_point(|stretch| stretch.to < changed_at) + 1;
+        let old_last = self.stretches.last().copied();
+        self.update_offsets(first.min(self.stretches.len()));
+        self.stretches.last().copied() != old_last
     }
 
     /// Whether a fold that starts at `from` is a wait during an outage.
@@ -96,86 +96,89 @@ impl Folding {
     }
 
     /// Returns a fold's width at zoom 1, in 256ths of a pixel.
-    fn fold(&self, from: Time, to: Time) -> u64 {
+    fn fold_width(&self, from: Time, to: Time) -> u64 {
         let length = to.since(from);
-        let least = fold(length);
+        let idle_width = idle_fold_width(length);
         if !self.is_wait(from) {
-            return least;
+            return idle_width;
         }
-        let seen = length.min(WAIT_MOST);
-        (WAIT_PX * 256 * seen.0 / 1_000_000 + least - fold(seen)).max(least)
+        let linear_part = length.min(MAX_LINEAR_WAIT);
+        (WAIT_PX_PER_SECOND * 256 * linear_part.0 / 1_000_000 + idle_width - idle_fold_width(linear_part))
+            .max(idle_width)
     }
 
     /// Expands the scale from `from` to `to`, merging nearby stretches. Returns whether existing content moved.
-    pub(super) fn open(&mut self, from: Time, to: Time) -> bool {
-        let pad = Span(self.usual.0 / 3);
-        let near = Span(self.usual.0 * 5);
+    pub(super) fn expand(&mut self, from: Time, to: Time) -> bool {
+        let pad = Span(self.typical_latency.0 / 3);
+        let merge_gap = Span(self.typical_latency.0 * 5);
         let (mut from, mut to) = (Time(from.0.saturating_sub(pad.0)), to + pad);
         // Fast path: the period nearly always extends the last stretch.
         if let Some(last) = self.stretches.last_mut()
             && last.from <= from
-            && from <= last.to + near
+            && from <= last.to + merge_gap
         {
             last.to = last.to.max(to);
             return false;
         }
-        let first = self.stretches.partition_point(|s| s.to + near < from);
-        let after = self.stretches.partition_point(|s| s.from <= to + near);
-        for met in &self.stretches[first..after] {
-            if met.from <= from && to <= met.to {
+        let first = self.stretches.partition_point(|stretch| stretch.to + merge_gap < from);
+        let end = self.stretches.partition_point(|stretch| stretch.from <= to + merge_gap);
+        for neighbor in &self.stretches[first..end] {
+            if neighbor.from <= from && to <= neighbor.to {
                 return false;
             }
-            (from, to) = (from.min(met.from), to.max(met.to));
+            (from, to) = (from.min(neighbor.from), to.max(neighbor.to));
         }
-        let moved = first < self.stretches.len();
-        self.stretches.drain(first..after);
-        let new = Stretch { from, to, open_before: Span::ZERO, folds_before: 0 };
-        self.stretches.insert(first, new);
-        self.add_up(first);
-        moved
+        let has_moved = first < self.stretches.len();
+        self.stretches.drain(first..end);
+        let merged = Stretch { from, to, expanded_before: Span::ZERO, fold_width_before: 0 };
+        self.stretches.insert(first, merged);
+        self.update_offsets(first);
+        has_moved
     }
 
     /// Recomputes the cumulative offsets of the stretches from index `first` on.
-    fn add_up(&mut self, first: usize) {
-        let before = first.checked_sub(1).map(|place| self.stretches[place]);
-        let (mut open, mut folds, mut last_to) =
-            before.map_or((Span::ZERO, 0, Time::ZERO), |s| (s.open_before + s.to.since(s.from), s.folds_before, s.to));
-        for place in first..self.stretches.len() {
-            let Stretch { from, to, .. } = self.stretches[place];
-            if from > last_to {
-                folds += self.fold(last_to, from);
+    fn update_offsets(&mut self, first: usize) {
+        let previous = first.checked_sub(1).map(|index| self.stretches[index]);
+        let (mut expanded, mut fold_width, mut previous_end) = previous
+            .map_or((Span::ZERO, 0, Time::ZERO), |stretch| {
+                (stretch.expanded_before + stretch.to.since(stretch.from), stretch.fold_width_before, stretch.to)
+            });
+        for index in first..self.stretches.len() {
+            let Stretch { from, to, .. } = self.stretches[index];
+            if from > previous_end {
+                fold_width += self.fold_width(previous_end, from);
             }
-            let s = &mut self.stretches[place];
-            (s.open_before, s.folds_before) = (open, folds);
-            (open, last_to) = (open + to.since(from), to);
+            let stretch = &mut self.stretches[index];
+            (stretch.expanded_before, stretch.fold_width_before) = (expanded, fold_width);
+            (expanded, previous_end) = (expanded + to.since(from), to);
         }
     }
 }
 
 /// Returns the width of a fold of idle time at zoom 1, in 256ths of a pixel.
-fn fold(length: Span) -> u64 {
+fn idle_fold_width(length: Span) -> u64 {
     // Approximate log2(1 + seconds) in 256ths, interpolating linearly between powers of two.
-    let whole = 1_000_000 + length.0;
+    let value = 1_000_000 + length.0;
     let mut unit = 1_000_000_u64;
     let mut log = 0;
-    while whole >= 2 * unit {
+    while value >= 2 * unit {
         unit *= 2;
         log += 256;
     }
-    log += (whole - unit) * 256 / unit;
-    FOLD_PX * 256 + FOLD_MORE_PX * log
+    log += (value - unit) * 256 / unit;
+    MIN_FOLD_PX * 256 + FOLD_PX_PER_DOUBLING * log
 }
 
 #[derive(Clone, Copy, Debug)]
 pub struct Scale<'a> {
     folding: &'a Folding,
     stretches: &'a [Stretch],
-    squeezed: bool,
+    is_compressed: bool,
     /// The width of `unit_us` microseconds of expanded time, in 256ths of a pixel.
-    pace: u64,
-    per_us: u64,
+    unit_width: u64,
+    unit_us: u64,
     /// The width of folds relative to zoom 1, in millionths.
-    folds: u64,
+    fold_zoom: u64,
     /// The end of the known part of the run.
     end: Time,
     /// The phase axis, which replaces the time-based scale if it is set.
@@ -205,37 +208,41 @@ impl Part {
 
 impl<'a> Scale<'a> {
     /// Creates a scale for the run up to `end`. `zoom` is in millionths.
-    pub fn new(folding: &'a Folding, squeezed: bool, zoom: u64, end: Time) -> Self {
-        let natural = if squeezed { FLIGHT_PX * 256 * 1_000_000 / folding.usual.0.max(1) } else { SECOND_PX * 256 };
-        Self::with_pace(folding, squeezed, natural, zoom, end)
+    pub fn new(folding: &'a Folding, is_compressed: bool, zoom: u64, end: Time) -> Self {
+        let second_width = if is_compressed {
+            PX_PER_FLIGHT * 256 * 1_000_000 / folding.typical_latency.0.max(1)
+        } else {
+            PX_PER_SECOND * 256
+        };
+        Self::with_second_width(folding, is_compressed, second_width, zoom, end)
     }
 
     /// Creates a scale on which a second of expanded time is `second_width` subpixels wide at zoom 1.
-    fn with_pace(folding: &'a Folding, squeezed: bool, natural: u64, zoom: u64, end: Time) -> Self {
+    fn with_second_width(folding: &'a Folding, is_compressed: bool, second_width: u64, zoom: u64, end: Time) -> Self {
         // Days of logs need a finer unit than a 256th of a pixel per second.
-        let seconds = if natural * zoom < 256 * ZOOM_ONE { 1_000 } else { 1 };
-        let (pace, per_us) = ((natural * zoom * seconds / ZOOM_ONE).max(1), seconds * 1_000_000);
+        let seconds = if second_width * zoom < 256 * ZOOM_ONE { 1_000 } else { 1 };
+        let (unit_width, unit_us) = ((second_width * zoom * seconds / ZOOM_ONE).max(1), seconds * 1_000_000);
         Self {
             folding,
             stretches: &folding.stretches,
-            squeezed,
-            pace,
-            per_us,
-            folds: zoom.min(ZOOM_ONE),
+            is_compressed,
+            unit_width,
+            unit_us,
+            fold_zoom: zoom.min(ZOOM_ONE),
             end,
             phases: None,
         }
     }
 
     /// Returns the zoom at which the whole run fits into `width` pixels, capped at [`ZOOM_ONE`].
-    pub fn fitting(folding: &'a Folding, squeezed: bool, width: f32, end: Time) -> u64 {
-        let all = Self::new(folding, squeezed, ZOOM_ONE, end).x(end).max(1) as u64;
-        (width.max(1.0) as u64 * 256 * ZOOM_ONE / all).clamp(ZOOM_MIN, ZOOM_ONE)
+    pub fn fitting(folding: &'a Folding, is_compressed: bool, width: f32, end: Time) -> u64 {
+        let total_width = Self::new(folding, is_compressed, ZOOM_ONE, end).x(end).max(1) as u64;
+        (width.max(1.0) as u64 * 256 * ZOOM_ONE / total_width).clamp(ZOOM_MIN, ZOOM_ONE)
     }
 
     /// The highest zoom at which everything fits into `width` pixels.
-    pub fn filling(folding: &'a Folding, squeezed: bool, width: f32, end: Time) -> u64 {
-        let fits = |zoom| Self::new(folding, squeezed, zoom, end).x(end) <= (width * SUB as f32) as i64;
+    pub fn filling(folding: &'a Folding, is_compressed: bool, width: f32, end: Time) -> u64 {
+        let fits = |zoom| Self::new(folding, is_compressed, zoom, end).x(end) <= (width * SUB as f32) as i64;
         // Above the natural zoom folds stop growing, so the width is not proportional to the zoom.
         let (mut low, mut high) = (1, ZOOM_MAX);
         while high - low > low / 1_000 + 1 {
@@ -247,55 +254,55 @@ impl<'a> Scale<'a> {
 
     /// A shortened scale that does not enlarge bursts of messages, and so leaves most of the width to the waits.
     pub fn of_waits(folding: &'a Folding, zoom: u64, end: Time) -> Self {
-        Self::with_pace(folding, true, WAIT_PX * 256, zoom, end)
+        Self::with_second_width(folding, true, WAIT_PX_PER_SECOND * 256, zoom, end)
     }
 
     pub const fn is_squeezed(&self) -> bool {
-        self.squeezed
+        self.is_compressed
     }
 
-    fn width(&self, open: Span) -> i64 {
-        (open.0.saturating_mul(self.pace) / self.per_us) as i64
+    fn expanded_width(&self, span: Span) -> i64 {
+        (span.0.saturating_mul(self.unit_width) / self.unit_us) as i64
     }
 
-    fn folded(&self, sub: u64) -> i64 {
-        (sub * self.folds / ZOOM_ONE) as i64
+    fn zoomed_fold_width(&self, subpixels: u64) -> i64 {
+        (subpixels * self.fold_zoom / ZOOM_ONE) as i64
     }
 
     fn start(&self, stretch: &Stretch) -> i64 {
-        self.width(stretch.open_before) + self.folded(stretch.folds_before)
+        self.expanded_width(stretch.expanded_before) + self.zoomed_fold_width(stretch.fold_width_before)
     }
 
     /// Returns the part that contains `at`, with its start and end positions.
-    pub(super) fn around(&self, at: Time) -> (Part, i64, i64) {
-        if !self.squeezed {
+    pub(super) fn part_at(&self, at: Time) -> (Part, i64, i64) {
+        if !self.is_compressed {
             let to = self.end.max(at);
-            let whole = Part { from: Time::ZERO, to, folded: false, waits: false };
-            return (whole, 0, self.width(Span(to.0)));
+            let part = Part { from: Time::ZERO, to, folded: false, waits: false };
+            return (part, 0, self.expanded_width(Span(to.0)));
         }
-        let next = self.stretches.partition_point(|s| s.from <= at);
-        match next.checked_sub(1).map(|place| &self.stretches[place]) {
-            Some(s) if at <= s.to => self.open(s),
-            _ => self.fold(next, at),
+        let next = self.stretches.partition_point(|stretch| stretch.from <= at);
+        match next.checked_sub(1).map(|index| &self.stretches[index]) {
+            Some(stretch) if at <= stretch.to => self.expanded_part(stretch),
+            _ => self.folded_part(next, at),
         }
     }
 
-    fn open(&self, s: &Stretch) -> (Part, i64, i64) {
-        let x = self.start(s);
-        let part = Part { from: s.from, to: s.to, folded: false, waits: false };
-        (part, x, x + self.width(s.to.since(s.from)))
+    fn expanded_part(&self, stretch: &Stretch) -> (Part, i64, i64) {
+        let x = self.start(stretch);
+        let part = Part { from: stretch.from, to: stretch.to, folded: false, waits: false };
+        (part, x, x + self.expanded_width(stretch.to.since(stretch.from)))
     }
 
     /// Returns the fold before the stretch at index `next`. The last fold extends to the run's end, or to `at` if that
     /// is later.
-    fn fold(&self, next: usize, at: Time) -> (Part, i64, i64) {
-        let before = next.checked_sub(1).map(|place| self.open(&self.stretches[place]));
-        let (from, x) = before.map_or((Time::ZERO, 0), |(part, _, end)| (part.to, end));
+    fn folded_part(&self, next: usize, at: Time) -> (Part, i64, i64) {
+        let previous = next.checked_sub(1).map(|index| self.expanded_part(&self.stretches[index]));
+        let (from, x) = previous.map_or((Time::ZERO, 0), |(part, _, end)| (part.to, end));
         let (to, end) = match self.stretches.get(next) {
-            Some(s) => (s.from, self.start(s)),
+            Some(stretch) => (stretch.from, self.start(stretch)),
             None => {
                 let to = self.end.max(at).max(from);
-                (to, x + self.folded(self.folding.fold(from, to)))
+                (to, x + self.zoomed_fold_width(self.folding.fold_width(from, to)))
             }
         };
         let part = Part { from, to, folded: true, waits: self.folding.is_wait(from) };
@@ -307,13 +314,13 @@ impl<'a> Scale<'a> {
         if let Some(axis) = self.phases {
             return axis.x(at);
         }
-        let (part, x, end) = self.around(at);
-        let (done, length) = (at.since(part.from), part.to.since(part.from));
+        let (part, x, end) = self.part_at(at);
+        let (elapsed, length) = (at.since(part.from), part.to.since(part.from));
         if part.folded {
             // Folds are a few hundred pixels wide at most.
-            x + (done.0 * (end - x).unsigned_abs() / length.0.max(1)) as i64
+            x + (elapsed.0 * (end - x).unsigned_abs() / length.0.max(1)) as i64
         } else {
-            x + self.width(done)
+            x + self.expanded_width(elapsed)
         }
     }
 
@@ -323,21 +330,21 @@ impl<'a> Scale<'a> {
         if let Some(axis) = self.phases {
             return axis.time(x).min(self.end);
         }
-        let (part, start, end) = if self.squeezed {
-            let next = self.stretches.partition_point(|s| self.start(s) <= x);
-            let before = next.checked_sub(1).map(|place| self.open(&self.stretches[place]));
-            before.filter(|(_, _, end)| x <= *end).unwrap_or_else(|| self.fold(next, self.end))
+        let (part, start, end) = if self.is_compressed {
+            let next = self.stretches.partition_point(|stretch| self.start(stretch) <= x);
+            let previous = next.checked_sub(1).map(|index| self.expanded_part(&self.stretches[index]));
+            previous.filter(|(_, _, end)| x <= *end).unwrap_or_else(|| self.folded_part(next, self.end))
         } else {
-            self.around(self.end)
+            self.part_at(self.end)
         };
-        let way = (x - start).max(0).unsigned_abs();
-        let done = if part.folded {
+        let offset = (x - start).max(0).unsigned_abs();
+        let elapsed = if part.folded {
             let length = part.to.since(part.from);
-            length.0.saturating_mul(way) / (end - start).unsigned_abs().max(1)
+            length.0.saturating_mul(offset) / (end - start).unsigned_abs().max(1)
         } else {
-            way.saturating_mul(self.per_us) / self.pace
+            offset.saturating_mul(self.unit_us) / self.unit_width
         };
-        (part.from + Span(done)).min(part.to).min(self.end)
+        (part.from + Span(elapsed)).min(part.to).min(self.end)
     }
 
     /// Returns the parts between two times in order, each with its start and end positions.
@@ -346,15 +353,15 @@ impl<'a> Scale<'a> {
         let mut next = Some(from);
         std::iter::from_fn(move || {
             let at = next?;
-            let found = scale.around(at);
-            let after = found.0.to + Span(1);
-            next = (after <= to && found.0.to < scale.end).then_some(after);
+            let found = scale.part_at(at);
+            let next_start = found.0.to + Span(1);
+            next = (next_start <= to && found.0.to < scale.end).then_some(next_start);
             Some(found)
         })
     }
 
     /// Returns the duration of one pixel of expanded time.
     pub fn per_pixel(&self) -> Span {
-        Span(256 * self.per_us / self.pace)
+        Span(256 * self.unit_us / self.unit_width)
     }
 }

@@ -4,7 +4,7 @@
 use std::cmp::Reverse;
 
 use super::picture::{Layer, Picture, TextLook};
-use super::{COMPACT_FOOT, FOOT, Facts, Strip, Style};
+use super::{COMPACT_FOOTER_HEIGHTS, FOOTER_HEIGHT, Facts, Strip, Style};
 use crate::mon::{Kind, MonId, Monitor, Span, State, Time, Timer};
 use crate::player::Player;
 use crate::sim::{Event, EventKind};
@@ -13,10 +13,10 @@ use crate::view::draw::text_width::text_width;
 use crate::view::wording::Phrase;
 
 /// Shorter waits need no explanation.
-const WORTH: Span = Span::from_secs(1);
+const MIN_SHOWN_WAIT: Span = Span::from_secs(1);
 
 /// The maximum number of causes followed for one outage.
-const CAUSES_MAX: usize = 200;
+const MAX_CAUSE_DEPTH: usize = 200;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Wait {
@@ -31,38 +31,38 @@ pub struct Wait {
 impl Facts {
     /// Updates the waits. Those of a finished outage are computed only once.
     pub(super) fn find_waits(&mut self, player: &Player) {
-        let (settled, over) = self.over;
-        self.waits.truncate(settled);
+        let (finished_count, finished_at) = self.finished_waits;
+        self.waits.truncate(finished_count);
         let writable = self.writable();
-        let new = &writable[writable.partition_point(|(at, _)| *at < over)..];
-        let ends = new.iter().skip(1).map(|(at, _)| Some(*at));
-        let outages = new.iter().zip(ends.chain([None]));
+        let transitions = &writable[writable.partition_point(|(at, _)| *at < finished_at)..];
+        let ends = transitions.iter().skip(1).map(|(at, _)| Some(*at));
+        let outages = transitions.iter().zip(ends.chain([None]));
         let outages = outages.filter(|((_, writable), _)| !writable);
         let outages: Vec<_> = outages.map(|((from, _), to)| (*from, to)).collect();
         for (from, to) in outages {
             if let Some(to) = to {
-                let known = player.known();
-                let end = known.partition_point(|event| event.at <= to);
-                self.waits.extend(waits(player, from, known[..end].last()));
-                self.over = (self.waits.len(), to);
+                let events = player.known();
+                let end = events.partition_point(|event| event.at <= to);
+                self.waits.extend(waits_before(player, from, events[..end].last()));
+                self.finished_waits = (self.waits.len(), to);
             } else {
-                self.waits.extend(waits_so_far(player, from));
+                self.waits.extend(ongoing_waits(player, from));
             }
         }
     }
 }
 
 /// Returns the waits between the start of an outage and the event `end`, in time order.
-fn waits(player: &Player, begin: Time, end: Option<&Event>) -> Vec<Wait> {
+fn waits_before(player: &Player, outage_start: Time, end: Option<&Event>) -> Vec<Wait> {
     let mut waits = Vec::new();
     let mut next = end;
-    for _ in 0..CAUSES_MAX {
-        let Some(event) = next.filter(|event| event.at > begin) else {
+    for _ in 0..MAX_CAUSE_DEPTH {
+        let Some(event) = next.filter(|event| event.at > outage_start) else {
             break;
         };
         next = event.cause.and_then(|cause| player.known_event(cause));
-        if let (EventKind::Timer, Some(timer), Some(mon), Some(armed)) = (event.kind, event.timer, event.mon, next) {
-            waits.extend(wait(player, begin, (mon, timer), (armed.at, event.at)));
+        if let (EventKind::Timer, Some(timer), Some(mon), Some(armed_by)) = (event.kind, event.timer, event.mon, next) {
+            waits.extend(timer_wait(player, outage_start, (mon, timer), (armed_by.at, event.at)));
         }
     }
     waits.reverse();
@@ -70,63 +70,73 @@ fn waits(player: &Player, begin: Time, end: Option<&Event>) -> Vec<Wait> {
 }
 
 /// Returns the waits of an ongoing outage, including the pending timer that determines the next step.
-fn waits_so_far(player: &Player, begin: Time) -> Vec<Wait> {
+fn ongoing_waits(player: &Player, outage_start: Time) -> Vec<Wait> {
     let world = player.world();
-    let running = |m: &&Monitor| {
-        let process = world.process(m.id);
+    let is_running = |monitor: &&Monitor| {
+        let process = world.process(monitor.id);
         process.up && process.paused_by.is_none()
     };
-    let timers = world.monitors().iter().filter(running).filter_map(|m| {
-        let (votes, timers): (_, &[Timer]) = match m.state {
-            State::Electing if m.elector.electing_me() => (m.elector.acked_me().len(), &[Timer::Election]),
+    let timers = world.monitors().iter().filter(is_running).filter_map(|monitor| {
+        let (votes, timers): (_, &[Timer]) = match monitor.state {
+            State::Electing if monitor.elector.electing_me() => (monitor.elector.acked_me().len(), &[Timer::Election]),
             State::Peon => (0, &[Timer::LeaseTimeout]),
             State::Leader => (0, &[Timer::Collect, Timer::Accept, Timer::LeaseAck]),
             State::Probing => (0, &[Timer::Probe]),
             _ => return None,
         };
-        let (timer, armed) = timers.iter().find_map(|t| Some((*t, m.armed(*t)?)))?;
-        Some((Reverse(votes), armed.at, armed.length, m.id, timer))
+        let (timer, armed) = timers.iter().find_map(|t| Some((*t, monitor.armed(*t)?)))?;
+        Some((Reverse(votes), armed.at, armed.length, monitor.id, timer))
     });
-    let deciding = timers.min_by_key(|(votes, at, ..)| (*votes, *at));
-    let Some((_, due, length, mon, timer)) = deciding else {
+    let deciding_timer = timers.min_by_key(|(votes, at, ..)| (*votes, *at));
+    let Some((_, due, length, mon, timer)) = deciding_timer else {
         return Vec::new();
     };
-    let armed = Time(due.0.saturating_sub(length.0));
-    let known = player.known();
-    let before = &known[..known.partition_point(|event| event.at <= armed)];
-    let armed_by = before.iter().rfind(|event| event.mon == Some(mon) && event.kind.is_handled());
-    let mut waits = waits(player, begin, armed_by);
-    waits.extend(wait(player, begin, (mon, timer), (armed, due)));
+    let armed_at = Time(due.0.saturating_sub(length.0));
+    let events = player.known();
+    let earlier_events = &events[..events.partition_point(|event| event.at <= armed_at)];
+    let armed_by = earlier_events.iter().rfind(|event| event.mon == Some(mon) && event.kind.is_handled());
+    let mut waits = waits_before(player, outage_start, armed_by);
+    waits.extend(timer_wait(player, outage_start, (mon, timer), (armed_at, due)));
     waits
 }
 
 /// Returns the wait for a monitor's timer, or `None` if it is too short to show.
-fn wait(player: &Player, begin: Time, (mon, timer): (MonId, Timer), (armed, to): (Time, Time)) -> Option<Wait> {
-    let from = armed.max(begin);
-    (to.since(from) >= WORTH).then(|| Wait { from, to, timer, missing: missing(player, (mon, timer), (armed, to)) })
+fn timer_wait(
+    player: &Player,
+    outage_start: Time,
+    (mon, timer): (MonId, Timer),
+    (armed_at, to): (Time, Time),
+) -> Option<Wait> {
+    let from = armed_at.max(outage_start);
+    (to.since(from) >= MIN_SHOWN_WAIT).then(|| Wait {
+        from,
+        to,
+        timer,
+        missing: missing_replies(player, (mon, timer), (armed_at, to)),
+    })
 }
 
-fn missing(player: &Player, (mon, timer): (MonId, Timer), (armed, to): (Time, Time)) -> Vec<MonId> {
-    let (question, answer) = match timer {
+fn missing_replies(player: &Player, (mon, timer): (MonId, Timer), (armed_at, to): (Time, Time)) -> Vec<MonId> {
+    let (request, reply) = match timer {
         Timer::Election => (Kind::Propose, Kind::Ack),
         Timer::Collect => (Kind::Collect, Kind::Last),
         Timer::Accept => (Kind::Begin, Kind::Accept),
         Timer::LeaseAck => (Kind::Lease, Kind::LeaseAck),
         _ => return Vec::new(),
     };
-    let known = player.known();
-    let before = |at| known.partition_point(|event| event.at < at);
+    let events = player.known();
+    let count_before = |at| events.partition_point(|event| event.at < at);
     let peers = |kind: EventKind, message: Kind| {
-        let events = known[before(armed)..before(to)].iter();
+        let events = events[count_before(armed_at)..count_before(to)].iter();
         events
             .filter(move |e| e.kind == kind && e.mon == Some(mon) && e.message == Some(message))
             .filter_map(|event| event.peer)
     };
-    let mut missing: Vec<MonId> = peers(EventKind::Send, question).collect();
+    let mut missing: Vec<MonId> = peers(EventKind::Send, request).collect();
     missing.sort_by_cached_key(|mon| u64::from(mon.0));
     missing.dedup();
-    for answered in peers(EventKind::Deliver, answer) {
-        missing.retain(|peer| *peer != answered);
+    for responder in peers(EventKind::Deliver, reply) {
+        missing.retain(|peer| *peer != responder);
     }
     missing
 }
@@ -139,40 +149,41 @@ impl Strip<'_> {
         let until = self.facts.until;
         let latest = if self.hides_forecast { self.facts.now } else { Time(u64::MAX) };
         // Skip a wait that has only just begun, because it may end early.
-        let counts = move |wait: &&Wait| wait.to.min(until).since(wait.from) >= WORTH && wait.to <= latest;
-        waits[first..].iter().take_while(move |wait| wait.from < to).filter(counts)
+        let is_shown = move |wait: &&Wait| wait.to.min(until).since(wait.from) >= MIN_SHOWN_WAIT && wait.to <= latest;
+        waits[first..].iter().take_while(move |wait| wait.from < to).filter(is_shown)
     }
 
     /// Draws a bracket below each wait, with its duration and reason. The part in the future is dashed.
-    pub(super) fn waits(&self, picture: &mut Picture, from: f32, to: f32) {
-        let h = self.heights;
-        let y = h.bottom + if self.style == Style::Full { h.foot - FOOT + 5.0 } else { 6.0 };
+    pub(super) fn draw_waits(&self, picture: &mut Picture, from: f32, to: f32) {
+        let heights = self.heights;
+        let y =
+            heights.bottom + if self.style == Style::Full { heights.footer_height - FOOTER_HEIGHT + 5.0 } else { 6.0 };
         for wait in self.waits_in(self.time(from), self.time(to) + Span(1)) {
             let (x, end) = (self.x(wait.from), self.x(wait.to));
-            let now = self.x(wait.to.min(self.facts.until));
-            picture.stroke(Layer::Wait, [x, y, now, y]);
-            picture.stroke(Layer::Wait, [x, y - 4.0, x, y + 0.6]);
-            if now < end {
-                picture.stroke(Layer::WaitToCome, [now, y, end, y]);
+            let now_x = self.x(wait.to.min(self.facts.until));
+            picture.add_stroke(Layer::Wait, [x, y, now_x, y]);
+            picture.add_stroke(Layer::Wait, [x, y - 4.0, x, y + 0.6]);
+            if now_x < end {
+                picture.add_stroke(Layer::WaitToCome, [now_x, y, end, y]);
             }
-            picture.stroke(Layer::Wait, [end, y - 4.0, end, y + 0.6]);
+            picture.add_stroke(Layer::Wait, [end, y - 4.0, end, y + 0.6]);
             let span = self.lang.span_whole(wait.to.since(wait.from));
-            let (left, right) = self.in_sight((x, end));
-            let fits = |words: &String| text_width(words, 12.0, false, self.room.text) + 8.0 < right - left;
+            let (left, right) = self.clip_to_viewport((x, end));
+            let fits = |label: &String| text_width(label, 12.0, false, self.viewport.text) + 8.0 < right - left;
             let middle = (left + right) / 2.0;
             let reasons = self.reasons(wait);
-            if self.style != Style::Full && h.foot >= COMPACT_FOOT.1 {
-                for (words, y) in [(Some(span).filter(fits), y + 14.0), (reasons.into_iter().find(fits), y + 29.0)] {
-                    words
+            if self.style != Style::Full && heights.footer_height >= COMPACT_FOOTER_HEIGHTS.1 {
+                for (label, y) in [(Some(span).filter(fits), y + 14.0), (reasons.into_iter().find(fits), y + 29.0)] {
+                    label
                         .into_iter()
-                        .for_each(|words| picture.text((middle, y), Anchor::Middle, TextLook::Wait, words));
+                        .for_each(|label| picture.add_text((middle, y), Anchor::Middle, TextLook::Wait, label));
                 }
                 continue;
             }
             let with_span =
                 |reason: &String| Phrase::WaitLabel.with("span", &span).with("reason", reason).text(self.lang);
-            if let Some(words) = reasons.iter().map(with_span).chain([span.clone()]).find(fits) {
-                picture.text((middle, y + 14.0), Anchor::Middle, TextLook::Wait, words);
+            if let Some(label) = reasons.iter().map(with_span).chain([span.clone()]).find(fits) {
+                picture.add_text((middle, y + 14.0), Anchor::Middle, TextLook::Wait, label);
             }
         }
     }

@@ -24,26 +24,26 @@ impl WallClock {
         Self { start_us, shows_day: end.0 > DAY_US }
     }
 
-    fn civil(self, at: Time) -> DateTime {
+    fn date_time(self, at: Time) -> DateTime {
         let timestamp = Timestamp::from_microsecond(self.start_us.saturating_add_unsigned(at.0));
         Offset::UTC.to_datetime(timestamp.unwrap_or_default())
     }
 
     /// Formats a time as `09:14:23`, or as `12-25 09:14:23` if the recording is longer than a day.
     pub fn text(self, at: Time) -> String {
-        let at = self.civil(at);
+        let at = self.date_time(at);
         let time = format!("{:02}:{:02}:{:02}", at.hour(), at.minute(), at.second());
         if self.shows_day { format!("{:02}-{:02} {time}", at.month(), at.day()) } else { time }
     }
 
     /// Formats a time with tenths of a second, as in `09:14:23.4`.
     pub fn precise_text(self, at: Time) -> String {
-        format!("{}.{}", self.text(at), self.civil(at).millisecond() / 100)
+        format!("{}.{}", self.text(at), self.date_time(at).millisecond() / 100)
     }
 
     /// Formats the date as `2026-12-25`.
     pub fn date(self, at: Time) -> String {
-        let at = self.civil(at);
+        let at = self.date_time(at);
         format!("{}-{:02}-{:02}", at.year(), at.month(), at.day())
     }
 
@@ -51,8 +51,8 @@ impl WallClock {
     pub(super) fn ticks(self, from: Time, to: Time, min_step_us: u64) -> impl Iterator<Item = Time> {
         let step = TICK_SECONDS.into_iter().map(|seconds| seconds * 1_000_000).find(|step| *step >= min_step_us);
         let step = step.unwrap_or_else(|| min_step_us.next_multiple_of(DAY_US));
-        let late = self.start_us.saturating_add_unsigned(from.0).rem_euclid(step as i64) as u64;
-        let first = from.0 + (step - late) % step;
+        let remainder = self.start_us.saturating_add_unsigned(from.0).rem_euclid(step as i64) as u64;
+        let first = from.0 + (step - remainder) % step;
         (0..).map(move |index| Time(first + index * step)).take_while(move |at| *at <= to)
     }
 }

@@ -20,297 +20,315 @@ pub struct InShort {
 }
 
 /// Shorter waits are not mentioned.
-pub(super) const LONG: Span = Span::from_secs(1);
+pub(super) const MIN_NOTABLE_WAIT: Span = Span::from_secs(1);
 
 /// Summarizes the cluster's state at the player's current time.
 pub fn answer(player: &Player, lang: Lang) -> InShort {
     let (names, world) = (Names { player, lang }, player.world());
-    let look = Look { names, world };
+    let explainer = Explainer { names, world };
     match world.serving().map(|leader| world.monitor(leader)) {
-        Some(leader) => InShort { sentence: look.leads(leader), more: look.since(leader) },
+        Some(leader) => {
+            InShort { sentence: explainer.explain_leader(leader), more: explainer.describe_victory(leader) }
+        }
         None => {
             let phrase = match startup(&gather(player), player.now()) {
                 Some(Startup::NotStarted) => Phrase::AnswerNotStarted,
                 Some(Startup::Electing) => Phrase::AnswerStarting,
                 None => Phrase::AnswerNone,
             };
-            InShort { sentence: phrase.with("why", look.why_none()).text(lang), more: look.since_none() }
+            InShort {
+                sentence: phrase.with("why", explainer.blocked_reason()).text(lang),
+                more: explainer.describe_outage_start(),
+            }
         }
     }
 }
 
-pub(super) struct Look<'a> {
+pub(super) struct Explainer<'a> {
     pub(super) names: Names<'a>,
     pub(super) world: &'a World,
 }
 
-impl Look<'_> {
-    fn list(&self, mons: &[MonId]) -> String {
+impl Explainer<'_> {
+    fn format_names(&self, mons: &[MonId]) -> String {
         let names = mons.iter().map(|mon| self.names.mon(*mon));
         self.names.lang.list(&names.collect::<Vec<_>>())
     }
 
-    fn runs(&self, mon: MonId) -> bool {
+    fn is_running(&self, mon: MonId) -> bool {
         let process = self.world.process(mon);
         process.up && process.paused_by.is_none()
     }
 
-    fn hear_each_other(&self, a: MonId, b: MonId) -> bool {
-        let open = |from, to| self.world.wire().link(from, to).cut_by.is_none();
-        open(a, b) && open(b, a)
+    fn are_connected(&self, a: MonId, b: MonId) -> bool {
+        let is_open = |from, to| self.world.wire().link(from, to).cut_by.is_none();
+        is_open(a, b) && is_open(b, a)
     }
 
     /// Returns the monitors that have `ranks` in `monitor`'s monmap.
-    fn ranked(&self, m: &Monitor, ranks: RankSet) -> Vec<MonId> {
-        let owner = |rank| self.world.owner(m.monmap.addr(rank)?);
+    fn resolve_ranks(&self, monitor: &Monitor, ranks: RankSet) -> Vec<MonId> {
+        let owner = |rank| self.world.owner(monitor.monmap.addr(rank)?);
         ranks.iter().filter_map(owner).collect()
     }
 
-
-    fn leads(&self, leader: &Monitor) -> String {
+    fn explain_leader(&self, leader: &Monitor) -> String {
         let map = &leader.monmap;
-        let lower = RankSet::below(leader.rank.map_or(0, Rank::index));
-        let passed = self.ranked(leader, lower);
-        let barred = map.disallowed_leaders();
+        let lower_ranks = RankSet::below(leader.rank.map_or(0, Rank::index));
+        let lower_ranked = self.resolve_ranks(leader, lower_ranks);
+        let disallowed = map.disallowed_leaders();
         let phrase = match () {
             () if map.len() == 1 => Phrase::AnswerOnly,
-            () if map.rules.strategy == Strategy::Connectivity => return self.leads_by_score(leader, &passed),
-            () if passed.is_empty() => Phrase::AnswerLowest,
-            () if passed.iter().all(|mon| !self.world.process(*mon).up) => Phrase::AnswerAlive,
-            () if lower.iter().all(|rank| barred.contains(rank)) => Phrase::AnswerAllowed,
+            () if map.rules.strategy == Strategy::Connectivity => {
+                return self.explain_leader_by_score(leader, &lower_ranked);
+            }
+            () if lower_ranked.is_empty() => Phrase::AnswerLowest,
+            () if lower_ranked.iter().all(|mon| !self.world.process(*mon).up) => Phrase::AnswerAlive,
+            () if lower_ranks.iter().all(|rank| disallowed.contains(rank)) => Phrase::AnswerAllowed,
             () => Phrase::AnswerInQuorum,
         };
-        let why = passed.iter().map(|mon| self.passed_over(*mon, leader));
-        let why = self.names.lang.list(&why.collect::<Vec<_>>());
+        let reasons = lower_ranked.iter().map(|mon| self.explain_not_leader(*mon, leader));
+        let reasons = self.names.lang.list(&reasons.collect::<Vec<_>>());
         let mon = self.names.mon(leader.id);
-        phrase.with("mon", &mon).with("why", &why).text(self.names.lang)
+        phrase.with("mon", &mon).with("why", &reasons).text(self.names.lang)
     }
 
     /// Explains the choice of leader by the connection scores that the overlay shows.
-    fn leads_by_score(&self, leader: &Monitor, passed: &[MonId]) -> String {
+    fn explain_leader_by_score(&self, leader: &Monitor, lower_ranked: &[MonId]) -> String {
         let lang = self.names.lang;
-        let eligible = self.ranked(leader, without(leader.quorum, leader.monmap.disallowed_leaders()));
+        let eligible = self.resolve_ranks(leader, difference(leader.quorum, leader.monmap.disallowed_leaders()));
         let score = |mon: MonId| total_score(self.world.monitor(mon)).unwrap_or_default();
         let describe = |mon: &MonId| match eligible.contains(mon) {
             true => {
                 Strings::AnswerScore.with("mon", self.names.mon(*mon)).with("score", score_text(score(*mon))).text(lang)
             }
-            false => self.passed_over(*mon, leader),
+            false => self.explain_not_leader(*mon, leader),
         };
-        let own = score(leader.id);
-        let would_win = |mon: &&MonId| score(**mon) > own || score(**mon) == own && passed.contains(mon);
-        let (phrase, why) = match eligible.iter().find(would_win) {
+        let leader_score = score(leader.id);
+        let would_win =
+            |mon: &&MonId| score(**mon) > leader_score || score(**mon) == leader_score && lower_ranked.contains(mon);
+        let (phrase, reason) = match eligible.iter().find(would_win) {
             Some(rival) => (Strings::AnswerOutscored, describe(rival)),
-            None if passed.is_empty() => (Phrase::AnswerConnected, String::new()),
-            None => (Strings::AnswerConnectedOver, lang.list(&passed.iter().map(describe).collect::<Vec<_>>())),
+            None if lower_ranked.is_empty() => (Phrase::AnswerConnected, String::new()),
+            None => (Strings::AnswerConnectedOver, lang.list(&lower_ranked.iter().map(describe).collect::<Vec<_>>())),
         };
-        phrase.with("mon", self.names.mon(leader.id)).with("score", score_text(own)).with("why", why).text(lang)
+        phrase
+            .with("mon", self.names.mon(leader.id))
+            .with("score", score_text(leader_score))
+            .with("why", reason)
+            .text(lang)
     }
 
     /// Explains why a lower-ranked monitor is not the leader: `mon.a is paused`.
-    fn passed_over(&self, mon: MonId, leader: &Monitor) -> String {
+    fn explain_not_leader(&self, mon: MonId, leader: &Monitor) -> String {
         let process = self.world.process(mon);
-        let m = self.world.monitor(mon);
-        let rank = leader.monmap.rank_of_addr(m.addr);
+        let monitor = self.world.monitor(mon);
+        let rank = leader.monmap.rank_of_addr(monitor.addr);
         let phrase = match () {
             () if !process.up => Phrase::AnswerDown,
             () if process.paused_by.is_some() => Phrase::AnswerPaused,
-            () if !m.elector.participating() => Phrase::AnswerExited,
+            () if !monitor.elector.participating() => Phrase::AnswerExited,
             () if rank.is_some_and(|rank| leader.quorum.contains(rank)) => Phrase::AnswerBarred,
-            () if !self.hear_each_other(mon, leader.id) => Phrase::AnswerCut,
+            () if !self.are_connected(mon, leader.id) => Phrase::AnswerCut,
             () => Phrase::AnswerAway,
         };
         phrase.with("mon", self.names.mon(mon)).text(self.names.lang)
     }
 
-    fn since(&self, leader: &Monitor) -> String {
+    fn describe_victory(&self, leader: &Monitor) -> String {
         let player = self.names.player;
-        let last = self.world.last_event();
-        let is_won =
-            |mark: &&Event| mark.kind == EventKind::Victory && mark.mon == Some(leader.id) && mark.id.get() <= last;
-        let Some(won) = player.known_marks().iter().rev().find(is_won) else {
+        let last_event = self.world.last_event();
+        let is_victory = |mark: &&Event| {
+            mark.kind == EventKind::Victory && mark.mon == Some(leader.id) && mark.id.get() <= last_event
+        };
+        let Some(victory) = player.known_marks().iter().rev().find(is_victory) else {
             return String::new();
         };
         let reigns = player.reigns();
-        let now = reigns.iter().rposition(|reign| reign.at <= player.now());
-        let before = now.and_then(|now| Some((&reigns[now], &reigns[now.checked_sub(1)?])));
+        let current_index = reigns.iter().rposition(|reign| reign.at <= player.now());
+        let last_two = current_index
+            .and_then(|current_index| Some((&reigns[current_index], &reigns[current_index.checked_sub(1)?])));
         // Count only an outage that this victory ended: one that began before it and ended shortly after it.
-        let took = before
-            .filter(|(_, none)| none.leader.is_none() && none.at <= won.at)
-            .filter(|(reign, _)| reign.at.since(won.at) < LONG)
-            .map(|(reign, none)| (none.at, reign.at.since(none.at)))
-            .filter(|(_, span)| *span >= LONG);
-        let at = tenths(won.at.0);
-        let Some((begun, span)) = took else {
+        let delay = last_two
+            .filter(|(_, outage)| outage.leader.is_none() && outage.at <= victory.at)
+            .filter(|(reign, _)| reign.at.since(victory.at) < MIN_NOTABLE_WAIT)
+            .map(|(reign, outage)| (outage.at, reign.at.since(outage.at)))
+            .filter(|(_, span)| *span >= MIN_NOTABLE_WAIT);
+        let at = tenths(victory.at.0);
+        let Some((outage_start, span)) = delay else {
             return Phrase::AnswerSince.with("at", at).text(self.names.lang);
         };
-        let waits = self.names.lang.list(&self.waits(won, begun));
+        let waits = self.names.lang.list(&self.describe_waits(victory, outage_start));
         let span = self.names.lang.span_whole(span);
         Phrase::AnswerTook.with("at", at).with("span", &span).with("waits", &waits).text(self.names.lang)
     }
 
     /// Describes the waits between `outage_start` and a victory, in chronological order.
-    fn waits(&self, won: &Event, begun: Time) -> Vec<String> {
+    fn describe_waits(&self, final_victory: &Event, outage_start: Time) -> Vec<String> {
         let player = self.names.player;
         let mut waits: Vec<(Phrase, &Event, Span)> = Vec::new();
-        let mut event = won;
+        let mut event = final_victory;
         loop {
             let cause = event.cause.and_then(|cause| player.known_event(cause));
-            let from = cause.map_or(begun, |cause| cause.at.max(begun));
-            let (phrase, span) = (wait(event), event.at.since(from));
-            match waits.iter_mut().find(|(known, ..)| *known == phrase) {
-                Some((.., all)) => *all = *all + span,
+            let from = cause.map_or(outage_start, |cause| cause.at.max(outage_start));
+            let (phrase, span) = (wait_phrase(event), event.at.since(from));
+            match waits.iter_mut().find(|(existing, ..)| *existing == phrase) {
+                Some((.., total)) => *total = *total + span,
                 None => waits.push((phrase, event, span)),
             }
             match cause {
-                Some(cause) if cause.at > begun => event = cause,
+                Some(cause) if cause.at > outage_start => event = cause,
                 _ => break,
             }
         }
-        let long = waits.iter().rev().filter(|(.., span)| *span >= LONG);
-        long.map(|(phrase, event, span)| {
-            let span = self.names.lang.span_whole(*span);
-            let mon = event.mon.map(|mon| self.names.mon(mon));
-            // In an election storm, the wait for votes can belong to an earlier victory.
-            let ended_wait = |mark: &&Event| mark.kind == EventKind::Victory && mark.cause == Some(event.id);
-            let victory = player.known_marks().iter().rev().find(ended_wait).unwrap_or(won);
-            let silent = match victory.mon.map(|mon| self.world.monitor(mon)) {
-                Some(m) => self.ranked(m, without(RankSet::below(m.monmap.len()), victory.quorum)),
-                None => Vec::new(),
-            };
-            phrase
-                .with("span", &span)
-                .with("mon", mon.unwrap_or_default())
-                .with("mons", self.list(&silent))
-                .with("what", self.names.deed(event))
-                .text(self.names.lang)
-        })
-        .collect()
+        let notable = waits.iter().rev().filter(|(.., span)| *span >= MIN_NOTABLE_WAIT);
+        notable
+            .map(|(phrase, event, span)| {
+                let span = self.names.lang.span_whole(*span);
+                let mon = event.mon.map(|mon| self.names.mon(mon));
+                // In an election storm, the wait for votes can belong to an earlier victory.
+                let ended_wait = |mark: &&Event| mark.kind == EventKind::Victory && mark.cause == Some(event.id);
+                let victory = player.known_marks().iter().rev().find(ended_wait).unwrap_or(final_victory);
+                let non_voters = match victory.mon.map(|mon| self.world.monitor(mon)) {
+                    Some(monitor) => {
+                        self.resolve_ranks(monitor, difference(RankSet::below(monitor.monmap.len()), victory.quorum))
+                    }
+                    None => Vec::new(),
+                };
+                phrase
+                    .with("span", &span)
+                    .with("mon", mon.unwrap_or_default())
+                    .with("mons", self.format_names(&non_voters))
+                    .with("what", self.names.deed(event))
+                    .text(self.names.lang)
+            })
+            .collect()
     }
 
-
-    fn since_none(&self) -> String {
+    fn describe_outage_start(&self) -> String {
         let since = self.world.unwritable_since();
         let Some(since) = since.filter(|since| *since > Time::ZERO) else {
             return String::new();
         };
-        let deed = self.names.player.unwritable_because();
-        let what = deed.map(|(deed, _)| self.names.did(deed));
-        let phrase = match what {
+        let action = self.names.player.unwritable_because();
+        let description = action.map(|(action, _)| self.names.did(action));
+        let phrase = match description {
             Some(_) => Phrase::AnswerBegan,
             None => Phrase::AnswerBeganAlone,
         };
-        let what = what.unwrap_or_default();
-        phrase.with("at", tenths(since.0)).with("what", &what).text(self.names.lang)
+        let description = description.unwrap_or_default();
+        phrase.with("at", tenths(since.0)).with("what", &description).text(self.names.lang)
     }
 
     /// Explains why map updates are blocked, as a clause.
-    pub(super) fn why_none(&self) -> String {
+    pub(super) fn blocked_reason(&self) -> String {
         let Some(map) = self.world.newest_map() else {
             return String::new();
         };
         let addrs = map.members.iter().map(|member| member.addr);
-        let all: Vec<MonId> = addrs.filter_map(|addr| self.world.owner(addr)).collect();
-        let up: Vec<MonId> = all.iter().copied().filter(|mon| self.runs(*mon)).collect();
-        let voting = |mon: &MonId| self.world.monitor(*mon).elector.participating();
-        let voters: Vec<MonId> = up.iter().copied().filter(voting).collect();
-        let need = map.majority();
-        let (phrase, n) = match () {
-            () if up.is_empty() => (Phrase::NoneRuns, 0),
-            () if up.len() < need => (Phrase::NoneUp, up.len()),
-            () if voters.len() < need => (Phrase::NoneVote, voters.len()),
-            () if self.largest_side(&voters) < need => (Phrase::NoneReach, 0),
-            () => match self.waits_for(&voters) {
-                Some(why) => return why,
+        let members: Vec<MonId> = addrs.filter_map(|addr| self.world.owner(addr)).collect();
+        let running: Vec<MonId> = members.iter().copied().filter(|mon| self.is_running(*mon)).collect();
+        let is_participating = |mon: &MonId| self.world.monitor(*mon).elector.participating();
+        let voters: Vec<MonId> = running.iter().copied().filter(is_participating).collect();
+        let majority = map.majority();
+        let (phrase, count) = match () {
+            () if running.is_empty() => (Phrase::NoneRuns, 0),
+            () if running.len() < majority => (Phrase::NoneUp, running.len()),
+            () if voters.len() < majority => (Phrase::NoneVote, voters.len()),
+            () if self.largest_component_size(&voters) < majority => (Phrase::NoneReach, 0),
+            () => match self.explain_wait(&voters) {
+                Some(reason) => return reason,
                 None => (Phrase::NoneProbing, 0),
             },
         };
-        phrase.with("n", n as u64).with("all", map.len() as u64).with("need", need as u64).text(self.names.lang)
+        phrase.with("n", count as u64).with("all", map.len() as u64).with("need", majority as u64).text(self.names.lang)
     }
 
     /// Returns the size of the largest group of `mons` that are connected, directly or indirectly.
-    fn largest_side(&self, mons: &[MonId]) -> usize {
-        let mut rest = mons.to_vec();
+    fn largest_component_size(&self, mons: &[MonId]) -> usize {
+        let mut unvisited = mons.to_vec();
         let mut largest = 0;
-        while let Some(first) = rest.pop() {
-            let mut side = vec![first];
+        while let Some(first) = unvisited.pop() {
+            let mut component = vec![first];
             let mut next = 0;
-            while let Some(mon) = side.get(next).copied() {
-                let is_near = |other: &MonId| self.hear_each_other(mon, *other);
-                side.extend(rest.iter().copied().filter(is_near));
-                rest.retain(|other| !is_near(other));
+            while let Some(mon) = component.get(next).copied() {
+                let is_neighbor = |other: &MonId| self.are_connected(mon, *other);
+                component.extend(unvisited.iter().copied().filter(is_neighbor));
+                unvisited.retain(|other| !is_neighbor(other));
                 next += 1;
             }
-            largest = largest.max(side.len());
+            largest = largest.max(component.len());
         }
         largest
     }
 
     /// Explains what a running and connected majority is still waiting for.
-    fn waits_for(&self, voters: &[MonId]) -> Option<String> {
+    fn explain_wait(&self, voters: &[MonId]) -> Option<String> {
         let monitors = || voters.iter().map(|mon| self.world.monitor(*mon));
-        if let Some(leader) = monitors().find(|m| m.state == State::Leader) {
-            return Some(self.not_behind(leader));
+        if let Some(leader) = monitors().find(|monitor| monitor.state == State::Leader) {
+            return Some(self.explain_incomplete_quorum(leader));
         }
-        if monitors().all(|m| m.state == State::Peon) {
-            let first = monitors().min_by_key(|m| m.armed(Timer::LeaseTimeout).map(|timer| timer.at.0))?;
-            let leader = self.ranked(first, first.leader.map_or(RankSet::EMPTY, RankSet::one));
-            if leader.iter().any(|mon| self.runs(*mon) && self.hear_each_other(*mon, first.id)) {
+        if monitors().all(|monitor| monitor.state == State::Peon) {
+            let peon = monitors().min_by_key(|monitor| monitor.armed(Timer::LeaseTimeout).map(|timer| timer.at.0))?;
+            let leader = self.resolve_ranks(peon, peon.leader.map_or(RankSet::EMPTY, RankSet::one));
+            if leader.iter().any(|mon| self.is_running(*mon) && self.are_connected(*mon, peon.id)) {
                 // The leader is reachable, so it has left the quorum to start a new election.
-                let (need, all) = (first.monmap.majority() as u64, first.monmap.len() as u64);
-                return Some(Phrase::NoneElecting.with("need", need).with("all", all).text(self.names.lang));
+                let (majority, member_count) = (peon.monmap.majority() as u64, peon.monmap.len() as u64);
+                return Some(
+                    Phrase::NoneElecting.with("need", majority).with("all", member_count).text(self.names.lang),
+                );
             }
-            let mon = self.list(&leader);
-            let at = tenths(first.armed(Timer::LeaseTimeout)?.at.0);
+            let mon = self.format_names(&leader);
+            let at = tenths(peon.armed(Timer::LeaseTimeout)?.at.0);
             // A pending write has revoked the lease, so there is no expiry to name.
-            let expiry = first.lease_end().map_or(0, |end| end.0);
+            let expiry = peon.lease_end().map_or(0, |end| end.0);
             let phrase = if expiry == 0 { Phrase::NoneMissed } else { Phrase::NoneMissedLease };
             return Some(phrase.with("mon", &mon).with("at", at).with("expiry", tenths(expiry)).text(self.names.lang));
         }
-        let votes = |m: &&Monitor| m.elector.voters().len();
-        let mut electing = monitors().filter(|m| m.state == State::Electing);
-        let candidate = electing.clone().filter(|m| m.elector.electing_me()).max_by_key(votes);
-        let m = candidate.or_else(|| electing.next())?;
-        let (need, all) = (m.monmap.majority(), m.monmap.len());
-        let mut voters = m.elector.voters();
-        if let Some(own) = m.rank {
-            voters.insert(own);
+        let votes = |monitor: &&Monitor| monitor.elector.voters().len();
+        let mut electing = monitors().filter(|monitor| monitor.state == State::Electing);
+        let candidate = electing.clone().filter(|monitor| monitor.elector.electing_me()).max_by_key(votes);
+        let monitor = candidate.or_else(|| electing.next())?;
+        let (majority, member_count) = (monitor.monmap.majority(), monitor.monmap.len());
+        let mut voters = monitor.elector.voters();
+        if let Some(own_rank) = monitor.rank {
+            voters.insert(own_rank);
         }
-        let timer = m.armed(Timer::Election).filter(|_| m.elector.electing_me() && voters.len() >= need);
-        let missing = self.list(&self.ranked(m, without(RankSet::below(all), voters)));
+        let timer =
+            monitor.armed(Timer::Election).filter(|_| monitor.elector.electing_me() && voters.len() >= majority);
+        let missing = self.format_names(&self.resolve_ranks(monitor, difference(RankSet::below(member_count), voters)));
         let phrase = match timer {
             Some(_) => Phrase::NoneWaits,
             None => Phrase::NoneElecting,
         };
         Some(
             phrase
-                .with("mon", self.names.mon(m.id))
+                .with("mon", self.names.mon(monitor.id))
                 .with("mons", &missing)
                 .with("at", tenths(timer.map_or(0, |timer| timer.at.0)))
-                .with("need", need as u64)
-                .with("all", all as u64)
+                .with("need", majority as u64)
+                .with("all", member_count as u64)
                 .text(self.names.lang),
         )
     }
 
     /// Explains which members of its quorum a leader is waiting for.
-    fn not_behind(&self, leader: &Monitor) -> String {
-        let mut members = self.ranked(leader, leader.quorum);
+    fn explain_incomplete_quorum(&self, leader: &Monitor) -> String {
+        let mut members = self.resolve_ranks(leader, leader.quorum);
         members.retain(|mon| *mon != leader.id);
-        let gone = |mon: &MonId| !self.runs(*mon) || !self.hear_each_other(*mon, leader.id);
-        let gone: Vec<MonId> = members.into_iter().filter(gone).collect();
-        let phrase = if gone.is_empty() { Phrase::NoneFollow } else { Phrase::NoneLost };
-        let (mon, mons) = (self.names.mon(leader.id), self.list(&gone));
+        let is_unreachable = |mon: &MonId| !self.is_running(*mon) || !self.are_connected(*mon, leader.id);
+        let unreachable: Vec<MonId> = members.into_iter().filter(is_unreachable).collect();
+        let phrase = if unreachable.is_empty() { Phrase::NoneFollow } else { Phrase::NoneLost };
+        let (mon, mons) = (self.names.mon(leader.id), self.format_names(&unreachable));
         phrase.with("mon", &mon).with("mons", &mons).text(self.names.lang)
     }
 }
 
-const fn without(set: RankSet, gone: RankSet) -> RankSet {
-    RankSet(set.0 & !gone.0)
+const fn difference(set: RankSet, excluded: RankSet) -> RankSet {
+    RankSet(set.0 & !excluded.0)
 }
 
 /// Returns the phrase that describes the wait that an event ended.
-fn wait(event: &Event) -> Phrase {
+fn wait_phrase(event: &Event) -> Phrase {
     match (event.kind, event.timer) {
         (EventKind::User, _) => Phrase::TookDeed,
         (EventKind::Timer, Some(Timer::LeaseTimeout)) => Phrase::TookLease,

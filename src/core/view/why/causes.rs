@@ -12,11 +12,11 @@ use crate::view::wording::{Lang, Phrase, thousandths};
 use super::subject;
 
 /// The maximum length of a chain of causes.
-const CAUSES_MAX: usize = 200;
+const MAX_CAUSES: usize = 200;
 
 /// The number of subsequent events that are searched for effects.
-const LATER: u32 = 20_000;
-const EFFECTS_MAX: usize = 6;
+const MAX_SCANNED_EVENTS: u32 = 20_000;
+const MAX_EFFECTS: usize = 6;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cause {
@@ -37,23 +37,23 @@ pub struct Cause {
 /// Returns the causes of an event, latest first. Repeated events, such as lease renewals, are merged into one entry.
 pub(super) fn causes(names: Names<'_>, event: &Event) -> Vec<Cause> {
     let mut causes: Vec<Cause> = Vec::new();
-    let mut like: Option<&Event> = None;
+    let mut previous: Option<&Event> = None;
     let mut effect = event;
-    for _ in 0..CAUSES_MAX {
-        let Some((cause, missing)) = behind(names, effect) else {
+    for _ in 0..MAX_CAUSES {
+        let Some((cause, is_missing)) = direct_cause(names, effect) else {
             break;
         };
         match causes.last_mut() {
-            Some(last) if like.is_some_and(|like| is_alike(like, cause)) => last.times += 1,
-            _ => causes.push(told(names, cause, missing)),
+            Some(last) if previous.is_some_and(|previous| is_repeated_timer(previous, cause)) => last.times += 1,
+            _ => causes.push(cause_entry(names, cause, is_missing)),
         }
-        (like, effect) = (Some(cause), cause);
+        (previous, effect) = (Some(cause), cause);
     }
     // The chain says why the winner had to wait. The acks say why it won.
     for ack in counted_acks(names.player, event) {
-        let place = causes.partition_point(|cause| cause.event > ack.id);
-        if causes.get(place).is_none_or(|cause| cause.event != ack.id) {
-            causes.insert(place, told(names, ack, false));
+        let index = causes.partition_point(|cause| cause.event > ack.id);
+        if causes.get(index).is_none_or(|cause| cause.event != ack.id) {
+            causes.insert(index, cause_entry(names, ack, false));
         }
     }
     causes
@@ -66,9 +66,11 @@ pub(super) fn is_timeout_victory(event: &Event) -> bool {
 
 /// The acks that a candidate counted between setting its election timer and winning when that fired.
 fn counted_acks<'p>(player: &'p Player, event: &'p Event) -> impl Iterator<Item = &'p Event> {
-    let armed = event.cause.filter(|_| is_timeout_victory(event));
-    let since = armed.map(|armed| player.known_between(armed.get(), event.id.get())).unwrap_or_default();
-    since.iter().filter(|it| it.mon == event.mon && it.branch().is_some_and(|branch| branch.outcome() == VOTE))
+    let arm_event = event.cause.filter(|_| is_timeout_victory(event));
+    let events = arm_event.map(|arm_event| player.known_between(arm_event.get(), event.id.get())).unwrap_or_default();
+    events
+        .iter()
+        .filter(|earlier| earlier.mon == event.mon && earlier.branch().is_some_and(|branch| branch.outcome() == VOTE))
 }
 
 /// Returns the known direct effects of an event in chronological order, followed by the victory that it led to.
@@ -77,58 +79,58 @@ pub fn effects(player: &Player, id: EventId, lang: Lang) -> Vec<Cause> {
         return Vec::new();
     };
     let names = Names { player, lang };
-    let later = player.known_between(id.get(), id.get().saturating_add(LATER));
+    let later_events = player.known_between(id.get(), id.get().saturating_add(MAX_SCANNED_EVENTS));
     // Routine traffic is listed only as an effect of other routine traffic.
-    let tells = |it: &Event| log::is_essential(it) || !log::is_essential(event);
+    let is_relevant = |candidate: &Event| log::is_essential(candidate) || !log::is_essential(event);
     let mut effects: Vec<(&Event, Cause)> = Vec::new();
-    let mut follows = vec![true];
-    if later.first().is_none_or(|next| next.id.get() != id.get() + 1) {
+    let mut is_descendant = vec![true];
+    if later_events.first().is_none_or(|next| next.id.get() != id.get() + 1) {
         return Vec::new();
     }
-    for it in later {
-        let missing = it.missing.filter(|_| it.kind != EventKind::User);
-        let place = missing.or(it.cause).and_then(|by| by.get().checked_sub(id.get()));
-        let is_effect = place.is_some_and(|place| follows.get(place as usize) == Some(&true));
-        follows.push(is_effect);
+    for candidate in later_events {
+        let missing = candidate.missing.filter(|_| candidate.kind != EventKind::User);
+        let offset = missing.or(candidate.cause).and_then(|cause| cause.get().checked_sub(id.get()));
+        let is_effect = offset.is_some_and(|offset| is_descendant.get(offset as usize) == Some(&true));
+        is_descendant.push(is_effect);
         if !is_effect {
             continue;
         }
-        let is_loss = |it: &Event| it.kind == EventKind::Drop;
-        let at_once = behind(names, it).is_some_and(|(by, _)| by.id == id);
-        if it.kind == EventKind::Victory && !at_once {
-            effects.truncate(EFFECTS_MAX - 1);
-            effects.push((it, told(names, it, false)));
+        let is_loss = |candidate: &Event| candidate.kind == EventKind::Drop;
+        let is_direct = direct_cause(names, candidate).is_some_and(|(cause, _)| cause.id == id);
+        if candidate.kind == EventKind::Victory && !is_direct {
+            effects.truncate(MAX_EFFECTS - 1);
+            effects.push((candidate, cause_entry(names, candidate, false)));
             break;
         }
-        let is_told = it.kind.is_handled() || is_loss(it) || it.kind == EventKind::Victory;
-        if !at_once || !is_told || !tells(it) {
+        let is_listable = candidate.kind.is_handled() || is_loss(candidate) || candidate.kind == EventKind::Victory;
+        if !is_direct || !is_listable || !is_relevant(candidate) {
             continue;
         }
-        let alike = |other: &Event| is_alike(it, other) || is_loss(it) && is_loss(other);
-        match effects.iter_mut().find(|(other, _)| alike(other)) {
-            Some((_, told)) => told.times += 1,
-            None => effects.push((it, told(names, it, false))),
+        let can_merge = |other: &Event| is_repeated_timer(candidate, other) || is_loss(candidate) && is_loss(other);
+        match effects.iter_mut().find(|(other, _)| can_merge(other)) {
+            Some((_, entry)) => entry.times += 1,
+            None => effects.push((candidate, cause_entry(names, candidate, false))),
         }
     }
-    effects.truncate(EFFECTS_MAX);
-    effects.into_iter().map(|(_, told)| told).collect()
+    effects.truncate(MAX_EFFECTS);
+    effects.into_iter().map(|(_, entry)| entry).collect()
 }
 
-fn behind<'p>(names: Names<'p>, event: &Event) -> Option<(&'p Event, bool)> {
+fn direct_cause<'p>(names: Names<'p>, event: &Event) -> Option<(&'p Event, bool)> {
     let player = names.player;
     let missing = event.missing.filter(|_| event.kind != EventKind::User);
     let id = missing.or(event.cause)?;
-    let found = player.known_event(id)?;
-    let cause = match found.kind {
+    let origin = player.known_event(id)?;
+    let cause = match origin.kind {
         // A dropped message is listed as a cause itself, with its send as the next cause.
-        EventKind::Drop => found,
-        _ => subject(player, found),
+        EventKind::Drop => origin,
+        _ => subject(player, origin),
     };
     // A cause must precede its effect.
     (cause.id < event.id).then_some((cause, missing.is_some() && event.kind == EventKind::Timer))
 }
 
-fn is_alike(a: &Event, b: &Event) -> bool {
+fn is_repeated_timer(a: &Event, b: &Event) -> bool {
     a.kind == EventKind::Timer
         && b.kind == EventKind::Timer
         && a.mon == b.mon
@@ -136,36 +138,36 @@ fn is_alike(a: &Event, b: &Event) -> bool {
         && a.branch() == b.branch()
 }
 
-pub(super) fn told(names: Names<'_>, event: &Event, missing: bool) -> Cause {
+pub(super) fn cause_entry(names: Names<'_>, event: &Event, is_missing: bool) -> Cause {
     let lang = names.lang;
     Cause {
         event: event.id,
         at: Phrase::LogAt.with("at", thousandths(event.at.0)).text(lang),
         icon: log::icon(event),
-        words: words(names, event, missing),
+        words: describe(names, event, is_missing),
         branch: event.branch(),
-        missing,
+        missing: is_missing,
         by_hand: event.kind == EventKind::User,
         times: 1,
     }
 }
 
-fn words(names: Names<'_>, event: &Event, missing: bool) -> String {
+fn describe(names: Names<'_>, event: &Event, is_missing: bool) -> String {
     let lang = names.lang;
     let mon = event.mon.map(|mon| names.mon(mon)).unwrap_or_default();
     let peer = event.peer.map(|peer| names.mon(peer)).unwrap_or_default();
     let phrase = match (event.kind, event.timer) {
         (EventKind::User, _) => return names.deed(event),
-        (EventKind::Deliver, _) if missing => Phrase::WhyThrewAway,
+        (EventKind::Deliver, _) if is_missing => Phrase::WhyThrewAway,
         (EventKind::Deliver, _) => Phrase::WhyGot,
         (EventKind::Drop, _) => Phrase::WhyWasLost,
         _ if is_timeout_victory(event) => Phrase::WhyWaitedVotes,
         (EventKind::Timer, Some(Timer::Election)) => Phrase::WhyWaited,
         _ => Phrase::WhyDid,
     };
-    let armed = event.cause.and_then(|cause| names.player.known_event(cause));
-    let length = armed.map(|armed| lang.span_whole(event.at.since(armed.at)));
-    let what = match phrase {
+    let arm_event = event.cause.and_then(|cause| names.player.known_event(cause));
+    let length = arm_event.map(|arm_event| lang.span_whole(event.at.since(arm_event.at)));
+    let log_text = match phrase {
         Phrase::WhyDid => log::line(names.player, event, lang).words.text(),
         _ => String::new(),
     };
@@ -174,6 +176,6 @@ fn words(names: Names<'_>, event: &Event, missing: bool) -> String {
         .with("peer", &peer)
         .with("message", log::message(lang, event))
         .with("length", length.unwrap_or_default())
-        .with("what", &what)
+        .with("what", &log_text)
         .text(lang)
 }

@@ -10,13 +10,13 @@ use crate::view::inspect::fields::Names;
 use crate::view::wording::{Phrase, Said};
 
 /// Returns a sentence or two to append to the event's description, or `None` if clocks had no effect.
-pub(super) fn explain(names: Names<'_>, event: &Event, watched: Option<&Watched>) -> Option<Said> {
+pub(super) fn explain(names: Names<'_>, event: &Event, transition: Option<&Watched>) -> Option<Said> {
     match event.kind {
-        EventKind::Timecheck => Some(timecheck(names, event)),
-        EventKind::Timer => jump(names, event),
-        EventKind::Deliver => lease(names, event, watched?),
+        EventKind::Timecheck => Some(explain_timecheck(names, event)),
+        EventKind::Timer => explain_jump(names, event),
+        EventKind::Deliver => explain_lease(names, event, transition?),
         EventKind::Command => {
-            let Watched { before, after, .. } = watched?;
+            let Watched { before, after, .. } = transition?;
             let is_held = after.state == State::Peon && after.waiting.len() > before.waiting.len();
             is_held.then(|| Phrase::WhyCommandHeld.with("mon", names.mon(after.id)))
         }
@@ -24,31 +24,31 @@ pub(super) fn explain(names: Names<'_>, event: &Event, watched: Option<&Watched>
     }
 }
 
-fn timecheck(names: Names<'_>, event: &Event) -> Said {
+fn explain_timecheck(names: Names<'_>, event: &Event) -> Said {
     let skewed: Vec<String> = event.skewed().map(|mon| names.mon(mon)).collect();
     let limit = names.player.scenario().options.mon_clock_drift_allowed;
     let phrase = if skewed.is_empty() { Phrase::WhySkewNone } else { Phrase::WhySkewFound };
     phrase.with("mons", names.lang.list(&skewed)).with("limit", names.lang.span_fine(limit))
 }
 
-fn jump(names: Names<'_>, event: &Event) -> Option<Said> {
+fn explain_jump(names: Names<'_>, event: &Event) -> Option<Said> {
     let cause = names.player.known_event(event.missing?)?;
     let Action::Clock { mon, .. } = names.player.action(cause)?.action else { return None };
     let phrase = if event.mon == Some(mon) { Phrase::WhyJumpForward } else { Phrase::WhyJumpBack };
     Some(phrase.with("mon", names.mon(mon)))
 }
 
-fn lease(names: Names<'_>, event: &Event, watched: &Watched) -> Option<Said> {
-    let Some(Body::Paxos(Paxos { op: PaxosOp::Lease { until, clock }, .. })) = watched.said else { return None };
+fn explain_lease(names: Names<'_>, event: &Event, transition: &Watched) -> Option<Said> {
+    let Some(Body::Paxos(Paxos { op: PaxosOp::Lease { until, clock }, .. })) = transition.said else { return None };
     event.branches().find(|branch| *branch == Branch::HandleLease2)?;
-    let peon = &watched.after;
-    let left = peon.clock.time_of(clock.reading(until)).since(event.at);
+    let peon = &transition.after;
+    let remaining = peon.clock.time_of(clock.reading(until)).since(event.at);
     let phrase = match peon.clock.cmp(&clock) {
         Ordering::Equal => return None,
         Ordering::Less => Phrase::WhyLeaseLong,
-        Ordering::Greater if left.0 == 0 => Phrase::WhyLeaseExpired,
+        Ordering::Greater if remaining.0 == 0 => Phrase::WhyLeaseExpired,
         Ordering::Greater => Phrase::WhyLeaseShort,
     };
     let span = names.lang.span_fine(peon.clock.distance(clock));
-    Some(phrase.with("mon", names.mon(peon.id)).with("span", span).with("left", names.lang.span_fine(left)))
+    Some(phrase.with("mon", names.mon(peon.id)).with("span", span).with("left", names.lang.span_fine(remaining)))
 }

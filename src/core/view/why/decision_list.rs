@@ -58,181 +58,181 @@ pub struct List {
 
 /// The steps of one call of a procedure.
 #[derive(Debug)]
-struct Visit<'a> {
+struct Call<'a> {
     procedure: Procedure,
     /// All branches of the procedure, as ordered by [`ids_of`].
     ids: Vec<Branch>,
     steps: Vec<&'a Step>,
 }
 
-impl Visit<'_> {
+impl Call<'_> {
     /// Whether `branch` can be part of this call, because it does not precede the last branch taken.
-    fn goes_on_to(&self, branch: Branch) -> bool {
-        let place = |branch: Branch| self.ids.iter().position(|known| *known == branch);
+    fn can_continue_with(&self, branch: Branch) -> bool {
+        let index_of = |branch: Branch| self.ids.iter().position(|id| *id == branch);
         let last = self.steps.last();
-        last.is_none_or(|last| place(last.branch) <= place(branch))
+        last.is_none_or(|last| index_of(last.branch) <= index_of(branch))
     }
 }
 
 /// Returns a list for each procedure call that made a decision, or for the first call if none did.
-pub(super) fn lists(values: &Values<'_>, reference: BranchTexts<'_>) -> Vec<List> {
-    let visits = visits(&values.watched.steps);
-    let decides = |visit: &&Visit<'_>| {
-        let mut branches = visit.steps.iter().map(|step| step.branch);
+pub(super) fn lists(values: &Values<'_>, branch_texts: BranchTexts<'_>) -> Vec<List> {
+    let calls = group_into_calls(&values.transition.steps);
+    let makes_decision = |call: &&Call<'_>| {
+        let mut branches = call.steps.iter().map(|step| step.branch);
         branches.any(|branch| branch.level() == Level::Choice)
     };
-    let mut chosen: Vec<&Visit<'_>> = visits.iter().filter(decides).collect();
+    let mut chosen: Vec<&Call<'_>> = calls.iter().filter(makes_decision).collect();
     if chosen.is_empty() {
-        chosen.extend(visits.first());
+        chosen.extend(calls.first());
     }
-    let list = |visit: &Visit<'_>| List {
-        procedure: visit.procedure,
-        rows: Rail::of(values, &|branch| reference(branch), visit).rows,
+    let list = |call: &Call<'_>| List {
+        procedure: call.procedure,
+        rows: ListBuilder::build(values, &|branch| branch_texts(branch), call).rows,
     };
     chosen.into_iter().map(list).collect()
 }
 
 /// Groups steps into procedure calls, in order of their first steps. A step that goes back to an earlier branch starts
 /// a new call.
-fn visits(steps: &[Step]) -> Vec<Visit<'_>> {
-    let mut visits: Vec<Visit<'_>> = Vec::new();
+fn group_into_calls(steps: &[Step]) -> Vec<Call<'_>> {
+    let mut calls: Vec<Call<'_>> = Vec::new();
     for step in steps {
         let procedure = step.branch.procedure();
-        let open = visits.iter_mut().rev().find(|v| v.procedure == procedure);
-        match open {
+        let latest_call = calls.iter_mut().rev().find(|call| call.procedure == procedure);
+        match latest_call {
             // A repeated step is a loop iteration, not a new call.
-            Some(visit) if visit.goes_on_to(step.branch) => visit.steps.push(step),
-            _ => visits.push(Visit { procedure, ids: ids_of(procedure), steps: vec![step] }),
+            Some(call) if call.can_continue_with(step.branch) => call.steps.push(step),
+            _ => calls.push(Call { procedure, ids: ids_of(procedure), steps: vec![step] }),
         }
     }
-    visits
+    calls
 }
 
 /// Returns a procedure's branches ordered by step number, which can differ from their order in the branch table.
 pub fn ids_of(procedure: Procedure) -> Vec<Branch> {
     let mut ids: Vec<Branch> = BRANCHES.iter().copied().filter(|branch| branch.procedure() == procedure).collect();
-    let prefix = |id: &Branch| Number::of(id.id()).prefix;
-    for alike in ids.chunk_by_mut(|a, b| prefix(a) == prefix(b)) {
+    let prefix = |id: &Branch| ParsedId::parse(id.id()).prefix;
+    for group in ids.chunk_by_mut(|a, b| prefix(a) == prefix(b)) {
         let key = |id: &Branch| {
-            let Number { number, rest, .. } = Number::of(id.id());
-            (number, rest)
+            let ParsedId { number, suffix, .. } = ParsedId::parse(id.id());
+            (number, suffix)
         };
-        let all = alike.to_vec();
-        alike.sort_by_cached_key(|id| all.iter().filter(|other| key(other) < key(id)).count() as u64);
+        let unsorted = group.to_vec();
+        group.sort_by_cached_key(|id| unsorted.iter().filter(|other| key(other) < key(id)).count() as u64);
     }
     ids
 }
 
 /// A branch ID split into its parts: `HANDLE-LAST`, 7, `-UNCOMMITTED`.
 #[derive(Clone, Copy, Debug)]
-struct Number<'a> {
+struct ParsedId<'a> {
     prefix: &'a str,
     number: u32,
-    rest: &'a str,
+    suffix: &'a str,
 }
 
-impl<'a> Number<'a> {
-    fn of(id: &'a str) -> Self {
-        let mut places = id.match_indices('-').map(|(at, _)| at);
-        let digit = |at: &usize| id[at + 1..].starts_with(|c: char| c.is_ascii_digit());
-        let Some(at) = places.find(digit) else {
-            return Self { prefix: id, number: 0, rest: "" };
+impl<'a> ParsedId<'a> {
+    fn parse(id: &'a str) -> Self {
+        let mut hyphens = id.match_indices('-').map(|(offset, _)| offset);
+        let precedes_digit = |offset: &usize| id[offset + 1..].starts_with(|c: char| c.is_ascii_digit());
+        let Some(offset) = hyphens.find(precedes_digit) else {
+            return Self { prefix: id, number: 0, suffix: "" };
         };
-        let tail = &id[at + 1..];
+        let tail = &id[offset + 1..];
         let end = tail.find(|c: char| !c.is_ascii_digit()).unwrap_or(tail.len());
-        Self { prefix: &id[..at], number: tail[..end].parse().unwrap_or(0), rest: &tail[end..] }
+        Self { prefix: &id[..offset], number: tail[..end].parse().unwrap_or(0), suffix: &tail[end..] }
     }
 
     /// Returns the letters and digits that directly follow the number: `b1` for `7b1`.
-    fn label(&self) -> &'a str {
-        self.rest.split('-').next().unwrap_or("")
+    fn sub_label(&self) -> &'a str {
+        self.suffix.split('-').next().unwrap_or("")
     }
 }
 
 /// Returns the step number of a branch, such as `7b1`. Empty if its ID has none.
 pub fn label(branch: Branch) -> String {
-    let number = Number::of(branch.id());
-    if number.number == 0 && number.rest.is_empty() {
+    let parsed = ParsedId::parse(branch.id());
+    if parsed.number == 0 && parsed.suffix.is_empty() {
         return String::new();
     }
-    let mut label = crate::view::wording::template::decimal(number.number.into());
-    label.push_str(number.label());
+    let mut label = crate::view::wording::template::decimal(parsed.number.into());
+    label.push_str(parsed.sub_label());
     label
 }
 
 /// Returns the label of the enclosing condition: `7b` for `7b1`, and `7` for `7a`.
 fn parent(label: &str) -> &str {
     let last = label.chars().next_back();
-    let same = |c: char| c.is_ascii_digit() == last.is_some_and(|last| last.is_ascii_digit());
-    label.trim_end_matches(same)
+    let is_same_class = |c: char| c.is_ascii_digit() == last.is_some_and(|last| last.is_ascii_digit());
+    label.trim_end_matches(is_same_class)
 }
 
 /// Whether `label` is nested under `heading`, at any depth.
-fn is_above(heading: &str, label: &str) -> bool {
-    let above = parent(label);
-    !above.is_empty() && (above == heading || is_above(heading, above))
+fn is_ancestor(heading: &str, label: &str) -> bool {
+    let parent_label = parent(label);
+    !parent_label.is_empty() && (parent_label == heading || is_ancestor(heading, parent_label))
 }
 
 /// The outcome of the previous row at one nesting depth, which determines whether an `else` is reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Before {
-    Nothing,
-    InVain,
-    Passed,
+enum PreviousRow {
+    Absent,
+    Unmatched,
+    MatchedOrSkipped,
 }
 
 #[derive(Debug)]
 struct Heading {
     label: String,
-    held: bool,
+    is_true: bool,
 }
 
-struct Rail<'a> {
+struct ListBuilder<'a> {
     values: &'a Values<'a>,
-    reference: BranchTexts<'a>,
+    branch_texts: BranchTexts<'a>,
     steps: &'a [&'a Step],
     /// The index of the last branch taken.
-    last: usize,
+    last_taken: usize,
     headings: Vec<Heading>,
     /// The outcome of the latest row at each nesting depth.
-    before: [Before; 3],
+    previous: [PreviousRow; 3],
     rows: Vec<Row>,
 }
 
-impl<'a> Rail<'a> {
-    fn of(values: &'a Values<'a>, reference: BranchTexts<'a>, visit: &'a Visit<'a>) -> Self {
-        let ids = &visit.ids;
-        let taken = |branch: &Branch| visit.steps.iter().any(|step| step.branch == *branch);
-        let mut rail = Self {
+impl<'a> ListBuilder<'a> {
+    fn build(values: &'a Values<'a>, branch_texts: BranchTexts<'a>, call: &'a Call<'a>) -> Self {
+        let ids = &call.ids;
+        let is_taken = |branch: &Branch| call.steps.iter().any(|step| step.branch == *branch);
+        let mut builder = Self {
             values,
-            reference,
-            steps: &visit.steps,
-            last: ids.iter().rposition(taken).unwrap_or(0),
+            branch_texts,
+            steps: &call.steps,
+            last_taken: ids.iter().rposition(is_taken).unwrap_or(0),
             headings: Vec::new(),
-            before: [Before::Nothing; 3],
+            previous: [PreviousRow::Absent; 3],
             rows: Vec::new(),
         };
-        for (place, branch) in ids.iter().enumerate() {
-            rail.add(place, *branch, ids);
+        for (index, branch) in ids.iter().enumerate() {
+            builder.push_branch(index, *branch, ids);
         }
-        rail
+        builder
     }
 
     fn step(&self, branch: Branch) -> Option<&'a Step> {
         self.steps.iter().rev().find(|step| step.branch == branch).copied()
     }
 
-    fn add(&mut self, place: usize, branch: Branch, ids: &[Branch]) {
-        let entry = (self.reference)(branch);
+    fn push_branch(&mut self, index: usize, branch: Branch, ids: &[Branch]) {
+        let entry = (self.branch_texts)(branch);
         let label = label(branch);
-        let above = parent(&label).to_owned();
-        while self.headings.last().is_some_and(|h| !is_above(&h.label, &label)) {
+        let parent_label = parent(&label).to_owned();
+        while self.headings.last().is_some_and(|h| !is_ancestor(&h.label, &label)) {
             self.headings.pop();
         }
-        if !entry.heading.is_empty() && self.headings.last().is_none_or(|h| h.label != above) {
-            self.open(place, branch, &entry, &above, ids);
+        if !entry.heading.is_empty() && self.headings.last().is_none_or(|h| h.label != parent_label) {
+            self.push_heading(index, branch, &entry, &parent_label, ids);
         }
-        if self.headings.iter().any(|heading| !heading.held) {
+        if self.headings.iter().any(|heading| !heading.is_true) {
             return;
         }
         // An unnumbered branch is a separate handler, so it is listed only if it was taken.
@@ -241,74 +241,75 @@ impl<'a> Rail<'a> {
         }
         let depth = self.headings.len().min(2);
         // If a branch has a heading, its `else` applies to the heading instead.
-        let otherwise = branch.shape() == Shape::Else && entry.heading.is_empty();
+        let is_else = branch.shape() == Shape::Else && entry.heading.is_empty();
         let step = self.step(branch);
-        let reached = self.reached(place, depth, otherwise);
-        let mark = match step {
+        let is_reached = self.is_reached(index, depth, is_else);
+        let status = match step {
             Some(_) if branch.level() == Level::Choice => Reached::Taken,
             Some(_) => Reached::Tested,
-            None if reached && !entry.test.is_empty() => Reached::Tested,
+            None if is_reached && !entry.test.is_empty() => Reached::Tested,
             None => Reached::Never,
         };
-        self.note(depth, mark, step.is_some());
-        let row = self.row(branch, label, &entry, step, mark);
-        self.rows.push(Row { inner: depth > 0, end: place == self.last && step.is_some(), ..row });
+        self.record_outcome(depth, status, step.is_some());
+        let row = self.row(branch, label, &entry, step, status);
+        self.rows.push(Row { inner: depth > 0, end: index == self.last_taken && step.is_some(), ..row });
     }
 
     /// Adds the row for a condition that several branches share.
-    fn open(&mut self, place: usize, first: Branch, entry: &Entry<'_>, label: &str, ids: &[Branch]) {
-        let below = |branch: &&Branch| {
-            let below = self::label(**branch);
-            below.len() > label.len() && below.starts_with(label)
+    fn push_heading(&mut self, index: usize, first_branch: Branch, entry: &Entry<'_>, label: &str, ids: &[Branch]) {
+        let is_nested = |branch: &&Branch| {
+            let branch_label = self::label(**branch);
+            branch_label.len() > label.len() && branch_label.starts_with(label)
         };
         // Rows under a false condition are omitted.
-        if self.headings.iter().any(|heading| !heading.held) {
+        if self.headings.iter().any(|heading| !heading.is_true) {
             return;
         }
         let depth = self.headings.len().min(2);
-        let held = ids.iter().filter(below).any(|branch| self.step(*branch).is_some());
-        let reached = held || self.reached(place, depth, first.shape() == Shape::Else);
-        let mark = if reached { Reached::Tested } else { Reached::Never };
-        self.note(depth, mark, held);
-        let answer = match mark {
+        let is_true = ids.iter().filter(is_nested).any(|branch| self.step(*branch).is_some());
+        let is_reached = is_true || self.is_reached(index, depth, first_branch.shape() == Shape::Else);
+        let status = if is_reached { Reached::Tested } else { Reached::Never };
+        self.record_outcome(depth, status, is_true);
+        let answer = match status {
             Reached::Never => Answer::None,
-            _ if held => Answer::Yes,
+            _ if is_true => Answer::Yes,
             _ => Answer::No,
         };
         self.rows.push(Row {
             branch: None,
             label: label.to_owned(),
             inner: depth > 0,
-            mark,
+            mark: status,
             answer,
-            text: self.text(entry.heading, None, mark),
+            text: self.text(entry.heading, None, status),
             effect: Line::default(),
             end: false,
         });
-        self.headings.push(Heading { label: label.to_owned(), held });
+        self.headings.push(Heading { label: label.to_owned(), is_true });
     }
 
-    fn reached(&self, place: usize, depth: usize, otherwise: bool) -> bool {
-        place <= self.last && !(otherwise && self.before[depth] == Before::Passed)
+    fn is_reached(&self, index: usize, depth: usize, is_else: bool) -> bool {
+        index <= self.last_taken && !(is_else && self.previous[depth] == PreviousRow::MatchedOrSkipped)
     }
 
-    fn note(&mut self, depth: usize, mark: Reached, held: bool) {
-        self.before[depth] = if mark == Reached::Tested && !held { Before::InVain } else { Before::Passed };
-        if let Some(below) = self.before.get_mut(depth + 1) {
-            *below = Before::Nothing;
+    fn record_outcome(&mut self, depth: usize, status: Reached, is_true: bool) {
+        self.previous[depth] =
+            if status == Reached::Tested && !is_true { PreviousRow::Unmatched } else { PreviousRow::MatchedOrSkipped };
+        if let Some(nested) = self.previous.get_mut(depth + 1) {
+            *nested = PreviousRow::Absent;
         }
     }
 
-    fn row(&self, branch: Branch, label: String, entry: &Entry<'_>, step: Option<&Step>, mark: Reached) -> Row {
-        let tested = !entry.test.is_empty();
-        let answer = match (mark, step) {
+    fn row(&self, branch: Branch, label: String, entry: &Entry<'_>, step: Option<&Step>, status: Reached) -> Row {
+        let has_condition = !entry.test.is_empty();
+        let answer = match (status, step) {
             (Reached::Never, _) => Answer::None,
-            _ if !tested => Answer::None,
+            _ if !has_condition => Answer::None,
             (_, None) => Answer::No,
-            (_, Some(step)) if branch.shape() == Shape::Assert && self.failed(step) => Answer::Failed,
+            (_, Some(step)) if branch.shape() == Shape::Assert && self.has_aborted_at(step) => Answer::Failed,
             _ => Answer::Yes,
         };
-        let (text, effect) = match (tested, entry.effect.is_empty()) {
+        let (text, effect) = match (has_condition, entry.effect.is_empty()) {
             (true, _) => (entry.test, entry.effect),
             (false, false) => (entry.effect, ""),
             (false, true) => (entry.sentence.trim_end_matches('.'), ""),
@@ -321,28 +322,28 @@ impl<'a> Rail<'a> {
             branch: Some(branch),
             label,
             inner: false,
-            mark,
+            mark: status,
             answer,
-            text: self.text(text, step, mark),
+            text: self.text(text, step, status),
             effect,
             end: false,
         }
     }
 
     /// Fills a row's template. A row that was not reached shows monitor names but no values.
-    fn text(&self, template: &str, step: Option<&Step>, mark: Reached) -> Line {
-        match mark {
-            Reached::Never => {
-                crate::view::wording::template::fill_by(template, Role::Plain, &|name| self.values.who(name))
-            }
+    fn text(&self, template: &str, step: Option<&Step>, status: Reached) -> Line {
+        match status {
+            Reached::Never => crate::view::wording::template::fill_by(template, Role::Plain, &|name| {
+                self.values.resolve_monitor(name)
+            }),
             _ => self.values.fill(template, step, Role::Strong),
         }
     }
 
     /// Whether the monitor aborted at this step.
-    fn failed(&self, step: &Step) -> bool {
-        let last = self.values.watched.steps.last();
-        self.values.watched.after.state == State::Down && last.is_some_and(|last| std::ptr::eq(last, step))
+    fn has_aborted_at(&self, step: &Step) -> bool {
+        let last = self.values.transition.steps.last();
+        self.values.transition.after.state == State::Down && last.is_some_and(|last| std::ptr::eq(last, step))
     }
 }
 
@@ -351,17 +352,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn ids_stand_in_the_order_of_their_numbers() {
-        let reply: Vec<String> = ids_of(Procedure::ProbeReply).into_iter().map(label).collect();
-        assert_eq!(reply.join(" "), "1 2 3 4 5 6 7 8 10a 10b 11a 11b 11c 11d 11e");
-        let last = ids_of(Procedure::HandleLast);
-        let place = |branch| last.iter().position(|known| *known == branch);
-        assert!(place(Branch::HandleLast7) < place(Branch::HandleLast7Uncommitted));
-        assert!(place(Branch::HandleLast7Uncommitted) < place(Branch::HandleLast8));
+    fn branches_are_sorted_by_step_number() {
+        let labels: Vec<String> = ids_of(Procedure::ProbeReply).into_iter().map(label).collect();
+        assert_eq!(labels.join(" "), "1 2 3 4 5 6 7 8 10a 10b 11a 11b 11c 11d 11e");
+        let branches = ids_of(Procedure::HandleLast);
+        let index_of = |branch| branches.iter().position(|id| *id == branch);
+        assert!(index_of(Branch::HandleLast7) < index_of(Branch::HandleLast7Uncommitted));
+        assert!(index_of(Branch::HandleLast7Uncommitted) < index_of(Branch::HandleLast8));
     }
 
     #[test]
-    fn labels_know_what_they_stand_below() {
+    fn labels_and_parents_are_derived_from_ids() {
         assert_eq!(label(Branch::AConn7b1), "7b1");
         assert_eq!(parent("7b1"), "7b");
         assert_eq!(parent("7b"), "7");

@@ -9,18 +9,18 @@
 //! * `answer` summarizes which monitor leads and why.
 //! * `forecast` predicts the result of a user action.
 
-mod ahead;
 mod answer;
 mod causes;
 mod clocks;
 mod decision_list;
+mod forecast;
 pub(crate) mod milestones;
 pub(in crate::view) mod values;
 
-pub use ahead::Ahead;
 pub use answer::{InShort, answer};
 pub use causes::{Cause, effects};
 pub use decision_list::{Answer, List, Reached, Row, ids_of, label};
+pub use forecast::Ahead;
 
 use super::draw::glyph;
 use super::draw::glyph::Glyph;
@@ -87,8 +87,8 @@ pub fn subject<'p>(player: &'p Player, event: &'p Event) -> &'p Event {
         | EventKind::Abort
         | EventKind::Violation => {
             let cause = event.cause.and_then(|cause| player.known_event(cause));
-            let tells = |cause: &&Event| cause.kind.is_handled() || cause.kind == EventKind::User;
-            cause.filter(tells).unwrap_or(event)
+            let is_explainable = |cause: &&Event| cause.kind.is_handled() || cause.kind == EventKind::User;
+            cause.filter(is_explainable).unwrap_or(event)
         }
         _ => event,
     }
@@ -97,16 +97,16 @@ pub fn subject<'p>(player: &'p Player, event: &'p Event) -> &'p Event {
 /// Returns the next or previous event that the same monitor handled, skipping routine traffic.
 pub fn beside(player: &Player, id: EventId, forwards: bool) -> Option<EventId> {
     let event = subject(player, player.known_event(id)?);
-    let alike = |other: &&Event| {
+    let is_relevant = |other: &&Event| {
         other.kind.is_handled() && log::is_essential(other) && (event.mon.is_none() || other.mon == event.mon)
     };
     let id = event.id.get();
-    let found = if forwards {
-        player.known_between(id, u32::MAX).iter().find(alike)
+    let neighbor = if forwards {
+        player.known_between(id, u32::MAX).iter().find(is_relevant)
     } else {
-        player.known_between(0, id - 1).iter().rev().find(alike)
+        player.known_between(0, id - 1).iter().rev().find(is_relevant)
     };
-    found.map(|event| event.id)
+    neighbor.map(|event| event.id)
 }
 
 /// Explains an event, or returns `None` if it does not exist.
@@ -116,30 +116,30 @@ pub fn explain(player: &Player, id: EventId, lang: Lang) -> Option<Why> {
 
 type BranchTexts<'a> = &'a dyn Fn(Branch) -> Entry<'a>;
 
-pub(crate) fn explain_with(player: &Player, id: EventId, reference: BranchTexts<'_>, lang: Lang) -> Option<Why> {
+pub(crate) fn explain_with(player: &Player, id: EventId, branch_texts: BranchTexts<'_>, lang: Lang) -> Option<Why> {
     let event = subject(player, player.known_event(id)?);
     let names = Names { player, lang };
-    let watched = player.look(event.id);
-    let values = watched.as_ref().map(|watched| Values { names, event, watched });
+    let transition = player.look(event.id);
+    let values = transition.as_ref().map(|transition| Values { names, event, transition });
     let (lists, steps) = match &values {
-        Some(values) => (decision_list::lists(values, reference), step_lines(values, reference)),
+        Some(values) => (decision_list::lists(values, branch_texts), step_lines(values, branch_texts)),
         None => (Vec::new(), Vec::new()),
     };
-    let mut story = story(names, event, values.as_ref(), reference);
-    if let Some(said) = clocks::explain(names, event, watched.as_ref()) {
+    let mut story = describe_event(names, event, values.as_ref(), branch_texts);
+    if let Some(clock_note) = clocks::explain(names, event, transition.as_ref()) {
         if story.text().ends_with(|last: char| last.is_ascii()) {
             story.push(Role::Plain, " ");
         }
-        story.append(&said.line(lang));
+        story.append(&clock_note.line(lang));
     }
     Some(Why {
         event: event.id,
-        head: head(names, event),
-        when: when(names, event),
+        head: headline(names, event),
+        when: describe_time(names, event),
         story,
         lists,
         steps,
-        changes: watched.as_ref().map(|watched| changed(names, event, watched)),
+        changes: transition.as_ref().map(|transition| describe_changes(names, event, transition)),
         causes: causes::causes(names, event),
     })
 }
@@ -150,9 +150,9 @@ fn message(lang: Lang, event: &Event) -> Option<(Glyph, String)> {
     Some((glyph::of(kind), log::message(lang, event)))
 }
 
-fn head(names: Names<'_>, event: &Event) -> Head {
+fn headline(names: Names<'_>, event: &Event) -> Head {
     let Names { player, lang } = names;
-    let who = event.mon.map(|mon| names.mon(mon)).unwrap_or_default();
+    let mon_name = event.mon.map(|mon| names.mon(mon)).unwrap_or_default();
     let peer = event.peer.map(|peer| names.mon(peer)).unwrap_or_default();
     let phrase = match event.kind {
         EventKind::Deliver => Phrase::WhyGot,
@@ -162,48 +162,48 @@ fn head(names: Names<'_>, event: &Event) -> Head {
             return Head { before: names.deed(event), ..Head::default() };
         }
         EventKind::Timer if causes::is_timeout_victory(event) => {
-            let before = Strings::WhyWon.with("mon", &who).with("epoch", u64::from(event.epoch)).text(lang);
+            let before = Strings::WhyWon.with("mon", &mon_name).with("epoch", u64::from(event.epoch)).text(lang);
             return Head { before, ..Head::default() };
         }
         _ => {
-            let what = log::line(player, event, lang).words.text();
-            let before = Phrase::WhyDid.with("mon", &who).with("what", &what).text(lang);
+            let description = log::line(player, event, lang).words.text();
+            let before = Phrase::WhyDid.with("mon", &mon_name).with("what", &description).text(lang);
             return Head { before, ..Head::default() };
         }
     };
-    let (before, after) = phrase.with("mon", who).with("peer", peer).text_around("message", lang);
+    let (before, after) = phrase.with("mon", mon_name).with("peer", peer).text_around("message", lang);
     Head { before, message: message(lang, event), after }
 }
 
 /// Describes an event's time: `at 25.479 s, 36 ms after it was sent`.
-fn when(names: Names<'_>, event: &Event) -> String {
+fn describe_time(names: Names<'_>, event: &Event) -> String {
     let lang = names.lang;
-    let since = |phrase: Phrase, cause: &Event| {
+    let with_delay = |phrase: Phrase, cause: &Event| {
         let span = lang.span_fine(event.at.since(cause.at));
         phrase.with("at", thousandths(event.at.0)).with("span", &span).text(lang)
     };
     let cause = event.cause.and_then(|cause| names.player.known_event(cause));
     match (event.kind, cause) {
-        (EventKind::Deliver, Some(sent)) => since(Phrase::WhyAfterSent, sent),
-        (EventKind::Timer, Some(armed)) => since(Phrase::WhyAfterSet, armed),
+        (EventKind::Deliver, Some(send_event)) => with_delay(Phrase::WhyAfterSent, send_event),
+        (EventKind::Timer, Some(arm_event)) => with_delay(Phrase::WhyAfterSet, arm_event),
         _ => Phrase::WhyAt.with("at", thousandths(event.at.0)).text(lang),
     }
 }
 
 /// Describes an event by joining the texts of the branches that it took.
-fn story(names: Names<'_>, event: &Event, values: Option<&Values<'_>>, reference: BranchTexts<'_>) -> Line {
+fn describe_event(names: Names<'_>, event: &Event, values: Option<&Values<'_>>, branch_texts: BranchTexts<'_>) -> Line {
     let Some(values) = values else {
-        return lost(names, event);
+        return describe_loss(names, event);
     };
     let mut line = Line::default();
-    let mut said: Vec<Branch> = Vec::new();
-    for step in &values.watched.steps {
+    let mut seen_branches: Vec<Branch> = Vec::new();
+    for step in &values.transition.steps {
         let branch = step.branch;
-        if branch.level() != Level::Choice || said.contains(&branch) {
+        if branch.level() != Level::Choice || seen_branches.contains(&branch) {
             continue;
         }
-        said.push(branch);
-        let entry = reference(branch);
+        seen_branches.push(branch);
+        let entry = branch_texts(branch);
         // Chinese sentences are not separated by spaces.
         if !line.is_empty() && entry.sentence.is_ascii() {
             line.push(Role::Plain, " ");
@@ -217,7 +217,7 @@ fn story(names: Names<'_>, event: &Event, values: Option<&Values<'_>>, reference
     line
 }
 
-fn lost(names: Names<'_>, event: &Event) -> Line {
+fn describe_loss(names: Names<'_>, event: &Event) -> Line {
     let phrase = match event.loss {
         Some(Loss::PeerDown) => Phrase::WhyPeerDown,
         Some(Loss::EndDied) => Phrase::WhyEndDied,
@@ -232,16 +232,16 @@ fn lost(names: Names<'_>, event: &Event) -> Line {
     phrase.with("peer", &peer).line(names.lang)
 }
 
-fn step_lines(values: &Values<'_>, reference: BranchTexts<'_>) -> Vec<StepLine> {
+fn step_lines(values: &Values<'_>, branch_texts: BranchTexts<'_>) -> Vec<StepLine> {
     let line = |step: &crate::mon::decision::Step| StepLine {
         branch: step.branch,
-        sentence: reference(step.branch).sentence.to_owned(),
-        values: values.all_of(step),
+        sentence: branch_texts(step.branch).sentence.to_owned(),
+        values: values.format_step_values(step),
     };
-    values.watched.steps.iter().map(line).collect()
+    values.transition.steps.iter().map(line).collect()
 }
 
-fn changed(names: Names<'_>, event: &Event, watched: &Watched) -> (String, Vec<Story>) {
-    let who = names.mon(watched.after.id);
-    (who, changes(names, &watched.before, &watched.after, event.at))
+fn describe_changes(names: Names<'_>, event: &Event, transition: &Watched) -> (String, Vec<Story>) {
+    let mon_name = names.mon(transition.after.id);
+    (mon_name, changes(names, &transition.before, &transition.after, event.at))
 }

@@ -11,7 +11,7 @@ pub use crate::compat::text::{EN, Reference, sentence, sentences};
 use crate::mon::Branch;
 use crate::text::Lang;
 
-pub(crate) const ENGLISH: &str = include_str!("../../text/locales/en/branches.txt");
+pub(crate) const ENGLISH_CATALOG: &str = include_str!("../../text/locales/en/branches.txt");
 
 /// The texts for one branch. Texts that the catalog lacks are empty.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -48,14 +48,14 @@ mod tests {
 
     #[test]
     fn every_branch_has_a_sentence() {
-        let without = BRANCHES.iter().filter(|branch| Lang::En.branch(**branch).sentence.is_empty());
-        let without: Vec<&str> = without.map(|branch| branch.id()).collect();
-        assert_eq!(without, [""; 0], "these ids need a line in en/branches.txt");
+        let missing = BRANCHES.iter().filter(|branch| Lang::En.branch(**branch).sentence.is_empty());
+        let missing: Vec<&str> = missing.map(|branch| branch.id()).collect();
+        assert_eq!(missing, [""; 0], "these ids need a line in en/branches.txt");
     }
 
     #[test]
-    fn sentences_are_short_and_end() {
-        for (id, sentence) in parse_catalog(ENGLISH).flatten().filter(|(id, _)| !id.contains('.')) {
+    fn sentences_are_short_and_well_formed() {
+        for (id, sentence) in parse_catalog(ENGLISH_CATALOG).flatten().filter(|(id, _)| !id.contains('.')) {
             let first = sentence.chars().next();
             assert!(first.is_some_and(char::is_uppercase), "{id}");
             assert!(sentence.ends_with(['.', '?']), "{id}");
@@ -65,9 +65,9 @@ mod tests {
 
     /// Timeouts are options that a scenario can change.
     #[test]
-    fn no_line_holds_a_number_of_seconds() {
+    fn texts_do_not_hard_code_durations() {
         let units = ["s", "ms", "second", "seconds", "minute", "minutes"];
-        for line in ENGLISH.lines() {
+        for line in ENGLISH_CATALOG.lines() {
             let words: Vec<&str> = line.split(|c: char| !c.is_alphanumeric()).collect();
             let is_number = |word: &str| word.starts_with(|c: char| c.is_ascii_digit());
             let is_time = |pair: &[&str]| is_number(pair[0]) && units.contains(&pair[1]);
@@ -77,7 +77,7 @@ mod tests {
 
     #[test]
     fn every_line_is_an_entry_with_a_known_suffix() {
-        for entry in parse_catalog(ENGLISH) {
+        for entry in parse_catalog(ENGLISH_CATALOG) {
             let (id, _) = entry.expect("a line of the form `id = text`");
             let suffix = id.split_once('.').map(|(_, suffix)| suffix);
             assert!(matches!(suffix, None | Some("test" | "effect" | "story" | "heading")), "{id}");

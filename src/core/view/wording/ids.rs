@@ -1,6 +1,6 @@
 //! Lists everything that can be translated.
 
-use super::branches::ENGLISH;
+use super::branches::ENGLISH_CATALOG;
 use crate::mon::Branch;
 use crate::mon::branches::BRANCHES;
 use crate::scenario::StateName;
@@ -20,7 +20,7 @@ pub(super) fn outcome_id(branch: Branch) -> String {
 pub fn english_catalogs() -> Vec<(&'static str, Vec<(String, &'static str)>)> {
     let entry = |phrase: &Phrase| (phrase.id.to_owned(), phrase.english);
     let phrases = PHRASES.iter().map(|(name, table)| (*name, table.iter().map(entry).collect()));
-    let branches = parse_catalog(ENGLISH).flatten().map(|(id, text)| (id.to_owned(), text));
+    let branches = parse_catalog(ENGLISH_CATALOG).flatten().map(|(id, text)| (id.to_owned(), text));
     let terms = TERMS.iter().flat_map(|term| [(term.id(), term.name), (term.meaning_id(), term.meaning)]);
     let states = StateName::ALL.into_iter().map(|state| (state_id(state), state.name()));
     let outcomes = BRANCHES.iter().map(|branch| (outcome_id(*branch), branch.outcome()));

@@ -9,14 +9,14 @@ impl Lang {
     pub fn setting(self, setting: Setting) -> &'static str {
         match setting.option() {
             Some(option) => option.name,
-            None => self.say(name(setting)),
+            None => self.say(setting_label(setting)),
         }
     }
 
     pub fn setting_does(self, setting: Setting) -> &'static str {
         self.say(match setting.option() {
-            Some(known) => option(known.name),
-            None => own(setting),
+            Some(info) => option_description(info.name),
+            None => setting_description(setting),
         })
     }
 
@@ -32,13 +32,13 @@ impl Lang {
     }
 
     /// Returns the heading of a group of settings.
-    pub fn settings_group(self, of: Group) -> &'static str {
-        self.say(group(of))
+    pub fn settings_group(self, group: Group) -> &'static str {
+        self.say(group_heading(group))
     }
 
-    pub fn setting_wrong(self, wrong: &Wrong) -> String {
-        let about = |phrase: Phrase, name: &str| phrase.with("name", name).text(self);
-        match wrong {
+    pub fn setting_wrong(self, error: &Wrong) -> String {
+        let with_name = |phrase: Phrase, name: &str| phrase.with("name", name).text(self);
+        match error {
             Wrong::Number(lowest, highest, decimals) => {
                 let phrase = if *decimals == 0 { Phrase::SetWrongWhole } else { Phrase::SetWrongNumber };
                 phrase.with("lowest", lowest).with("highest", highest).text(self)
@@ -46,17 +46,17 @@ impl Lang {
             Wrong::Order => self.say(Phrase::SetWrongOrder).to_owned(),
             Wrong::LosesNothing => self.say(Phrase::SetWrongLoss).to_owned(),
             Wrong::ComesOnce => self.say(Phrase::SetWrongDuplicate).to_owned(),
-            Wrong::Name(empty) if empty.is_empty() => self.say(Phrase::SetWrongNoName).to_owned(),
-            Wrong::Name(bad) => about(Phrase::SetWrongName, bad),
-            Wrong::Twice(same) => about(Phrase::SetWrongTwice, same),
+            Wrong::Name(name) if name.is_empty() => self.say(Phrase::SetWrongNoName).to_owned(),
+            Wrong::Name(name) => with_name(Phrase::SetWrongName, name),
+            Wrong::Twice(name) => with_name(Phrase::SetWrongTwice, name),
             Wrong::TooMany => self.say(Phrase::SetWrongMany).to_owned(),
-            Wrong::Nobody(nobody) => about(Phrase::SetWrongNobody, nobody),
+            Wrong::Nobody(name) => with_name(Phrase::SetWrongNobody, name),
         }
     }
 }
 
-const fn group(group: Group) -> Phrase {
-    match group {
+const fn group_heading(group_heading: Group) -> Phrase {
+    match group_heading {
         Group::Cluster => Phrase::SetGroupCluster,
         Group::Network => Phrase::SetGroupNetwork,
         Group::Elections => Phrase::SetGroupElections,
@@ -69,7 +69,7 @@ const fn group(group: Group) -> Phrase {
     }
 }
 
-const fn name(setting: Setting) -> Phrase {
+const fn setting_label(setting: Setting) -> Phrase {
     match setting {
         Setting::Monitors => Phrase::SetNameMonitors,
         Setting::Names => Phrase::SetNameNames,
@@ -85,7 +85,7 @@ const fn name(setting: Setting) -> Phrase {
     }
 }
 
-const fn own(setting: Setting) -> Phrase {
+const fn setting_description(setting: Setting) -> Phrase {
     match setting {
         Setting::Monitors => Phrase::SetDoesMonitors,
         Setting::Names => Phrase::SetDoesNames,
@@ -101,7 +101,7 @@ const fn own(setting: Setting) -> Phrase {
     }
 }
 
-fn option(name: &str) -> Phrase {
+fn option_description(name: &str) -> Phrase {
     match name {
         "mon_election_timeout" => Phrase::SetDoesMonElectionTimeout,
         "mon_lease" => Phrase::SetDoesMonLease,

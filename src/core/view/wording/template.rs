@@ -10,7 +10,7 @@ pub use crate::text::{decimal, push_decimal};
 
 use crate::mon::named::named;
 use crate::scenario::StateName;
-use crate::text::{Lang, Piece, Said, pieces};
+use crate::text::{Lang, Piece, Said, parse_template};
 
 named! {
     /// A semantic color: a monitor state, or a fault.
@@ -94,20 +94,20 @@ impl Line {
 
 /// Formats microseconds as seconds with one decimal, rounded.
 pub fn tenths(us: u64) -> String {
-    fixed(us.saturating_add(50_000) / 100_000, 1)
+    format_fixed(us.saturating_add(50_000) / 100_000, 1)
 }
 
 /// Formats microseconds as seconds with two decimals, rounded.
 pub fn hundredths(us: u64) -> String {
-    fixed(us.saturating_add(5_000) / 10_000, 2)
+    format_fixed(us.saturating_add(5_000) / 10_000, 2)
 }
 
 /// Formats microseconds as seconds with three decimals, truncated.
 pub fn thousandths(us: u64) -> String {
-    fixed(us / 1_000, 3)
+    format_fixed(us / 1_000, 3)
 }
 
-fn fixed(n: u64, digits: u32) -> String {
+fn format_fixed(n: u64, digits: u32) -> String {
     let mut text = String::new();
     push_fixed(&mut text, n, digits);
     text
@@ -118,10 +118,10 @@ pub fn push_fixed(out: &mut String, n: u64, digits: u32) {
     let scale = 10_u64.pow(digits);
     push_decimal(out, n / scale);
     out.push('.');
-    let mut place = scale / 10;
-    while place > 0 {
-        out.push(char::from(b'0' + (n / place % 10) as u8));
-        place /= 10;
+    let mut divisor = scale / 10;
+    while divisor > 0 {
+        out.push(char::from(b'0' + (n / divisor % 10) as u8));
+        divisor /= 10;
     }
 }
 
@@ -142,7 +142,7 @@ pub(crate) fn styled(tone: Option<Tone>, render: impl FnOnce(&mut dyn FnMut(Piec
     let (mut line, mut role) = (Line::default(), Role::Plain);
     render(&mut |piece| match piece {
         Piece::Text(text) => line.push(role, text),
-        Piece::Name(name) => role = mark(name, tone.map(Role::Tone)).unwrap_or(role),
+        Piece::Name(name) => role = parse_style_mark(name, tone.map(Role::Tone)).unwrap_or(role),
     });
     line
 }
@@ -152,51 +152,51 @@ pub(crate) fn styled(tone: Option<Tone>, render: impl FnOnce(&mut dyn FnMut(Piec
 ///
 /// A missing value is omitted along with the space before it. Within brackets, the whole section is omitted:
 /// `enough are alive[, {alive} ≥ {needed}]`.
-pub fn fill_by(template: &str, role: Role, value: &dyn Fn(&str) -> Option<String>) -> Line {
+pub fn fill_by(template: &str, role: Role, lookup: &dyn Fn(&str) -> Option<String>) -> Line {
     let mut line = Line::default();
     let mut rest = template;
     while let Some((head, tail)) = rest.split_once('[') {
         let (inner, after) = tail.split_once(']').unwrap_or((tail, ""));
-        append_filled(&mut line, head, role, value);
+        append_filled(&mut line, head, role, lookup);
         let mut part = Line::default();
-        if append_filled(&mut part, inner, role, value) {
+        if append_filled(&mut part, inner, role, lookup) {
             line.append(&part);
         }
         rest = after;
     }
-    append_filled(&mut line, rest, role, value);
+    append_filled(&mut line, rest, role, lookup);
     line
 }
 
 /// Appends part of a template, and returns whether all its values were found.
-fn append_filled(line: &mut Line, template: &str, role: Role, value: &dyn Fn(&str) -> Option<String>) -> bool {
-    let (mut text, mut all) = (String::new(), true);
-    pieces(template, &mut |piece| match piece {
-        Piece::Text(words) => text.push_str(words),
-        Piece::Name(name) => match value(name) {
+fn append_filled(line: &mut Line, template: &str, role: Role, lookup: &dyn Fn(&str) -> Option<String>) -> bool {
+    let (mut text, mut is_complete) = (String::new(), true);
+    parse_template(template, &mut |piece| match piece {
+        Piece::Text(literal) => text.push_str(literal),
+        Piece::Name(name) => match lookup(name) {
             Some(value) => {
                 line.push(Role::Plain, &text);
                 text.clear();
-                let monitor = matches!(name, "me" | "peer") || name.starts_with('@');
-                line.push(if monitor { Role::Plain } else { role }, &value);
+                let is_monitor = matches!(name, "me" | "peer") || name.starts_with('@');
+                line.push(if is_monitor { Role::Plain } else { role }, &value);
             }
             None => {
-                all = false;
+                is_complete = false;
                 text.truncate(text.trim_end().len());
             }
         },
     });
     line.push(Role::Plain, &text);
-    all
+    is_complete
 }
 
-fn mark(name: &str, hue: Option<Role>) -> Option<Role> {
+fn parse_style_mark(name: &str, tone_role: Option<Role>) -> Option<Role> {
     Some(match name {
         "/" => Role::Plain,
         "=strong" => Role::Strong,
         "=dim" => Role::Dim,
         "=fault" => Role::Tone(Tone::Fault),
-        "=tone" => hue.unwrap_or_default(),
+        "=tone" => tone_role.unwrap_or_default(),
         _ => return None,
     })
 }
@@ -216,17 +216,17 @@ mod tests {
     }
 
     #[test]
-    fn a_value_that_is_not_known_is_left_out_with_its_blank() {
-        let known = |name: &str| (name == "rank").then(|| String::from("4"));
-        let line = fill_by("my rank {rank} < theirs {from}: I win", Role::Strong, &known);
+    fn missing_value_is_omitted_with_preceding_space() {
+        let lookup = |name: &str| (name == "rank").then(|| String::from("4"));
+        let line = fill_by("my rank {rank} < theirs {from}: I win", Role::Strong, &lookup);
         assert_eq!(line.text(), "my rank 4 < theirs: I win");
         assert_eq!(line.0[1].role, Role::Strong);
-        let line = fill_by("enough[, {rank} of {all}], and [{rank} ]more", Role::Plain, &known);
+        let line = fill_by("enough[, {rank} of {all}], and [{rank} ]more", Role::Plain, &lookup);
         assert_eq!(line.text(), "enough, and 4 more");
     }
 
     #[test]
-    fn a_broken_template_says_what_it_can() {
+    fn malformed_template_renders_as_text() {
         let line = |template| Said::from(Phrase::verbatim(template)).line(Lang::En);
         assert_eq!(line("at {time").text(), "at time");
         assert!(line("").is_empty());

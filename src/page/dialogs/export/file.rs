@@ -6,23 +6,23 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, HtmlCanvasElement, Url, window};
 
 /// How long an object URL stays valid, so that the browser has time to start the download.
-const TAKEN_BY_MS: i32 = 20_000;
+const URL_LIFETIME_MS: i32 = 20_000;
 
 /// Downloads `text` as a file. Returns whether the download was started.
-pub(super) fn save(text: String, kind: &str, name: &str) -> bool {
+pub(super) fn save(text: String, media_type: &str, name: &str) -> bool {
     let options = BlobPropertyBag::new();
-    options.set_type(kind);
+    options.set_type(media_type);
     Blob::new_with_str_sequence_and_options(&Array::of1(&text.into()), &options)
         .is_ok_and(|blob| save_blob(&blob, name).is_some())
 }
 
 /// Downloads the canvas as a PNG. Returns whether the download was started.
 pub(super) async fn save_canvas(canvas: &HtmlCanvasElement, name: &str) -> bool {
-    let made = Promise::new(&mut |resolve, _| {
+    let promise = Promise::new(&mut |resolve, _| {
         // If `to_blob` throws, the promise never resolves and no error is shown.
         let _ = canvas.to_blob(&resolve);
     });
-    let blob = JsFuture::from(made).await.ok().and_then(|blob| blob.dyn_into::<Blob>().ok());
+    let blob = JsFuture::from(promise).await.ok().and_then(|blob| blob.dyn_into::<Blob>().ok());
     blob.is_some_and(|blob| save_blob(&blob, name).is_some())
 }
 
@@ -34,7 +34,7 @@ pub(super) fn save_blob(blob: &Blob, name: &str) -> Option<()> {
     link.set_download(name);
     link.click();
     spawn_local(async move {
-        rest(TAKEN_BY_MS).await;
+        sleep(URL_LIFETIME_MS).await;
         // Fails only for an invalid URL.
         let _ = Url::revoke_object_url(&url);
     });
@@ -42,9 +42,9 @@ pub(super) fn save_blob(blob: &Blob, name: &str) -> Option<()> {
 }
 
 /// Yields to the event loop for at least `ms` milliseconds.
-pub(super) async fn rest(ms: i32) {
-    let over = Promise::new(&mut |resolve, _| {
+pub(super) async fn sleep(ms: i32) {
+    let timeout = Promise::new(&mut |resolve, _| {
         window().map(|window| window.set_timeout_with_callback_and_timeout_and_arguments_0(&resolve, ms));
     });
-    let _comes_always = JsFuture::from(over).await;
+    let _result = JsFuture::from(timeout).await;
 }

@@ -1,6 +1,6 @@
 //! Exports the run as an image, an animation, slides, a trace or a scenario.
 
-mod drawn;
+mod animation;
 mod file;
 mod print;
 mod trace;
@@ -13,106 +13,109 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::page::browser::{prefers_less_motion, write_to_clipboard};
+use crate::page::browser::{prefers_reduced_motion, write_to_clipboard};
 use crate::page::sequence::current_sequence;
-use crate::page::stage::canvas::{painted, text_scale, theme_of};
+use crate::page::stage::canvas::{rasterize, read_palette, text_scale};
 use crate::page::state::{Change, Notice, PageHandle, RunHandle, UiHandle};
 
-pub use print::Sheet;
-use trace::Made;
+pub use print::PrintSheet;
+use trace::ExportOutcome;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Deed {
+enum ExportAction {
     Svg,
     Png,
     Sequence,
-    Moving,
-    Steps,
+    Animation,
+    Slides,
     Trace,
     Scenario,
     CopyTrace,
     CopyScenario,
 }
 
-const DEEDS: [(Deed, Phrase); 9] = [
-    (Deed::Svg, Phrase::ExportSvg),
-    (Deed::Png, Phrase::ExportPng),
-    (Deed::Sequence, Strings::SequenceExport),
-    (Deed::Moving, Phrase::ExportMoving),
-    (Deed::Steps, Phrase::ExportSteps),
-    (Deed::Scenario, Phrase::ExportScenario),
-    (Deed::Trace, Phrase::ExportTrace),
-    (Deed::CopyScenario, Phrase::ExportCopyScenario),
-    (Deed::CopyTrace, Phrase::ExportCopyTrace),
+const MENU_ITEMS: [(ExportAction, Phrase); 9] = [
+    (ExportAction::Svg, Phrase::ExportSvg),
+    (ExportAction::Png, Phrase::ExportPng),
+    (ExportAction::Sequence, Strings::SequenceExport),
+    (ExportAction::Animation, Phrase::ExportMoving),
+    (ExportAction::Slides, Phrase::ExportSteps),
+    (ExportAction::Scenario, Phrase::ExportScenario),
+    (ExportAction::Trace, Phrase::ExportTrace),
+    (ExportAction::CopyScenario, Phrase::ExportCopyScenario),
+    (ExportAction::CopyTrace, Phrase::ExportCopyTrace),
 ];
 
 pub fn items(run: &RunHandle, ui: &UiHandle) -> Html {
-    let item = |(deed, phrase): &(Deed, Phrase)| {
-        let (run, ui, deed) = (run.clone(), ui.clone(), *deed);
-        let last = (deed == Deed::CopyScenario).then_some("last");
-        let words = ui.lang.say(*phrase);
+    let item = |(action, phrase): &(ExportAction, Phrase)| {
+        let (run, ui, action) = (run.clone(), ui.clone(), *action);
+        let item_class = (action == ExportAction::CopyScenario).then_some("last");
+        let label = ui.lang.say(*phrase);
         let onclick = Callback::from(move |event: MouseEvent| {
             let page = event.target_dyn_into::<Element>();
             let page = page.and_then(|item| item.closest(".monscope").ok()?);
             if let Some(page) = page {
-                spawn_local(act(run.clone(), ui.clone(), deed, page));
+                spawn_local(export(run.clone(), ui.clone(), action, page));
             }
             ui.dispatch(Change::CloseMenu);
         });
-        html! { <button type="button" role="menuitem" class={last} tabindex="-1" {onclick}>{ words }</button> }
+        html! { <button type="button" role="menuitem" class={item_class} tabindex="-1" {onclick}>{ label }</button> }
     };
     // The other formats replay a scenario, which a recording does not have.
-    let applies = |(deed, _): &&(Deed, Phrase)| !run.is_recorded() || matches!(deed, Deed::Svg | Deed::Png);
-    DEEDS.iter().filter(applies).map(item).collect()
+    let is_available = |(action, _): &&(ExportAction, Phrase)| {
+        !run.is_recorded() || matches!(action, ExportAction::Svg | ExportAction::Png)
+    };
+    MENU_ITEMS.iter().filter(is_available).map(item).collect()
 }
 
 /// Runs an export, and reports its outcome in a notification if necessary.
-async fn act(run: RunHandle, ui: UiHandle, deed: Deed, page: Element) {
-    let name = |ending| run.with_source(|source| source.file_name(ending, ui.lang));
-    let saved = |is_saved: bool| if is_saved { Ok(None) } else { Err(Phrase::ExportFailed) };
-    let done = match deed {
-        Deed::Svg => {
-            let (picture, theme) = present(&run, &ui, &page);
+async fn export(run: RunHandle, ui: UiHandle, action: ExportAction, page: Element) {
+    let name = |extension| run.with_source(|source| source.file_name(extension, ui.lang));
+    let to_result = |is_saved: bool| if is_saved { Ok(None) } else { Err(Phrase::ExportFailed) };
+    let result = match action {
+        ExportAction::Svg => {
+            let (picture, theme) = current_picture(&run, &ui, &page);
             let text = svg::file(&picture.shapes, picture.size, &picture.title, &theme);
-            saved(file::save(text, "image/svg+xml", &name("svg")))
+            to_result(file::save(text, "image/svg+xml", &name("svg")))
         }
-        Deed::Png => {
-            let (picture, theme) = present(&run, &ui, &page);
-            match painted(&picture.shapes, picture.size, &theme, FINE) {
-                Some(canvas) => saved(file::save_canvas(&canvas, &name("png")).await),
-                None => saved(false),
+        ExportAction::Png => {
+            let (picture, theme) = current_picture(&run, &ui, &page);
+            match rasterize(&picture.shapes, picture.size, &theme, PNG_PIXEL_RATIO) {
+                Some(canvas) => to_result(file::save_canvas(&canvas, &name("png")).await),
+                None => to_result(false),
             }
         }
-        Deed::Sequence => save_sequence(&run, &ui, &page).and_then(saved),
-        Deed::Moving | Deed::Steps => {
-            say(&ui, Phrase::ExportDrawing, false);
-            let is_saved = drawn::save(&run, &ui, deed == Deed::Moving, &page).await.is_some();
-            ui.dispatch(Change::Say(None));
-            saved(is_saved)
+        ExportAction::Sequence => save_sequence(&run, &ui, &page).and_then(to_result),
+        ExportAction::Animation | ExportAction::Slides => {
+            notify(&ui, Phrase::ExportDrawing, false);
+            let is_saved = animation::save(&run, &ui, action == ExportAction::Animation, &page).await.is_some();
+            ui.dispatch(Change::Notice(None));
+            to_result(is_saved)
         }
-        Deed::Scenario => saved(file::save(scenario(&PageHandle::new(&run, &ui)), "text/plain", &name("txt"))),
-        Deed::CopyScenario => {
-            saved(write_to_clipboard(&scenario(&PageHandle::new(&run, &ui)))).map(|_| Some(Phrase::ExportCopied))
+        ExportAction::Scenario => {
+            to_result(file::save(scenario_text(&PageHandle::new(&run, &ui)), "text/plain", &name("txt")))
         }
+        ExportAction::CopyScenario => to_result(write_to_clipboard(&scenario_text(&PageHandle::new(&run, &ui))))
+            .map(|_| Some(Phrase::ExportCopied)),
         // Only one trace export runs at a time.
-        Deed::Trace | Deed::CopyTrace if run.export_progress().is_some() => Ok(None),
-        Deed::Trace | Deed::CopyTrace => {
-            let (made, done) = if deed == Deed::Trace {
+        ExportAction::Trace | ExportAction::CopyTrace if run.export_progress().is_some() => Ok(None),
+        ExportAction::Trace | ExportAction::CopyTrace => {
+            let (outcome, success_message) = if action == ExportAction::Trace {
                 (trace::save(&run, &name("jsonl")).await, None)
             } else {
                 (trace::copy(&run).await, Some(Phrase::ExportCopied))
             };
-            match made {
-                Made::Done => Ok(done),
-                Made::Stopped => Ok(Some(Phrase::ExportStopped)),
-                Made::TooLong => Err(Phrase::ExportTooLong),
-                Made::Refused => Err(Phrase::ExportFailed),
+            match outcome {
+                ExportOutcome::Done => Ok(success_message),
+                ExportOutcome::Canceled => Ok(Some(Phrase::ExportStopped)),
+                ExportOutcome::TooLong => Err(Phrase::ExportTooLong),
+                ExportOutcome::Failed => Err(Phrase::ExportFailed),
             }
         }
     };
-    match done {
-        Ok(phrase) => phrase.into_iter().for_each(|phrase| say(&ui, phrase, false)),
-        Err(phrase) => say(&ui, phrase, true),
+    match result {
+        Ok(phrase) => phrase.into_iter().for_each(|phrase| notify(&ui, phrase, false)),
+        Err(phrase) => notify(&ui, phrase, true),
     }
 }
 
@@ -124,7 +127,7 @@ fn save_sequence(run: &RunHandle, ui: &UiHandle, page: &Element) -> Result<bool,
     if sequence.is_empty() {
         return Err(Strings::SequenceEmpty);
     }
-    let (theme, lang) = (theme_of(page).unwrap_or_default(), ui.lang);
+    let (theme, lang) = (read_palette(page).unwrap_or_default(), ui.lang);
     let options = SequenceOptions {
         width: SEQUENCE_WIDTH,
         text_scale: text_scale(&theme.font),
@@ -138,39 +141,39 @@ fn save_sequence(run: &RunHandle, ui: &UiHandle, page: &Element) -> Result<bool,
     Ok(file::save(text, "image/svg+xml", &format!("{name}-sequence.svg")))
 }
 
-fn say(ui: &UiHandle, phrase: Phrase, bad: bool) {
+fn notify(ui: &UiHandle, phrase: Phrase, is_error: bool) {
     let lines = vec![ui.lang.plain(phrase)];
-    ui.dispatch(Change::Say(Some(Notice { bad, lines })));
+    ui.dispatch(Change::Notice(Some(Notice { is_error, lines })));
 }
 
-fn scenario(page: &PageHandle) -> String {
+fn scenario_text(page: &PageHandle) -> String {
     page.with_draft(Draft::valid_text).unwrap_or_else(|| page.run.with_player(|player| player.document().to_text()))
 }
 
 /// The image width when the timeline does not determine one.
-const WIDTH: f32 = 1280.0;
+const DEFAULT_WIDTH_PX: f32 = 1280.0;
 
 /// Image pixels per CSS pixel, so that a PNG is sharp on high-density screens and in print.
-const FINE: f32 = 2.0;
+const PNG_PIXEL_RATIO: f32 = 2.0;
 
 /// Returns an image of the current instant, and the page's palette.
-fn present(run: &RunHandle, ui: &UiHandle, page: &Element) -> (Picture, Palette) {
-    let theme = theme_of(page).unwrap_or_default();
-    let (window, width) = run.timeline_view().unwrap_or((Window::default(), WIDTH));
-    let still = Still {
+fn current_picture(run: &RunHandle, ui: &UiHandle, page: &Element) -> (Picture, Palette) {
+    let theme = read_palette(page).unwrap_or_default();
+    let (window, width) = run.timeline_view().unwrap_or((Window::default(), DEFAULT_WIDTH_PX));
+    let options = Still {
         width,
         height: (width * 0.42).min(720.0).floor(),
         text: text_scale(&theme.font),
         window,
-        calm: prefers_less_motion(),
+        calm: prefers_reduced_motion(),
         lang: ui.lang,
     };
-    (picture(run, &still), theme)
+    (render_picture(run, &options), theme)
 }
 
-fn picture(run: &RunHandle, still: &Still) -> Picture {
+fn render_picture(run: &RunHandle, options: &Still) -> Picture {
     if run.is_recorded() {
-        return run.with_source(|source| picture_of(source, still));
+        return run.with_source(|source| picture_of(source, options));
     }
-    run.phases(|phases, player| phased_picture(player, phases, still))
+    run.phases(|phases, player| phased_picture(player, phases, options))
 }

@@ -8,49 +8,50 @@ use web_sys::{Element, window};
 use yew::prelude::*;
 
 use crate::page::dialogs::share;
-use crate::page::stage::canvas::{text_scale, theme_of};
+use crate::page::stage::canvas::{read_palette, text_scale};
 use crate::page::stage::prose;
 use crate::page::state::{PageHandle, use_page};
 
 /// The CSS class, image width and stage height in pixels, for portrait and landscape. The style sheet shows one.
-const PAPERS: [(&str, f32, f32); 2] = [("upright", 720.0, 440.0), ("sideways", 1_000.0, 330.0)];
+const ORIENTATIONS: [(&str, f32, f32); 2] = [("upright", 720.0, 440.0), ("sideways", 1_000.0, 330.0)];
 
 #[derive(PartialEq, Properties)]
-pub struct SheetProps {
+pub struct PrintSheetProps {
     /// Whether this is the standalone page rather than an embedded element.
     pub standalone: bool,
 }
 
 /// The printed page, which is empty until the browser is about to print.
 #[component]
-pub fn Sheet(props: &SheetProps) -> Html {
+pub fn PrintSheet(props: &PrintSheetProps) -> Html {
     let page = &use_page();
-    let SheetProps { standalone } = props;
+    let PrintSheetProps { standalone } = props;
     let node = use_node_ref();
-    let prints = use_state(|| false);
+    let is_printing = use_state(|| false);
     {
-        let prints = prints.setter();
+        let is_printing = is_printing.setter();
         use_effect_with((), move |()| {
-            let on = |event: &'static str, now: bool| {
-                let prints = prints.clone();
+            let listen = |event: &'static str, value: bool| {
+                let is_printing = is_printing.clone();
                 let window = window()?;
-                Some(EventListener::new(&window, event, move |_| prints.set(now)))
+                Some(EventListener::new(&window, event, move |_| is_printing.set(value)))
             };
-            let listeners = [on("beforeprint", true), on("afterprint", false)];
+            let listeners = [listen("beforeprint", true), listen("afterprint", false)];
             move || drop(listeners)
         });
     }
-    let element = node.cast::<Element>().filter(|_| *prints);
+    let element = node.cast::<Element>().filter(|_| *is_printing);
     html! {
-        <div class="sheet" ref={node}>{ element.map(|element| sheet(page, &element, *standalone)) }</div>
+        <div class="sheet" ref={node}>{ element.map(|element| sheet_content(page, &element, *standalone)) }</div>
     }
 }
 
-fn sheet(page: &PageHandle, element: &Element, standalone: bool) -> Html {
-    let text = theme_of(element).map_or(1.0, |theme| text_scale(&theme.font));
-    let drawn = |(class, width, height): (&'static str, f32, f32)| {
-        let still = Still { width, height, text, window: Window::default(), calm: false, lang: page.lang };
-        let picture = super::picture(&page.run, &still);
+fn sheet_content(page: &PageHandle, element: &Element, standalone: bool) -> Html {
+    let font_scale = read_palette(element).map_or(1.0, |theme| text_scale(&theme.font));
+    let render_image = |(class, width, height): (&'static str, f32, f32)| {
+        let options =
+            Still { width, height, text: font_scale, window: Window::default(), calm: false, lang: page.lang };
+        let picture = super::render_picture(&page.run, &options);
         let (width, height) = picture.size;
         let shapes: String = picture.shapes.iter().map(svg::element).collect();
         let svg = ["<svg viewBox='0 0 ", &tenths(width), " ", &tenths(height), "'>", &shapes, "</svg>"].concat();
@@ -62,7 +63,7 @@ fn sheet(page: &PageHandle, element: &Element, standalone: bool) -> Html {
         <>
             <h1>{ title }</h1>
             if let Some(note) = prose::note(page) { <p class="said">{ note }</p> }
-            { for PAPERS.into_iter().map(drawn) }
+            { for ORIENTATIONS.into_iter().map(render_image) }
             if let Some(link) = link { <p><a href={link.clone()}>{ link }</a></p> }
         </>
     }

@@ -6,15 +6,15 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, Response};
 
 /// Compresses `text` in zlib format. Returns `None` if the browser does not support that.
-pub(super) async fn pack(text: &str) -> Option<Vec<u8>> {
+pub(super) async fn deflate(text: &str) -> Option<Vec<u8>> {
     // `web-sys` offers `CompressionStream` only as an unstable API.
-    let maker = Reflect::get(&global(), &"CompressionStream".into()).ok()?;
-    let maker: Function = maker.dyn_into().ok()?;
-    let compression = Reflect::construct(&maker, &Array::of1(&"deflate".into())).ok()?;
+    let constructor = Reflect::get(&global(), &"CompressionStream".into()).ok()?;
+    let constructor: Function = constructor.dyn_into().ok()?;
+    let compression = Reflect::construct(&constructor, &Array::of1(&"deflate".into())).ok()?;
     let blob = Blob::new_with_str_sequence(&Array::of1(&text.into())).ok()?;
     // A `CompressionStream` has both properties of a `ReadableWritablePair`.
-    let packed = blob.stream().pipe_through(compression.unchecked_ref());
-    let response = Response::new_with_opt_readable_stream(Some(&packed)).ok()?;
+    let compressed = blob.stream().pipe_through(compression.unchecked_ref());
+    let response = Response::new_with_opt_readable_stream(Some(&compressed)).ok()?;
     let bytes = JsFuture::from(response.array_buffer().ok()?).await.ok()?;
     Some(Uint8Array::new(&bytes).to_vec())
 }

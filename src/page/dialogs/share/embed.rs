@@ -8,10 +8,10 @@ use web_sys::Element;
 use yew::prelude::*;
 use yew::virtual_dom::{VTag, VText};
 
-use super::{ShareProps, folder, has_questions, on_focus, use_copy, use_link, wishes};
+use super::{ShareProps, folder_url, has_questions, on_focus, share_options, use_copy_button, use_link};
 use crate::page::browser::{listen, use_element};
 use crate::page::state::{PageHandle, View, use_page};
-use crate::page::widgets::{Window, choice};
+use crate::page::widgets::{Modal, toggle_group};
 
 const HOSTS: [(Host, Phrase, Phrase); 4] = [
     (Host::Html, Phrase::EmbedHtml, Phrase::EmbedHtmlHint),
@@ -21,20 +21,20 @@ const HOSTS: [(Host, Phrase, Phrase); 4] = [
 ];
 
 /// Returns the options for an element that starts at the current moment, and plays if this run is playing.
-pub(super) fn asked(page: &PageHandle) -> PageOptions {
-    let wishes = wishes(page);
+pub(super) fn element_options(page: &PageHandle) -> PageOptions {
+    let options = share_options(page);
     PageOptions {
         // Elements are paused by default.
-        autoplay: page.run.playing().then_some(true),
+        autoplay: page.run.is_playing().then_some(true),
         // The host page has its own text, so default to a minimal layout.
-        show: wishes.show.or_else(|| Some(vec![Panel::Stage, Panel::Transport])),
+        show: options.show.or_else(|| Some(vec![Panel::Stage, Panel::Transport])),
         // An author embeds the whole draft, wherever the playhead is.
-        at: wishes.at.filter(|_| !page.is_editing()),
+        at: options.at.filter(|_| !page.is_editing()),
         panel: None,
         mon: None,
         event: None,
         events: None,
-        ..wishes
+        ..options
     }
 }
 
@@ -44,18 +44,18 @@ fn figure_options(page: &PageHandle) -> PageOptions {
     let is_over = page
         .run
         .phases(|phases, player| phases.all()[phases.current(player)].kind.is_steady() && player.last_deed().is_some());
-    let options = asked(page);
+    let options = element_options(page);
     PageOptions { at: options.at.filter(|_| !is_over), ..options }
 }
 
 /// The events that an element dispatches to its host page.
-const TOLD: [&str; 5] =
+const ELEMENT_EVENTS: [&str; 5] =
     ["monscope-ready", "monscope-events", "monscope-victory", "monscope-violation", "monscope-error"];
 
 /// Stops the preview's events from bubbling, so that the host page does not mistake them for this element's.
 #[hook]
-fn use_quiet(node: &NodeRef) {
-    use_element(node, (), |node: Element| listen(&node, &TOLD, Event::stop_propagation));
+fn use_event_isolation(node: &NodeRef) {
+    use_element(node, (), |node: Element| listen(&node, &ELEMENT_EVENTS, Event::stop_propagation));
 }
 
 fn preview(options: &PageOptions, is_figure: bool, lang: Lang) -> Html {
@@ -74,57 +74,57 @@ fn preview(options: &PageOptions, is_figure: bool, lang: Lang) -> Html {
 
 /// Shows the embed snippet for the moment at which the dialog was opened.
 #[component]
-pub fn EmbedView(props: &ShareProps) -> Html {
+pub fn EmbedDialog(props: &ShareProps) -> Html {
     let page = &use_page();
     let lang = page.lang;
-    let options = use_memo((), |()| asked(page));
-    let framed = use_memo((), |()| PageOptions {
+    let options = use_memo((), |()| element_options(page));
+    let iframe_options = use_memo((), |()| PageOptions {
         embed: true,
         autoplay: Some(options.autoplay.is_some()),
         ..(*options).clone()
     });
-    let link = use_link(&framed, props.standalone);
+    let link = use_link(&iframe_options, props.standalone);
     let host = use_state(Host::default);
-    let fits_figure = *host != Host::Frame
+    let supports_figure = *host != Host::Frame
         && page.view == View::Run
         && !has_questions(page)
         && page.run.with_player(|player| player.scenario().compare.is_empty());
     let prefers_figure = use_state(|| true);
-    let is_figure = fits_figure && *prefers_figure;
+    let is_figure = supports_figure && *prefers_figure;
     let elements = [(true, lang.say(Strings::EmbedFigure)), (false, lang.say(Strings::EmbedApplication))];
     let choose_element = Callback::from(move |is_figure| prefers_figure.set(is_figure));
     let figure_options = use_memo((), |()| figure_options(page));
     let options = if is_figure { figure_options } else { options };
-    let lines = match is_figure {
-        true => figure_snippet(*host, &folder(), &options, true),
-        false => snippet(*host, &folder(), &link, &options),
+    let code = match is_figure {
+        true => figure_snippet(*host, &folder_url(), &options, true),
+        false => snippet(*host, &folder_url(), &link, &options),
     };
-    let copy = use_copy(page, &lines);
-    let choose = {
+    let copy_button = use_copy_button(page, &code);
+    let choose_host = {
         let host = host.setter();
         Callback::from(move |to| host.set(to))
     };
     let names = HOSTS.map(|(host, name, _)| (host, lang.say(name)));
-    let place = use_node_ref();
-    use_quiet(&place);
-    let hint = HOSTS.iter().find(|(one, ..)| *one == *host);
+    let preview_node = use_node_ref();
+    use_event_isolation(&preview_node);
+    let hint = HOSTS.iter().find(|(candidate, ..)| *candidate == *host);
     let children = html! {
         <div class="paste embed">
             <div class="embed-choices">
-                { choice(&names, *host, &choose) }
-                if fits_figure {
-                    { choice(&elements, is_figure, &choose_element) }
-                    <script type="module" src={folder() + "monscope-figure.js"}></script>
+                { toggle_group(&names, *host, &choose_host) }
+                if supports_figure {
+                    { toggle_group(&elements, is_figure, &choose_element) }
+                    <script type="module" src={folder_url() + "monscope-figure.js"}></script>
                 }
             </div>
             <p>{ hint.map_or("", |(.., hint)| lang.say(*hint)) }</p>
             <textarea rows="6" readonly=true spellcheck="false" autofocus=true
-                aria-label={lang.say(Phrase::EmbedLines)} value={lines} onfocus={Callback::from(on_focus)} />
-            { copy }
-            <div role="group" aria-label={lang.say(Phrase::EmbedPreview)} ref={place}>
+                aria-label={lang.say(Phrase::EmbedLines)} value={code} onfocus={Callback::from(on_focus)} />
+            { copy_button }
+            <div role="group" aria-label={lang.say(Phrase::EmbedPreview)} ref={preview_node}>
                 { preview(&options, is_figure, lang) }
             </div>
         </div>
     };
-    html! { <Window title={lang.say(Phrase::EmbedTitle)} keeps=false>{ children }</Window> }
+    html! { <Modal title={lang.say(Phrase::EmbedTitle)} is_sticky=false>{ children }</Modal> }
 }

@@ -21,21 +21,21 @@ use super::export;
 use crate::page::browser::{icon, scripts, use_element, write_to_clipboard};
 use crate::page::navigation::Params;
 use crate::page::state::case::CaseChange;
-use crate::page::state::{Change, Dialog, Menu, PageHandle, RunHandle, Ui, View, use_page};
-use crate::page::widgets::{MenuButton, Window, menu_item, page_link};
+use crate::page::state::{Change, Dialog, Menu, PageHandle, RunHandle, UiState, View, use_page};
+use crate::page::widgets::{MenuButton, Modal, menu_item, page_link};
 use crate::page::{navigation, panels, troubleshoot};
 
-pub use embed::EmbedView;
+pub use embed::EmbedDialog;
 
 /// The Share menu: link, embed, presenter mode and exports.
 pub fn menu(page: &PageHandle) -> Html {
     let lang = page.lang;
-    let item = |label: Phrase, change: Change| menu_item(lang.say(label), page.press(change));
+    let item = |label: Phrase, change: Change| menu_item(lang.say(label), page.on_click(change));
     let is_report = page.view == View::Troubleshoot;
     let has_run = !is_report || page.case.has_cluster();
     // A real cluster has an equivalent scenario only if it was imported from status output.
     let has_scenario = !is_report || is_imported(page) && troubleshoot::belongs_to_case(page);
-    let has_link = has_page() && (has_scenario || !has_run || page.case.example().is_some());
+    let has_link = has_standalone_page() && (has_scenario || !has_run || page.case.example().is_some());
     html! {
         <MenuButton menu={Menu::Share} name={lang.say(Phrase::ShareTitle)} icon={icon::OPEN}>
             if page.menu == Some(Menu::Share) {
@@ -44,7 +44,7 @@ pub fn menu(page: &PageHandle) -> Html {
                 } else if is_report {
                     <span class="reason">{ lang.say(Phrase::ShareNoLink) }</span>
                 }
-                if has_page() && has_scenario && has_run {
+                if has_standalone_page() && has_scenario && has_run {
                     { item(Phrase::EmbedTitle, Change::Dialog(Dialog::Embed)) }
                 }
                 if !is_report {
@@ -57,7 +57,7 @@ pub fn menu(page: &PageHandle) -> Html {
                     </div>
                 }
                 if !is_report {
-                    { nameless(page, Some("menuitem"), None) }
+                    { anonymize_button(page, Some("menuitem"), None) }
                 }
             }
         </MenuButton>
@@ -65,27 +65,30 @@ pub fn menu(page: &PageHandle) -> Html {
 }
 
 /// A link to this moment on the standalone page, for elements that have no bar.
-pub fn way_out(page: &PageHandle) -> Html {
-    if page.parts.bar() || !has_page() {
+pub fn standalone_link(page: &PageHandle) -> Html {
+    if page.parts.has_bar() || !has_standalone_page() {
         return Html::default();
     }
     let (lang, page) = (page.lang, page.clone());
-    page_link(folder() + "index.html", Phrase::ShareOpen, lang, move || PageOptions { show: None, ..wishes(&page) })
+    page_link(folder_url() + "index.html", Phrase::ShareOpen, lang, move || PageOptions {
+        show: None,
+        ..share_options(&page)
+    })
 }
 
 /// The fragment of a link to this moment.
 pub fn fragment(page: &PageHandle) -> String {
-    wishes(page).to_fragment(None)
+    share_options(page).to_fragment(None)
 }
 
 /// The URL of the standalone page with this fragment. `None` if a bundler has left that page out.
 pub fn page_url(standalone: bool, fragment: &str) -> Option<String> {
     let separator = if fragment.is_empty() { "" } else { "#" };
-    (standalone || has_page()).then(|| [&address(standalone), separator, fragment].concat())
+    (standalone || has_standalone_page()).then(|| [&base_url(standalone), separator, fragment].concat())
 }
 
 fn has_questions(page: &PageHandle) -> bool {
-    let in_draft = page.with_draft(|draft| draft.analysis().scenario.iter().any(|it| !it.asks.is_empty()));
+    let in_draft = page.with_draft(|draft| draft.analysis().scenario.iter().any(|parsed| !parsed.asks.is_empty()));
     in_draft.unwrap_or_else(|| page.run.story().has_questions())
 }
 
@@ -94,43 +97,43 @@ fn is_imported(page: &PageHandle) -> bool {
 }
 
 /// Returns the options for a link to the current moment. An unchanged built-in scenario is linked by name.
-fn wishes(page: &PageHandle) -> PageOptions {
-    let mut moment = page.run.link_options();
+fn share_options(page: &PageHandle) -> PageOptions {
+    let mut options = page.run.link_options();
     if let Some(text) = page.with_draft(Draft::valid_text) {
-        (moment.text, moment.scenario, moment.seed) = (Some(text), None, None);
+        (options.text, options.scenario, options.seed) = (Some(text), None, None);
     }
     page.run.with_player(|player| {
-        let tells = player.steps().len() > 1 && player.by_hand() == 0;
+        let is_story = player.steps().len() > 1 && player.by_hand() == 0;
         let mon = |mon| Named::Rank(player.starting_rank(mon).0);
         PageOptions {
-            at: moment.at.or(tells.then(|| player.now())),
-            waits_at_notes: tells.then_some(true),
+            at: options.at.or(is_story.then(|| player.now())),
+            waits_at_notes: is_story.then_some(true),
             // The link opens paused. A story pauses at its notes anyway.
-            autoplay: (!tells).then_some(false),
+            autoplay: (!is_story).then_some(false),
             speed_milli: page.run.real_time_speed(),
-            show: page.parts.named.clone(),
+            show: page.parts.requested.clone(),
             // The first panel is the default.
-            panel: panels::in_address(page.tab).filter(|_| page.tab != panels::PANELS[0].id),
+            panel: panels::url_option(page.tab).filter(|_| page.tab != panels::PANELS[0].id),
             mon: page.selected_monitor().filter(|_| page.view == View::Run).map(mon),
             // A link selects events of the first run only.
             event: page.event.filter(|_| !page.inspected().run.is_second()).map(EventId::get),
             theme: page.theme,
-            ..moment
+            ..options
         }
     })
 }
 
 /// Opens the panel and selects the monitor and event that a link names. Shows an error for an unknown monitor.
-pub fn point(options: &PageOptions, run: &RunHandle, ui: &mut Ui) {
-    let panel = PANELS.iter().find(|(_, one)| Some(*one) == options.panel);
+pub fn apply_selection(options: &PageOptions, run: &RunHandle, ui: &mut UiState) {
+    let panel = PANELS.iter().find(|(_, panel)| Some(*panel) == options.panel);
     ui.tab = panel.map_or("", |(id, _)| id);
     run.with_player(|player| {
-        let found = options.mon.as_ref().map(|mon| mon.find(player.scenario()));
-        match found.transpose() {
+        let lookup = options.mon.as_ref().map(|mon| mon.find(player.scenario()));
+        match lookup.transpose() {
             Ok(mon) => ui.selected = mon,
             Err(error) => {
                 let notice = ui.notice.get_or_insert_default();
-                notice.bad = true;
+                notice.is_error = true;
                 notice.lines.push(Line::plain(error.text(ui.lang)));
             }
         }
@@ -140,30 +143,30 @@ pub fn point(options: &PageOptions, run: &RunHandle, ui: &mut Ui) {
 }
 
 /// Whether the standalone page is deployed beside the element. Bundlers leave it out and rename the other files.
-fn has_page() -> bool {
+fn has_standalone_page() -> bool {
     scripts::site_folder().is_some()
 }
 
 /// Returns the URL of the folder that contains the page's files.
-fn folder() -> String {
+fn folder_url() -> String {
     scripts::site_folder().unwrap_or_default()
 }
 
 /// Returns the URL of the standalone page, without query or fragment.
-fn address(standalone: bool) -> String {
+fn base_url(standalone: bool) -> String {
     let location = window().and_then(|window| window.location().href().ok());
     match location.filter(|_| standalone) {
-        Some(address) => {
-            let end = address.find(['?', '#']).unwrap_or(address.len());
-            address[..end].to_owned()
+        Some(url) => {
+            let end = url.find(['?', '#']).unwrap_or(url.len());
+            url[..end].to_owned()
         }
-        None => folder() + "index.html",
+        None => folder_url() + "index.html",
     }
 }
 
 /// Returns a minimal link to the current moment, for printing, if a suitable one exists.
 pub fn short_link(page: &PageHandle, standalone: bool) -> Option<String> {
-    let PageOptions { text, scenario, seed, at, .. } = wishes(page);
+    let PageOptions { text, scenario, seed, at, .. } = share_options(page);
     let options = PageOptions { text, scenario, seed, at, ..PageOptions::default() };
     let fragment = match page.run.src().filter(|_| standalone && page.run.with_player(Player::by_hand) == 0) {
         Some(src) => Params::parse(&format!("#{}", PageOptions { text: None, ..options }.to_fragment(None)))
@@ -173,50 +176,50 @@ pub fn short_link(page: &PageHandle, standalone: bool) -> Option<String> {
         None if has_questions(page) => return None,
         None => format!("#{}", options.to_fragment(None)),
     };
-    (standalone || has_page()).then(|| address(standalone) + &fragment)
+    (standalone || has_standalone_page()).then(|| base_url(standalone) + &fragment)
 }
 
 /// Returns a link with these options, which gets shorter once the browser has compressed the document.
 #[hook]
 fn use_link(options: &PageOptions, standalone: bool) -> String {
-    let packed = use_state(|| None::<(Option<String>, Vec<u8>)>);
+    let compressed = use_state(|| None::<(Option<String>, Vec<u8>)>);
     {
-        let packed = packed.setter();
+        let compressed = compressed.setter();
         use_effect_with(options.text.clone(), move |text| {
             let text = text.clone();
             spawn_local(async move {
-                let bytes = compress::pack(text.as_deref().unwrap_or_default()).await;
-                packed.set(bytes.map(|bytes| (text, bytes)));
+                let bytes = compress::deflate(text.as_deref().unwrap_or_default()).await;
+                compressed.set(bytes.map(|bytes| (text, bytes)));
             });
         });
     }
-    let packed = packed.as_ref().filter(|(text, _)| *text == options.text);
-    let fragment = options.to_fragment(packed.map(|(_, bytes)| &bytes[..]));
-    [&address(standalone), "#", &fragment].concat()
+    let compressed = compressed.as_ref().filter(|(text, _)| *text == options.text);
+    let fragment = options.to_fragment(compressed.map(|(_, bytes)| &bytes[..]));
+    [&base_url(standalone), "#", &fragment].concat()
 }
 
 /// Renders a Copy button with its own status message, because the dialog covers the page's notifications.
 #[hook]
-fn use_copy(page: &PageHandle, text: &str) -> Html {
-    let said = use_state(|| None::<(Phrase, String)>);
+fn use_copy_button(page: &PageHandle, text: &str) -> Html {
+    let status = use_state(|| None::<(Phrase, String)>);
     let onclick = {
-        let (said, text) = (said.clone(), text.to_owned());
+        let (status, text) = (status.clone(), text.to_owned());
         Callback::from(move |_: MouseEvent| {
             let copied = write_to_clipboard(&text);
             let phrase = if copied { Phrase::ExportCopied } else { Phrase::ExportFailed };
-            said.set(Some((phrase, text.clone())));
+            status.set(Some((phrase, text.clone())));
         })
     };
-    let says = said.as_ref().filter(|(_, copied)| copied == text);
+    let current_status = status.as_ref().filter(|(_, copied_text)| copied_text == text);
     html! {
         <div class="row">
-            <span class="grow" role="status">{ says.map_or("", |(phrase, _)| page.lang.say(*phrase)) }</span>
+            <span class="grow" role="status">{ current_status.map_or("", |(phrase, _)| page.lang.say(*phrase)) }</span>
             <button type="button" class="solid" {onclick}>{ page.lang.say(Phrase::ShareCopy) }</button>
         </div>
     }
 }
 
-fn select(field: &Element) {
+fn select_all(field: &Element) {
     let (to, backward) = (u32::MAX, "backward");
     // Fails only for input types that do not support selection.
     let _ = if let Some(input) = field.dyn_ref::<HtmlInputElement>() {
@@ -231,7 +234,7 @@ fn select(field: &Element) {
 
 fn on_focus(event: FocusEvent) {
     if let Some(field) = event.target_dyn_into::<Element>() {
-        select(&field);
+        select_all(&field);
     }
 }
 
@@ -242,7 +245,7 @@ pub struct ShareProps {
 }
 
 /// Replaces the cluster's names with neutral ones and stays at the same moment, so that nothing shared reveals them.
-fn hide_names(page: &PageHandle, then: Option<Dialog>) {
+fn anonymize(page: &PageHandle, next_dialog: Option<Dialog>) {
     page.dispatch(Change::Case(CaseChange::Anonymize(true)));
     if page.view == View::Troubleshoot {
         return;
@@ -251,60 +254,61 @@ fn hide_names(page: &PageHandle, then: Option<Dialog>) {
     page.run.replace(scenario);
     page.run.go_to_moment(at, events);
     page.run.set_playing(false);
-    page.dispatch(Change::Loaded);
-    then.into_iter().for_each(|dialog| page.dispatch(Change::Dialog(dialog)));
+    page.dispatch(Change::RunLoaded);
+    next_dialog.into_iter().for_each(|dialog| page.dispatch(Change::Dialog(dialog)));
 }
 
 /// Renders the button that anonymizes the cluster, if it was imported.
-pub fn nameless(page: &PageHandle, role: Option<&'static str>, then: Option<Dialog>) -> Html {
+pub fn anonymize_button(page: &PageHandle, role: Option<&'static str>, next_dialog: Option<Dialog>) -> Html {
     if !is_imported(page) {
         return Html::default();
     }
-    let hide = page.on(move |page, _: MouseEvent| {
+    let on_anonymize = page.callback(move |page, _: MouseEvent| {
         page.dispatch(Change::CloseMenu);
-        hide_names(page, then.clone());
+        anonymize(page, next_dialog.clone());
     });
     html! {
         <button type="button" {role} tabindex={role.map(|_| "-1")} class={role.is_none().then_some("line")}
-            onclick={hide}>{ page.lang.say(Phrase::ShareNameless) }</button>
+            onclick={on_anonymize}>{ page.lang.say(Phrase::ShareNameless) }</button>
     }
 }
 
 #[component]
-pub fn ShareView(props: &ShareProps) -> Html {
+pub fn ShareDialog(props: &ShareProps) -> Html {
     let page = &use_page();
     let lang = page.lang;
     let loads = page.run.revision().loads;
     let is_cluster = page.view == View::Troubleshoot && page.case.has_cluster() && page.case.example().is_none();
-    let mode = (page.view != View::Run && !is_cluster).then(|| navigation::with_mode(Params::default(), page).text());
-    let options = use_memo(loads, |_| match wishes(page) {
+    let mode_fragment =
+        (page.view != View::Run && !is_cluster).then(|| navigation::with_mode(Params::default(), page).text());
+    let options = use_memo(loads, |_| match share_options(page) {
         PageOptions { text, theme, .. } if is_cluster => PageOptions { text, theme, ..PageOptions::default() },
         options => options,
     });
     let link = use_link(&options, props.standalone);
-    let link = match &mode {
-        Some(fragment) => address(props.standalone) + fragment,
+    let link = match &mode_fragment {
+        Some(fragment) => base_url(props.standalone) + fragment,
         None if is_cluster => link.replacen('#', "#mode=troubleshoot&", 1),
         None => link,
     };
-    let copy = use_copy(page, &link);
+    let copy_button = use_copy_button(page, &link);
     let field = use_node_ref();
-    use_element(&field, link.clone(), |field: Element| select(&field));
+    use_element(&field, link.clone(), |field: Element| select_all(&field));
     let at = thousandths(options.at.unwrap_or(Time::ZERO).0);
     let children = html! {
         <div class="paste">
             if is_cluster {
                 <p>{ lang.say(Phrase::ShareCluster) }</p>
-            } else if mode.is_none() {
+            } else if mode_fragment.is_none() {
                 <p>{ Phrase::ShareWhat.with("time", at).text(lang) }</p>
             }
             <input type="text" readonly=true autofocus=true aria-label={lang.say(Phrase::ShareLink)} ref={field}
                 value={link} onfocus={Callback::from(on_focus)} />
-            { copy }
-            if mode.is_none() {
-                { nameless(page, None, Some(Dialog::Share)) }
+            { copy_button }
+            if mode_fragment.is_none() {
+                { anonymize_button(page, None, Some(Dialog::Share)) }
             }
         </div>
     };
-    html! { <Window title={lang.say(Phrase::ShareTitle)} keeps=false>{ children }</Window> }
+    html! { <Modal title={lang.say(Phrase::ShareTitle)} is_sticky=false>{ children }</Modal> }
 }

@@ -100,12 +100,12 @@ impl Draft {
             Kind::Edition => Edition::Modern.name().to_owned(),
             Kind::Monitors => (scenario.seats() + 2).to_string(),
             Kind::Option => "2s".to_owned(),
-            Kind::Action => return draft.replacing(replaceable(scenario).into_iter().next(), scenario),
+            Kind::Action => return draft.with_replaced(replaceable_actions(scenario).into_iter().next(), scenario),
         };
         Self { value, ..draft }
     }
 
-    pub fn replacing(&self, replaced: Option<Scripted>, scenario: &Scenario) -> Self {
+    pub fn with_replaced(&self, replaced: Option<Scripted>, scenario: &Scenario) -> Self {
         let suggestion = match replaced.as_ref().map(|it| &it.action) {
             Some(Action::Kill(mons)) if mons.len() == 1 => Some(("quorum exit", mons[0])),
             Some(Action::QuorumExit(mon)) => Some(("kill", *mon)),
@@ -168,7 +168,7 @@ fn is_unchanged(change: &Change, scenario: &Scenario) -> bool {
 }
 
 /// The actions that the form offers to replace.
-pub fn replaceable(scenario: &Scenario) -> Vec<Scripted> {
+pub fn replaceable_actions(scenario: &Scenario) -> Vec<Scripted> {
     /// A longer list would be of no use in a drop-down menu.
     const MAX_ACTIONS: usize = 200;
     let actions = scenario.timeline().into_iter().filter(|it| it.action != Action::Boot(Vec::new()));

@@ -15,7 +15,7 @@ use super::form::text_field;
 use super::subject::Subject;
 use crate::page::state::{PageHandle, use_page};
 use crate::page::widgets::{select, with_code};
-use draft::{Draft, Kind, replaceable};
+use draft::{Draft, Kind, replaceable_actions};
 
 /// A comparison opens this long after an added fault, when the runs have had time to differ.
 const RESULT_DELAY: Span = Span::from_secs(30);
@@ -34,15 +34,15 @@ pub fn CompareForm(CompareProps { subject }: &CompareProps) -> Html {
     let error = use_state(|| None::<Said>);
     let edit = {
         let (draft, error) = (draft.clone(), error.clone());
-        Callback::from(move |new: Draft| {
-            draft.set(new);
+        Callback::from(move |new_draft: Draft| {
+            draft.set(new_draft);
             error.set(None);
         })
     };
     let onsubmit = {
         let (scenario, draft, error) = (scenario.clone(), draft.clone(), error.clone());
         let result_at = subject.question(draft.topic).map(|question| question.fault.at + RESULT_DELAY);
-        page.on(move |page, event: SubmitEvent| {
+        page.callback(move |page, event: SubmitEvent| {
             event.prevent_default();
             match draft.comparison(&scenario) {
                 Ok(comparison) => page.show(comparison, result_at.unwrap_or_else(|| page.run.now())),
@@ -54,9 +54,9 @@ pub fn CompareForm(CompareProps { subject }: &CompareProps) -> Html {
     html! {
         <>
             <form {onsubmit}>
-                { form.question() }
-                { form.kind() }
-                if draft.kind == Kind::Action { { form.action() } } else { { form.setting() } }
+                { form.question_field() }
+                { form.kind_field() }
+                if draft.kind == Kind::Action { { form.action_fields() } } else { { form.setting_fields() } }
                 <div class="actions">
                     <button type="submit" class="solid">{ lang.say(Phrase::CompareStart) }</button>
                 </div>
@@ -66,20 +66,20 @@ pub fn CompareForm(CompareProps { subject }: &CompareProps) -> Html {
                     </p>
                 }
             </form>
-            { current(page) }
+            { open_run_buttons(page) }
         </>
     }
 }
 
 /// Buttons that open one of the compared runs as an ordinary scenario.
-fn current(page: &PageHandle) -> Html {
+fn open_run_buttons(page: &PageHandle) -> Html {
     let Some(second) = page.second() else {
         return Html::default();
     };
-    let button = |of: &PageHandle| {
-        let label = Phrase::CompareOpenAlone.with("run", of.run_label().unwrap_or_default()).text(page.lang);
-        let run = of.run.clone();
-        let onclick = page.on(move |page, _| page.show(run.with_player(Player::as_made).plain(), page.run.now()));
+    let button = |side: &PageHandle| {
+        let label = Phrase::CompareOpenAlone.with("run", side.run_label().unwrap_or_default()).text(page.lang);
+        let run = side.run.clone();
+        let onclick = page.callback(move |page, _| page.show(run.with_player(Player::as_made).plain(), page.run.now()));
         html! { <button type="button" class="line" {onclick}>{ label }</button> }
     };
     html! {
@@ -99,51 +99,56 @@ struct Form<'a> {
 }
 
 impl Form<'_> {
-    fn on<T: 'static>(&self, change: impl Fn(&Draft, &Scenario, T) -> Draft + 'static) -> Callback<T> {
+    fn on_edit<T: 'static>(&self, change: impl Fn(&Draft, &Scenario, T) -> Draft + 'static) -> Callback<T> {
         let (draft, scenario) = (self.draft.clone(), self.scenario.clone());
         self.edit.reform(move |value| change(&draft, &scenario, value))
     }
 
-    fn list(&self, label: Phrase, items: Vec<String>, chosen: usize, choose: Callback<usize>) -> Html {
+    fn select_field(&self, label: Phrase, items: Vec<String>, chosen: usize, choose: Callback<usize>) -> Html {
         let label = self.page.lang.say(label);
         html! { <label class="field"><span>{ label }</span>{ select("", label, items, chosen, choose) }</label> }
     }
 
     fn value_field(&self, label: Phrase) -> Html {
-        let set = self.on(|draft, _, value| Draft { value, ..draft.clone() });
+        let set = self.on_edit(|draft, _, value| Draft { value, ..draft.clone() });
         text_field(self.page.lang.say(label), &self.draft.value, None, set)
     }
 
-    fn question(&self) -> Html {
+    fn question_field(&self) -> Html {
         let subject = self.subject.clone();
-        self.subject.view(self.draft.topic, &self.on(move |draft, _, topic| draft.with_topic(topic, &subject)))
+        self.subject.view(self.draft.topic, &self.on_edit(move |draft, _, topic| draft.with_topic(topic, &subject)))
     }
 
-    fn kind(&self) -> Html {
-        let titles = Kind::ALL.map(|kind| self.page.lang.owned(kind.title())).to_vec();
+    fn kind_field(&self) -> Html {
+        let titles = Kind::ALL.map(|kind_field| self.page.lang.owned(kind_field.title())).to_vec();
         let subject = self.subject.clone();
-        let choose = self.on(move |draft, _, index: usize| draft.with_kind(Kind::ALL[index], &subject));
-        self.list(Phrase::CompareWhat, titles, self.draft.kind as usize, choose)
+        let choose = self.on_edit(move |draft, _, index: usize| draft.with_kind(Kind::ALL[index], &subject));
+        self.select_field(Phrase::CompareWhat, titles, self.draft.kind as usize, choose)
     }
 
-    fn setting(&self) -> Html {
+    fn setting_fields(&self) -> Html {
         let (lang, draft, choices) = (self.page.lang, self.draft, self.draft.kind.choices());
         let first = draft.first_value(self.scenario).unwrap_or_default();
         let second = if choices.is_empty() {
             self.value_field(Phrase::CompareSecondValue)
         } else {
             let chosen = choices.iter().position(|choice| *choice == draft.value).unwrap_or_default();
-            let choose = self.on(|it, _, index: usize| Draft { value: choices[index].to_owned(), ..it.clone() });
-            self.list(Phrase::CompareSecondValue, choices.iter().map(|it| (*it).to_owned()).collect(), chosen, choose)
+            let choose = self.on_edit(|it, _, index: usize| Draft { value: choices[index].to_owned(), ..it.clone() });
+            self.select_field(
+                Phrase::CompareSecondValue,
+                choices.iter().map(|it| (*it).to_owned()).collect(),
+                chosen,
+                choose,
+            )
         };
         html! {
             <>
                 if draft.kind == Kind::Option {
-                    { self.list(
+                    { self.select_field(
                         Phrase::CompareOptionName,
                         OPTIONS.iter().map(|option| option.name.to_owned()).collect(),
                         draft.option,
-                        self.on(|it, scenario, option| it.with_option(option, scenario)),
+                        self.on_edit(|it, scenario, option| it.with_option(option, scenario)),
                     ) }
                 }
                 <p>{ Phrase::CompareFirstValue.with("value", first).text(lang) }</p>
@@ -155,18 +160,19 @@ impl Form<'_> {
         }
     }
 
-    fn action(&self) -> Html {
+    fn action_fields(&self) -> Html {
         let (lang, draft) = (self.page.lang, self.draft);
-        let actions = replaceable(self.scenario);
+        let actions = replaceable_actions(self.scenario);
         let describe = |it: &Scripted| format!("{} · {}", lang.span_left(Span(it.at.0)), self.subject.action_text(it));
         let items = actions.iter().map(describe).chain([lang.owned(Phrase::CompareAddAction)]).collect();
         let chosen = actions.iter().position(|it| Some(it) == draft.replaced.as_ref()).unwrap_or(actions.len());
-        let choose = self.on(move |it, scenario, index: usize| it.replacing(actions.get(index).cloned(), scenario));
-        let set_time = self.on(|it, _, time| Draft { time, ..it.clone() });
+        let choose =
+            self.on_edit(move |it, scenario, index: usize| it.with_replaced(actions.get(index).cloned(), scenario));
+        let set_time = self.on_edit(|it, _, time| Draft { time, ..it.clone() });
         html! {
             <>
                 <key={draft.topic.map_or(u8::MAX, |topic| topic as u8)}>
-                    { self.list(Phrase::CompareFirstAction, items, chosen, choose) }
+                    { self.select_field(Phrase::CompareFirstAction, items, chosen, choose) }
                 </>
                 <div class="fields">
                     { self.value_field(Phrase::CompareSecondAction) }

@@ -7,8 +7,8 @@ use monscope_core::text::{Lang, Phrase, Said};
 use monscope_core::view::histogram::HistogramAxis;
 use yew::prelude::*;
 
-use crate::page::experiments::form::{count, seconds};
-use crate::page::widgets::{along, focus};
+use crate::page::experiments::form::{format_count, format_seconds};
+use crate::page::widgets::{arrow_key_target, focus};
 
 const MAX_BINS: u64 = 30;
 const MAX_TICKS: u64 = 8;
@@ -29,7 +29,7 @@ impl Measure {
         }
     }
 
-    const fn of(self, tally: &Tally) -> &Distribution {
+    const fn distribution(self, tally: &Tally) -> &Distribution {
         match self {
             Self::Blocked => &tally.unwritable_ms,
             Self::Elections => &tally.elections,
@@ -38,7 +38,7 @@ impl Measure {
 
     fn format(self, value: u64) -> String {
         match self {
-            Self::Blocked => seconds(Time::from_ms(value)),
+            Self::Blocked => format_seconds(Time::from_ms(value)),
             Self::Elections => value.to_string(),
         }
     }
@@ -62,7 +62,7 @@ impl Measure {
 
 /// Renders the histograms. Clicking a bar calls `open` with the indices of its variant and of one of its runs.
 pub fn view(measure: Measure, series: &[(String, &Tally)], open: &Callback<(usize, u32)>, lang: Lang) -> Html {
-    let distributions = || series.iter().map(|(_, tally)| measure.of(tally));
+    let distributions = || series.iter().map(|(_, tally)| measure.distribution(tally));
     let axis = HistogramAxis::fitting(distributions(), MAX_BINS);
     let histograms: Vec<Vec<Bin>> = distributions().map(|it| it.histogram(axis.bin_width)).collect();
     let starts = || (0..axis.bins).map(|index| index * axis.bin_width);
@@ -72,22 +72,22 @@ pub fn view(measure: Measure, series: &[(String, &Tally)], open: &Callback<(usiz
         let (label, tally) = &series[variant];
         // Each row has its own height, because one narrow distribution would flatten all others.
         let tallest = bins.iter().map(|bin| bin.count).max().unwrap_or(1);
-        let quantiles = marked_quantiles(measure.of(tally), |value| measure.describe_median(value, lang));
+        let quantiles = marked_quantiles(measure.distribution(tally), |value| measure.describe_median(value, lang));
         let caption =
             quantiles.map(|[_, median, ..]| Phrase::SweepChartRow.with("variant", label).with("median", median));
         let bar = |from: u64| {
             let Some(&Bin { count: runs, run, .. }) = bins.iter().find(|bin| bin.from == from) else {
                 return html! { <span key={from} /> };
             };
-            let cut_off = cut_off_runs(measure.of(tally), from..from + axis.bin_width);
+            let cut_off = cut_off_runs(measure.distribution(tally), from..from + axis.bin_width);
             let mut value = measure.describe_bin(from, axis.bin_width);
             if cut_off > 0 {
-                value = Strings::SweepBarCutOff.with("value", value).with("n", count(cut_off));
+                value = Strings::SweepBarCutOff.with("value", value).with("n", format_count(cut_off));
             }
             let name = Phrase::SweepBar.with("variant", label).with("value", value);
-            let name = name.with("count", count(runs)).with("runs", count(tally.runs)).text(lang);
+            let name = name.with("count", format_count(runs)).with("runs", format_count(tally.runs)).text(lang);
             let percent = (u64::from(runs) * 100 / u64::from(tallest)).max(MIN_BAR_PERCENT);
-            let hollow = (percent * u64::from(cut_off) / u64::from(runs)).max(MIN_BAR_PERCENT);
+            let cut_off_percent = (percent * u64::from(cut_off) / u64::from(runs)).max(MIN_BAR_PERCENT);
             let top = format!("{}%", 100 - percent);
             html! {
                 <button key={from} type="button" class="bin" aria-label={name.clone()} title={name}
@@ -96,7 +96,7 @@ pub fn view(measure: Measure, series: &[(String, &Tally)], open: &Callback<(usiz
                     <svg aria-hidden="true">
                         <rect y={top.clone()} width="100%" height={format!("{percent}%")} />
                         if cut_off > 0 {
-                            <rect class="cut-off" x="5%" y={top} width="90%" height={format!("{hollow}%")} />
+                            <rect class="cut-off" x="5%" y={top} width="90%" height={format!("{cut_off_percent}%")} />
                         }
                     </svg>
                 </button>
@@ -105,7 +105,7 @@ pub fn view(measure: Measure, series: &[(String, &Tally)], open: &Callback<(usiz
         html! {
             <>
                 <p aria-hidden="true">{ caption.map_or_else(|| label.clone(), |caption| caption.text(lang)) }</p>
-                <div class="row" role="toolbar" onkeydown={Callback::from(|event| focus(along(&event)))}
+                <div class="row" role="toolbar" onkeydown={Callback::from(|event| focus(arrow_key_target(&event)))}
                     aria-label={Phrase::SweepChartName.with("variant", label).with("measure", title).text(lang)}>
                     { for starts().map(bar) }
                 </div>

@@ -11,7 +11,7 @@ use monscope_core::text::{Phrase, Said};
 use monscope_core::view::job::Job;
 use yew::prelude::*;
 
-use super::form::{Frame, parse_end_time, parse_whole, seconds, text_field};
+use super::form::{Frame, format_seconds, parse_end_time, parse_integer, text_field};
 use super::job::JobHandle;
 use super::subject::Subject;
 use crate::page::state::{Change, Experiment};
@@ -39,13 +39,13 @@ pub struct SweepForm {
     until: String,
     /// Counts the times that the preset filled in the form. A `<select>` that the user has changed ignores the
     /// `selected` attribute, so it has to be replaced.
-    fills: u32,
+    fill_count: u32,
 }
 
 impl Default for SweepForm {
     fn default() -> Self {
         let topic = Some(FaultTopic::LeaderCrash);
-        Self { topic, axes: Default::default(), runs: "1000".to_owned(), until: String::new(), fills: 0 }
+        Self { topic, axes: Default::default(), runs: "1000".to_owned(), until: String::new(), fill_count: 0 }
     }
 }
 
@@ -56,8 +56,8 @@ impl SweepForm {
             let (name, values) = varied.next().unwrap_or_default();
             *axis = Axis { name: name.to_owned(), values: values.to_owned() };
         }
-        (self.runs, self.until) = (spec.runs.to_string(), spec.until.map(seconds).unwrap_or_default());
-        self.fills += 1;
+        (self.runs, self.until) = (spec.runs.to_string(), spec.until.map(format_seconds).unwrap_or_default());
+        self.fill_count += 1;
     }
 
     /// Returns the axes to show. The second appears only once a setting is chosen.
@@ -69,14 +69,14 @@ impl SweepForm {
         let varied = self.axes.iter().filter(|axis| !axis.name.is_empty());
         Ok(SweepSpec {
             vary: varied.map(|Axis { name, values }| format!("{name}={values}")).collect(),
-            runs: parse_whole(&self.runs, Phrase::SweepRuns)?,
+            runs: parse_integer(&self.runs, Phrase::SweepRuns)?,
             until: (!self.until.trim().is_empty()).then(|| parse_end_time(&self.until)).transpose()?,
         })
     }
 }
 
 fn swept_scenario(handle: &Handle) -> Scenario {
-    Subject::of(&handle.page).scenario(handle.state().form.topic)
+    Subject::from_page(&handle.page).scenario(handle.state().form.topic)
 }
 
 fn start(handle: &Handle) -> Result<(), Said> {
@@ -98,7 +98,7 @@ fn start_preset(handle: &Handle) {
     handle.page.run.go_to(at);
     handle.page.dispatch(Change::Experiment(Some(Experiment::Sweep)));
     handle.update(|state| state.form.fill(&spec));
-    let _the_preset_is_valid = start(handle);
+    let _always_ok = start(handle);
 }
 
 pub fn view(handle: &Handle, subject: &Subject) -> Html {
@@ -136,7 +136,7 @@ fn axis_fields(handle: &Handle, index: usize, axis: &Axis) -> Html {
         handle.update(|state| state.form.axes[index] = Axis { name: name.to_owned(), values });
     });
     html! {
-        <div class="fields" key={format!("{index} {}", handle.state().form.fills)}>
+        <div class="fields" key={format!("{index} {}", handle.state().form.fill_count)}>
             <label class="field">
                 <span>{ lang.say(setting) }</span>
                 { select(Classes::new(), lang.say(setting), options, chosen, choose) }

@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 use super::Handle;
 use super::chart::{self, Measure};
-use crate::page::experiments::form::{count, seconds};
+use crate::page::experiments::form::{format_count, format_seconds};
 use crate::page::experiments::job::{Results, StartedJob};
 use crate::page::widgets::with_code;
 
@@ -29,13 +29,14 @@ pub struct SweepResults {
 
 impl SweepResults {
     pub fn new(sweep: Sweep, original: &Scenario, is_preset: bool) -> Self {
-        let any = |test: &dyn Fn(&Scenario) -> bool| sweep.variants().iter().any(|variant| test(&variant.scenario));
+        let any_variant =
+            |test: &dyn Fn(&Scenario) -> bool| sweep.variants().iter().any(|variant| test(&variant.scenario));
         let varies_strategy = sweep.variants().iter().flat_map(|it| &it.values).any(|(name, _)| name == "strategy");
         let notes = [
             (is_preset, Phrase::SweepPresetHint),
             (varies_strategy && original.edition != Edition::Modern, Phrase::SweepUsesModern),
-            (any(&|it| it.network.session != original.network.session), Phrase::SweepUsesMessenger),
-            (!any(&|it| first_fault(it).is_some()), Phrase::SweepNoFaults),
+            (any_variant(&|it| it.network.session != original.network.session), Phrase::SweepUsesMessenger),
+            (!any_variant(&|it| first_fault(it).is_some()), Phrase::SweepNoFaults),
             (sweep.ends_early(), Phrase::SweepEndsEarly),
             (omits_second_run(&sweep), Strings::SweepFirstRunOnly),
         ];
@@ -63,7 +64,10 @@ impl Results for SweepResults {
     }
 
     fn summary(&self, lang: Lang) -> String {
-        Phrase::SweepDone.with("total", count(self.progress().1)).with("until", seconds(self.sweep.until())).text(lang)
+        Phrase::SweepDone
+            .with("total", format_count(self.progress().1))
+            .with("until", format_seconds(self.sweep.until()))
+            .text(lang)
     }
 }
 
@@ -85,7 +89,8 @@ fn titled_run(job: &StartedJob<SweepResults>, variant: usize, run: u32, lang: La
     let sweep = &job.results.sweep;
     let label = sweep.variants()[variant].label();
     let title = if label.is_empty() { Phrase::SweepRunTitle } else { Phrase::SweepVariantRunTitle };
-    let title = title.with("title", shorten(&job.title)).with("variant", shorten(&label)).with("run", count(run + 1));
+    let title =
+        title.with("title", shorten(&job.title)).with("variant", shorten(&label)).with("run", format_count(run + 1));
     let mut scenario = sweep.scenario(variant, run);
     scenario.title = title.text(lang);
     // Translations of the old title would replace the new one.
@@ -133,7 +138,7 @@ pub fn view(handle: &Handle, job: &StartedJob<SweepResults>) -> Option<Html> {
 }
 
 /// The cells of a variant's row. `None` if it has no runs yet.
-type Cells = fn(&Variant, &Tally, Lang) -> Option<Vec<String>>;
+type CellsFn = fn(&Variant, &Tally, Lang) -> Option<Vec<String>>;
 
 fn blocked_cells(_: &Variant, tally: &Tally, _: Lang) -> Option<Vec<String>> {
     marked_quantiles(&tally.unwritable_ms, |ms| tenths(ms * 1_000)).map(Vec::from)
@@ -148,14 +153,14 @@ fn outcome_cells(variant: &Variant, tally: &Tally, lang: Lang) -> Option<Vec<Str
     };
     let leader = |(mon, runs): (MonId, u32)| {
         let name = variant.scenario.monitors.get(mon.index()).map_or("?", |mon| &mon.name);
-        Phrase::SweepLeaderRuns.with("mon", Phrase::Mon.with("mon", name)).with("runs", count(runs)).text(lang)
+        Phrase::SweepLeaderRuns.with("mon", Phrase::Mon.with("mon", name)).with("runs", format_count(runs)).text(lang)
     };
     let leaders: Vec<String> = tally.leaders().map(leader).collect();
     let leaders = if leaders.is_empty() { lang.owned(Phrase::SweepNothing) } else { leaders.join("\n") };
-    Some(vec![elections, leaders, count(tally.unrecovered())])
+    Some(vec![elections, leaders, format_count(tally.unrecovered())])
 }
 
-fn table(results: &SweepResults, caption: Phrase, columns: &[Phrase], cells: Cells, lang: Lang) -> Html {
+fn table(results: &SweepResults, caption: Phrase, columns: &[Phrase], cells: CellsFn, lang: Lang) -> Html {
     let row = |(variant, tally): (&Variant, &Tally)| {
         Some(html! {
             <tr>

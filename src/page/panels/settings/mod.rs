@@ -10,40 +10,40 @@ use monscope_core::internal::opening_time;
 use monscope_core::mon::MonId;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::settings::{Left, Setting, Settings};
-use monscope_core::view::verdict::{Telling, action as told};
+use monscope_core::view::verdict::{Telling, action as describe_action};
 use monscope_core::view::wording::{Line, Phrase};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::page::state::{Change, Notice, PageHandle, use_page, use_run};
-use crate::page::widgets::use_borrowed_focus;
+use crate::page::widgets::use_popup_focus;
 use view::SettingsForm;
 
 /// The maximum number of dropped script actions that a notice lists.
-const NAMED: usize = 3;
+const MAX_LISTED_ACTIONS: usize = 3;
 
 /// Edited settings that have not been applied yet. They are kept while the sheet is closed.
 struct Draft {
     /// The run's load count when the draft was created.
     loads: u32,
-    present: Settings,
+    current: Settings,
     settings: Settings,
     /// Whether to replay the user's actions in the new run.
-    with_deeds: bool,
+    keeps_actions: bool,
     /// The run before the last restart, unless another scenario has been loaded since.
-    before: Option<Scenario>,
+    previous: Option<Scenario>,
 }
 
 impl Draft {
-    fn of(page: &PageHandle, before: Option<Scenario>) -> Self {
-        let present = page.run.with_player(|player| Settings::of(player.scenario()));
-        Self { loads: page.run.revision().loads, settings: present.clone(), present, with_deeds: true, before }
+    fn new(page: &PageHandle, previous: Option<Scenario>) -> Self {
+        let current = page.run.with_player(|player| Settings::of(player.scenario()));
+        Self { loads: page.run.revision().loads, settings: current.clone(), current, keeps_actions: true, previous }
     }
 
-    fn take(&mut self, field: &HtmlInputElement) {
+    fn read_field(&mut self, field: &HtmlInputElement) {
         if field.name() == "deeds" {
-            self.with_deeds = field.checked();
+            self.keeps_actions = field.checked();
         } else if let Some(setting) = field.name().parse().ok().and_then(Setting::at) {
             let text = match field.type_().as_str() {
                 "checkbox" => field.checked().to_string(),
@@ -57,32 +57,33 @@ impl Draft {
 #[component]
 pub fn SettingsView() -> Html {
     let page = &use_page();
-    let (loads, by_hand) = use_run(&page.run, |run| (run.revision().loads, run.with_player(|player| player.by_hand())));
-    let draft = use_mut_ref(|| Draft::of(page, None));
+    let (loads, user_actions) =
+        use_run(&page.run, |run| (run.revision().loads, run.with_player(|player| player.by_hand())));
+    let draft = use_mut_ref(|| Draft::new(page, None));
     let refresh = use_force_update();
     if draft.borrow().loads != loads {
-        *draft.borrow_mut() = Draft::of(page, None);
+        *draft.borrow_mut() = Draft::new(page, None);
     }
-    if !page.settings {
+    if !page.shows_settings {
         return Html::default();
     }
-    let hands = Hands { page: page.clone(), draft: draft.clone(), refresh };
-    let view = SettingsForm { lang: page.lang, draft: &draft.borrow(), hands: &hands };
-    html! { <Beside>{ view.panel(by_hand) }</Beside> }
+    let controller = FormController { page: page.clone(), draft: draft.clone(), refresh };
+    let view = SettingsForm { lang: page.lang, draft: &draft.borrow(), controller: &controller };
+    html! { <SettingsSheet>{ view.render(user_actions) }</SettingsSheet> }
 }
 
 #[derive(PartialEq, Properties)]
-struct BesideProps {
+struct SettingsSheetProps {
     children: Html,
 }
 
 /// The container of the form. It holds the focus while open, and keeps keys from triggering the page's shortcuts.
 #[component]
-fn Beside(props: &BesideProps) -> Html {
+fn SettingsSheet(props: &SettingsSheetProps) -> Html {
     let page = &use_page();
     let node = use_node_ref();
-    use_borrowed_focus(&node, (), "h2");
-    let onkeydown = page.on(|page, event: KeyboardEvent| {
+    use_popup_focus(&node, (), "h2");
+    let onkeydown = page.callback(|page, event: KeyboardEvent| {
         event.stop_propagation();
         if event.key() == "Escape" {
             page.dispatch(Change::Settings(false));
@@ -96,16 +97,16 @@ fn Beside(props: &BesideProps) -> Html {
 }
 
 #[derive(Clone)]
-struct Hands {
+struct FormController {
     page: PageHandle,
     draft: Rc<RefCell<Draft>>,
     refresh: UseForceUpdateHandle,
 }
 
-impl Hands {
-    fn on<E>(&self, act: impl Fn(&Self, E) + 'static) -> Callback<E> {
-        let hands = self.clone();
-        Callback::from(move |event| act(&hands, event))
+impl FormController {
+    fn callback<E>(&self, handler: impl Fn(&Self, E) + 'static) -> Callback<E> {
+        let controller = self.clone();
+        Callback::from(move |event| handler(&controller, event))
     }
 
     fn change(&self, change: impl FnOnce(&mut Draft)) {
@@ -113,62 +114,64 @@ impl Hands {
         self.refresh.force_update();
     }
 
-    fn changes(&self, change: impl Fn(&mut Draft) + 'static) -> Callback<MouseEvent> {
-        self.on(move |hands, _| hands.change(&change))
+    fn change_callback(&self, change: impl Fn(&mut Draft) + 'static) -> Callback<MouseEvent> {
+        self.callback(move |controller, _| controller.change(&change))
     }
 
     /// Restarts the run with the draft's settings, or focuses the first invalid field. `target` is the event's target.
-    fn start(&self, by: Option<Element>) {
-        let panel = by.and_then(|by| by.closest(".settings").ok()?);
-        let before = self.page.run.with_player(|player| player.document());
-        let begun = {
+    fn submit(&self, target: Option<Element>) {
+        let panel = target.and_then(|target| target.closest(".settings").ok()?);
+        let previous = self.page.run.with_player(|player| player.document());
+        let is_applied = {
             let draft = self.draft.borrow();
-            begin_again(&self.page, &draft.settings, draft.with_deeds)
+            apply_settings(&self.page, &draft.settings, draft.keeps_actions)
         };
-        if begun {
-            return self.begun(before, panel);
+        if is_applied {
+            return self.after_restart(previous, panel);
         }
-        let wrong = panel.and_then(|panel| panel.query_selector("[aria-invalid=true]").ok()?);
-        if let Some(wrong) = wrong.and_then(|wrong| wrong.dyn_into::<HtmlElement>().ok()) {
-            if let Ok(Some(closed)) = wrong.closest("details:not([open])") {
-                let _ = closed.set_attribute("open", "");
+        let invalid_field = panel.and_then(|panel| panel.query_selector("[aria-invalid=true]").ok()?);
+        if let Some(invalid_field) =
+            invalid_field.and_then(|invalid_field| invalid_field.dyn_into::<HtmlElement>().ok())
+        {
+            if let Ok(Some(closed_group)) = invalid_field.closest("details:not([open])") {
+                let _ = closed_group.set_attribute("open", "");
             }
-            let _ = wrong.focus();
+            let _ = invalid_field.focus();
         }
     }
 
     /// Swaps the current run with the one before the last restart.
-    fn go_back(&self, by: Option<Element>) {
-        let Some(before) = self.draft.borrow_mut().before.take() else {
+    fn restore_previous(&self, target: Option<Element>) {
+        let Some(previous) = self.draft.borrow_mut().previous.take() else {
             return;
         };
-        let present = self.page.run.with_player(|player| player.document());
-        restart(&self.page, before);
-        self.begun(present, by.and_then(|by| by.closest(".settings").ok()?));
+        let current = self.page.run.with_player(|player| player.document());
+        restart(&self.page, previous);
+        self.after_restart(current, target.and_then(|target| target.closest(".settings").ok()?));
     }
 
     /// Resets the draft after a restart, and closes the sheet if it covers the stage.
-    fn begun(&self, before: Scenario, panel: Option<Element>) {
-        *self.draft.borrow_mut() = Draft::of(&self.page, Some(before));
-        let leaves_room = panel.is_some_and(|panel| {
+    fn after_restart(&self, previous: Scenario, panel: Option<Element>) {
+        *self.draft.borrow_mut() = Draft::new(&self.page, Some(previous));
+        let is_stage_visible = panel.is_some_and(|panel| {
             let page = panel.parent_element();
             page.is_some_and(|page| panel.client_width() + 8 < page.client_width())
         });
-        self.page.dispatch(Change::Settings(leaves_room));
+        self.page.dispatch(Change::Settings(is_stage_visible));
     }
 }
 
 /// Restarts the run with these settings, and reports what had to be left out. Returns false if they are invalid.
-fn begin_again(page: &PageHandle, settings: &Settings, with_deeds: bool) -> bool {
-    let again = page.run.with_player(|player| player.again(settings, with_deeds));
-    let Some((scenario, left)) = again else {
+fn apply_settings(page: &PageHandle, settings: &Settings, keeps_actions: bool) -> bool {
+    let result = page.run.with_player(|player| player.again(settings, keeps_actions));
+    let Some((scenario, dropped)) = result else {
         return false;
     };
-    let lines = left_out(page, &left);
+    let lines = describe_dropped(page, &dropped);
     // The editor keeps all lines, and marks those that are no longer valid.
-    let notice = (!lines.is_empty() && !page.is_editing()).then_some(Notice { bad: false, lines });
+    let notice = (!lines.is_empty() && !page.is_editing()).then_some(Notice { is_error: false, lines });
     restart(page, scenario);
-    notice.into_iter().for_each(|notice| page.dispatch(Change::Say(Some(notice))));
+    notice.into_iter().for_each(|notice| page.dispatch(Change::Notice(Some(notice))));
     true
 }
 
@@ -181,27 +184,28 @@ fn restart(page: &PageHandle, scenario: Scenario) {
 }
 
 /// Describes the parts of the scenario that were dropped because of the new settings.
-fn left_out(page: &PageHandle, left: &Left) -> Vec<Line> {
+fn describe_dropped(page: &PageHandle, dropped: &Left) -> Vec<Line> {
     let lang = page.lang;
     let mut lines = Vec::new();
-    if !left.script.is_empty() {
+    if !dropped.script.is_empty() {
         let scene = page.run.scene();
         let name = |mon: &MonId| scene.mon(*mon).map_or("?", |mon| mon.name.as_str());
-        let named = left.script.iter().take(NAMED);
-        let mut deeds: Vec<String> = named.map(|deed| told(&deed.action, &name, Telling::Command, lang)).collect();
-        let more = left.script.len() - deeds.len();
-        if more > 0 {
-            deeds.push(Phrase::SetLeftMore.with("n", more as u64).text(lang));
+        let listed = dropped.script.iter().take(MAX_LISTED_ACTIONS);
+        let mut actions: Vec<String> =
+            listed.map(|step| describe_action(&step.action, &name, Telling::Command, lang)).collect();
+        let hidden_count = dropped.script.len() - actions.len();
+        if hidden_count > 0 {
+            actions.push(Phrase::SetLeftMore.with("n", hidden_count as u64).text(lang));
         }
-        let deeds = lang.list(&deeds);
-        lines.push(Phrase::SetLeftScript.with("deeds", &deeds).line(lang));
+        let actions = lang.list(&actions);
+        lines.push(Phrase::SetLeftScript.with("deeds", &actions).line(lang));
     }
-    let also = [
-        (left.rules, Phrase::SetLeftRules),
-        (left.tiebreaker, Phrase::SetLeftTiebreaker),
-        (left.story, Phrase::SetLeftStory),
+    let other_parts = [
+        (dropped.rules, Phrase::SetLeftRules),
+        (dropped.tiebreaker, Phrase::SetLeftTiebreaker),
+        (dropped.story, Phrase::SetLeftStory),
     ];
-    let also = also.into_iter().filter(|(left, _)| *left);
-    lines.extend(also.map(|(_, phrase)| lang.plain(phrase)));
+    let other_parts = other_parts.into_iter().filter(|(is_dropped, _)| *is_dropped);
+    lines.extend(other_parts.map(|(_, phrase)| lang.plain(phrase)));
     lines
 }

@@ -8,108 +8,109 @@ use monscope_core::view::wording::{Lang, Phrase};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::{Draft, Hands};
+use super::{Draft, FormController};
 use crate::page::browser::icon;
 use crate::page::state::Change;
 use crate::page::widgets::icon_button;
 
 /// Returns the DOM id of a setting's field or, with a `suffix`, of its description or error.
-fn id(setting: Setting, what: &str) -> String {
-    ["set-", &decimal(setting.place() as u64), what].concat()
+fn id(setting: Setting, suffix: &str) -> String {
+    ["set-", &decimal(setting.place() as u64), suffix].concat()
 }
 
 pub(super) struct SettingsForm<'a> {
     pub(super) lang: Lang,
     pub(super) draft: &'a Draft,
-    pub(super) hands: &'a Hands,
+    pub(super) controller: &'a FormController,
 }
 
 impl SettingsForm<'_> {
     /// Renders the whole form. `user_actions` is the number of actions that the user has applied in this run.
-    pub(super) fn panel(&self, by_hand: usize) -> Html {
+    pub(super) fn render(&self, user_actions: usize) -> Html {
         let lang = self.lang;
-        let oninput = self.hands.on(|hands, event: InputEvent| {
+        let oninput = self.controller.callback(|controller, event: InputEvent| {
             if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
-                hands.change(|draft| draft.take(&field));
+                controller.change(|draft| draft.read_field(&field));
             }
         });
-        let onsubmit = self.hands.on(|hands, event: SubmitEvent| {
+        let onsubmit = self.controller.callback(|controller, event: SubmitEvent| {
             event.prevent_default();
-            hands.start(event.target_dyn_into());
+            controller.submit(event.target_dyn_into());
         });
-        let close = self.hands.page.press(Change::Settings(false));
+        let close = self.controller.page.on_click(Change::Settings(false));
         html! {
             <form {oninput} {onsubmit} novalidate=true>
                 <div class="head">
                     <h2 tabindex="-1">{ lang.say(Phrase::SetTitle) }</h2>
-                    { self.way_back() }
+                    { self.revert_button() }
                     { icon_button(icon::CROSS, lang.say(Phrase::PageClose), close) }
                 </div>
                 <div class="sets">{ for Group::ALL.iter().map(|group| self.group(*group)) }</div>
                 <div class="start">
-                    if by_hand > 0 { { self.deeds(by_hand) } }
+                    if user_actions > 0 { { self.keep_actions_checkbox(user_actions) } }
                     <button class="solid">{ lang.say(Phrase::SetStart) }</button>
-                    { self.another() }
+                    { self.new_seed_button() }
                 </div>
             </form>
         }
     }
 
-    fn quiet(&self, words: Phrase, onclick: Callback<MouseEvent>) -> Html {
-        html! { <button type="button" class="quiet" {onclick}>{ self.lang.say(words) }</button> }
+    fn text_button(&self, label: Phrase, onclick: Callback<MouseEvent>) -> Html {
+        html! { <button type="button" class="quiet" {onclick}>{ self.lang.say(label) }</button> }
     }
 
     /// Renders a button that discards the edits or, if there are none, restores the previous run.
-    fn way_back(&self) -> Html {
-        if self.draft.settings != self.draft.present {
-            let drop = |draft: &mut Draft| draft.settings = draft.present.clone();
-            self.quiet(Phrase::SetDrop, self.hands.changes(drop))
-        } else if self.draft.before.is_some() {
-            let back = |hands: &Hands, event: MouseEvent| hands.go_back(event.target_dyn_into());
-            self.quiet(Phrase::SetBefore, self.hands.on(back))
+    fn revert_button(&self) -> Html {
+        if self.draft.settings != self.draft.current {
+            let discard = |draft: &mut Draft| draft.settings = draft.current.clone();
+            self.text_button(Phrase::SetDrop, self.controller.change_callback(discard))
+        } else if self.draft.previous.is_some() {
+            let revert =
+                |controller: &FormController, event: MouseEvent| controller.restore_previous(event.target_dyn_into());
+            self.text_button(Phrase::SetBefore, self.controller.callback(revert))
         } else {
             Html::default()
         }
     }
 
-    fn another(&self) -> Html {
+    fn new_seed_button(&self) -> Html {
         let mut next = self.draft.settings.clone();
         next.another_seed();
         let title = Phrase::SetAnother.with("seed", next.text(Setting::Seed)).text(self.lang);
-        let onclick = self.hands.on(|hands, event: MouseEvent| {
-            hands.change(|draft| draft.settings.another_seed());
-            hands.start(event.target_dyn_into());
+        let onclick = self.controller.callback(|controller, event: MouseEvent| {
+            controller.change(|draft| draft.settings.another_seed());
+            controller.submit(event.target_dyn_into());
         });
         html! {
             <button type="button" class="line" title={title.clone()} aria-label={title} {onclick}>
-                { icon::DIE.node() }{ self.lang.say(Phrase::SetAnotherShort) }</button>
+                { icon::DICE.view() }{ self.lang.say(Phrase::SetAnotherShort) }</button>
         }
     }
 
-    fn deeds(&self, by_hand: usize) -> Html {
-        let words = match by_hand {
+    fn keep_actions_checkbox(&self, user_actions: usize) -> Html {
+        let label = match user_actions {
             1 => self.lang.owned(Phrase::SetByHandOne),
-            _ => Phrase::SetByHand.with("n", by_hand as u64).text(self.lang),
+            _ => Phrase::SetByHand.with("n", user_actions as u64).text(self.lang),
         };
         html! {
-            <label class="check"><input type="checkbox" name="deeds" checked={self.draft.with_deeds} />{ words }</label>
+            <label class="check"><input type="checkbox" name="deeds" checked={self.draft.keeps_actions} />{ label }</label>
         }
     }
 
     /// Renders a collapsible group. The three main groups, and any with non-default values, start expanded.
     fn group(&self, group: Group) -> Html {
         let settings = group.settings();
-        let changed = |settings: &Settings| {
-            let changed = |one: &&Setting| {
-                let usual = one.usual();
-                usual.is_some_and(|usual| usual != settings.text(**one))
+        let count_changed = |settings: &Settings| {
+            let is_changed = |setting: &&Setting| {
+                let default = setting.usual();
+                default.is_some_and(|default| default != settings.text(**setting))
             };
-            group.settings().iter().filter(changed).count()
+            group.settings().iter().filter(is_changed).count()
         };
-        let open =
-            matches!(group, Group::Cluster | Group::Network | Group::Elections) || changed(&self.draft.present) > 0;
-        let luminous = self.draft.settings.text(Setting::Edition) == Edition::Luminous.name();
-        let hint = if group.is_modern() && luminous { self.lang.say(Phrase::SetModern) } else { "" };
+        let open = matches!(group, Group::Cluster | Group::Network | Group::Elections)
+            || count_changed(&self.draft.current) > 0;
+        let is_luminous = self.draft.settings.text(Setting::Edition) == Edition::Luminous.name();
+        let hint = if group.is_modern() && is_luminous { self.lang.say(Phrase::SetModern) } else { "" };
         html! {
             <details {open}>
                 <summary>{ self.lang.settings_group(group) }<span>{ hint }</span></summary>
@@ -152,51 +153,52 @@ impl SettingsForm<'_> {
                 </div>
                 <div>
                     <p id={id(setting, "does")}>{ lang.setting_does(setting) }</p>
-                    { self.usual(setting, second) }
+                    { self.default_hint(setting, second) }
                 </div>
-                { for [Some(setting), second].into_iter().flatten().map(|setting| self.wrong(setting)) }
+                { for [Some(setting), second].into_iter().flatten().map(|setting| self.error_message(setting)) }
             </div>
         }
     }
 
-    fn wrong(&self, setting: Setting) -> Html {
-        let Some(wrong) = self.draft.settings.wrong(setting) else {
+    fn error_message(&self, setting: Setting) -> Html {
+        let Some(error) = self.draft.settings.wrong(setting) else {
             return Html::default();
         };
         html! {
-            <p class="bad" id={id(setting, "wrong")}>{ self.lang.setting_wrong(&wrong) }{ self.remedy(&wrong) }</p>
+            <p class="bad" id={id(setting, "wrong")}>{ self.lang.setting_wrong(&error) }{ self.fix_buttons(&error) }</p>
         }
     }
 
     fn field(&self, setting: Setting) -> Html {
         let text = self.draft.settings.text(setting).to_owned();
         let name = decimal(setting.place() as u64);
-        let bad = self.draft.settings.wrong(setting).is_some();
+        let is_invalid = self.draft.settings.wrong(setting).is_some();
         let row = if setting == Setting::Longest { Setting::Shortest } else { setting };
-        let does = id(row, "does");
-        let described = if bad { [&id(setting, "wrong"), " ", &does].concat() } else { does };
-        let label = id(setting, "");
+        let description_id = id(row, "does");
+        let described_by =
+            if is_invalid { [&id(setting, "wrong"), " ", &description_id].concat() } else { description_id };
+        let field_id = id(setting, "");
         match setting.kind() {
-            Kind::Choice(words) => {
-                let one = |word: &&'static str| {
+            Kind::Choice(options) => {
+                let radio_button = |option: &&'static str| {
                     html! {
-                        <label><input type="radio" name={name.clone()} value={*word} checked={text == *word} />
-                            { *word }</label>
+                        <label><input type="radio" name={name.clone()} value={*option} checked={text == *option} />
+                            { *option }</label>
                     }
                 };
                 html! {
-                    <span class="choice" role="radiogroup" aria-labelledby={label} aria-describedby={described}>
-                        { for words.iter().map(one) }
+                    <span class="choice" role="radiogroup" aria-labelledby={field_id} aria-describedby={described_by}>
+                        { for options.iter().map(radio_button) }
                     </span>
                 }
             }
             Kind::Flag => html! {
-                <input type="checkbox" {name} aria-describedby={described} checked={text == "true"} />
+                <input type="checkbox" {name} aria-describedby={described_by} checked={text == "true"} />
             },
             kind => html! {
                 <span class="value">
-                    <input type="text" id={label} {name} value={text} aria-describedby={described}
-                        aria-invalid={bad.then_some("true")} inputmode={(kind == Kind::Number).then_some("decimal")}
+                    <input type="text" id={field_id} {name} value={text} aria-describedby={described_by}
+                        aria-invalid={is_invalid.then_some("true")} inputmode={(kind == Kind::Number).then_some("decimal")}
                         placeholder={setting.usual()} autocomplete="off" autocapitalize="off" spellcheck="false" />
                     <i>{ self.lang.setting_unit(setting) }</i>
                 </span>
@@ -206,50 +208,50 @@ impl SettingsForm<'_> {
 
     /// Renders a setting's default, as a reset button if the value differs. Without a default, it resets to the run's
     /// value.
-    fn usual(&self, setting: Setting, second: Option<Setting>) -> Html {
+    fn default_hint(&self, setting: Setting, second: Option<Setting>) -> Html {
         let lang = self.lang;
-        let all = [Some(setting), second];
-        let all = || all.into_iter().flatten();
-        let back_to = |one: Setting| {
-            let present = || self.draft.present.text(one).to_owned();
-            one.usual().unwrap_or_else(present)
+        let row_settings = [Some(setting), second];
+        let row_settings = || row_settings.into_iter().flatten();
+        let reset_value = |setting: Setting| {
+            let current = || self.draft.current.text(setting).to_owned();
+            setting.usual().unwrap_or_else(current)
         };
-        let same = all().all(|one| back_to(one) == self.draft.settings.text(one));
+        let is_unchanged = row_settings().all(|setting| reset_value(setting) == self.draft.settings.text(setting));
         let is_number = setting.kind() == Kind::Number && setting.usual().is_some();
-        if same && !is_number {
+        if is_unchanged && !is_number {
             return Html::default();
         }
-        let values: Vec<String> = all().map(back_to).collect();
+        let values: Vec<String> = row_settings().map(reset_value).collect();
         let value = [&values.join("–"), " ", lang.setting_unit(setting)].concat();
-        let words = if setting.usual().is_some_and(|usual| !usual.is_empty()) {
+        let label = if setting.usual().is_some_and(|default| !default.is_empty()) {
             Phrase::SetUsual.with("value", value.trim()).text(lang)
         } else {
             lang.owned(Phrase::SetBack)
         };
-        if same {
-            return html! { <small>{ words }</small> };
+        if is_unchanged {
+            return html! { <small>{ label }</small> };
         }
-        let name = [lang.setting(setting), ": ", &words].concat();
-        let values: Vec<(Setting, String)> = all().zip(values).collect();
-        let back = self.hands.changes(move |draft| {
+        let name = [lang.setting(setting), ": ", &label].concat();
+        let values: Vec<(Setting, String)> = row_settings().zip(values).collect();
+        let revert = self.controller.change_callback(move |draft| {
             for (setting, value) in &values {
                 draft.settings.set(*setting, value);
             }
         });
-        html! { <button type="button" class="quiet" aria-label={name} onclick={back}>{ words }</button> }
+        html! { <button type="button" class="quiet" aria-label={name} onclick={revert}>{ label }</button> }
     }
 
-    fn remedy(&self, wrong: &Wrong) -> Html {
-        let one = |session: Session, phrase| {
-            let take = move |draft: &mut Draft| draft.settings.set(Setting::Session, session.name());
-            self.quiet(phrase, self.hands.changes(take))
+    fn fix_buttons(&self, error: &Wrong) -> Html {
+        let session_button = |session: Session, phrase| {
+            let apply = move |draft: &mut Draft| draft.settings.set(Setting::Session, session.name());
+            self.text_button(phrase, self.controller.change_callback(apply))
         };
-        let lossy = || one(Session::Lossy, Phrase::SetUseLossy);
-        match wrong {
+        let lossy_button = || session_button(Session::Lossy, Phrase::SetUseLossy);
+        match error {
             Wrong::LosesNothing => {
-                html! { <>{ one(Session::Messenger, Phrase::SetUseMessenger) }{ lossy() }</> }
+                html! { <>{ session_button(Session::Messenger, Phrase::SetUseMessenger) }{ lossy_button() }</> }
             }
-            Wrong::ComesOnce => lossy(),
+            Wrong::ComesOnce => lossy_button(),
             _ => Html::default(),
         }
     }

@@ -21,18 +21,18 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlCanvasElement, HtmlElement};
 use yew::Callback;
 
-use super::canvas::{Canvas, text_scale, theme_of};
-use super::drawn::{set, svg};
-use crate::page::browser::{SizeWatch, prefers_less_motion, zoom_of};
+use super::canvas::{Canvas, read_palette, text_scale};
+use super::shape_group::{append_svg, set_attr};
+use crate::page::browser::{SizeObserver, css_zoom, prefers_reduced_motion};
 use crate::page::state::{Pace, RunHandle, Subscription};
-use links::Under;
-use monitor::{Marks, Monitor, Press};
+use links::LinkLayer;
+use monitor::{ClickAction, MonitorElement, MonitorFlags};
 
 #[derive(Clone, Default, PartialEq, Eq)]
-pub struct Marked {
+pub struct Highlights {
     pub selected: Option<MonId>,
     /// The monitor that the current note or hovered link refers to.
-    pub told: Option<MonId>,
+    pub mentioned: Option<MonId>,
     /// The monitors picked for the active tool.
     pub picked: Vec<MonId>,
 }
@@ -56,40 +56,40 @@ impl fmt::Debug for Ring {
 struct Inner {
     run: RunHandle,
     element: HtmlElement,
-    under: RefCell<Under>,
-    over: Element,
+    link_layer: RefCell<LinkLayer>,
+    monitor_layer: Element,
     state: RefCell<State>,
     size: Cell<(f32, f32)>,
     /// Whether the headline is beside or above the ring, rather than overlapping it.
-    alone: Cell<bool>,
+    is_unobstructed: Cell<bool>,
     /// Whether the ring is in a figure, where monitors and links are not interactive.
     is_figure: Cell<bool>,
     /// Keeps the repaint and resize callbacks registered for the lifetime of the ring.
-    watches: RefCell<Option<Watches>>,
+    observers: RefCell<Option<Observers>>,
 }
 
-type Watches = (Subscription, Option<SizeWatch>);
+type Observers = (Subscription, Option<SizeObserver>);
 
 struct State {
     canvas: Canvas,
     /// The width of the page's font relative to the core's table of character widths.
-    text: f32,
+    text_scale: f32,
     /// The animated content of the current frame.
-    moving: Moving,
+    frame: Moving,
     /// The frame that is on the canvas, or `None` if it needs a repaint.
-    painted: Option<Moving>,
+    painted_frame: Option<Moving>,
     lang: Lang,
-    marked: Marked,
-    layout: Option<(Key, Rc<Layout>)>,
+    highlights: Highlights,
+    layout: Option<(LayoutKey, Rc<Layout>)>,
     /// The source version, time and redraw count that the SVG layers were last drawn for.
-    drawn: Option<(u64, Time, u32)>,
-    monitors: Vec<(MonId, Monitor)>,
+    drawn_version: Option<(u64, Time, u32)>,
+    monitors: Vec<(MonId, MonitorElement)>,
     partition: Option<PartitionControls>,
     on_partition: Callback<Option<PartitionControls>>,
 }
 
 #[derive(Clone, PartialEq)]
-struct Key {
+struct LayoutKey {
     room: Room,
     monitors: Vec<(MonId, Option<Rank>, String, MonitorOverlay)>,
     footer_rows: u8,
@@ -104,22 +104,22 @@ impl Ring {
         let document = parent.owner_document()?;
         let element: HtmlElement = document.create_element("div").ok()?.unchecked_into();
         element.set_class_name("board");
-        let under = Under::new(&element)?;
+        let link_layer = LinkLayer::new(&element)?;
         let canvas: HtmlCanvasElement = document.create_element("canvas").ok()?.unchecked_into();
-        set(&canvas, "aria-hidden", "true");
+        set_attr(&canvas, "aria-hidden", "true");
         element.append_child(&canvas).ok()?;
-        let over = svg(&element, "svg", "over")?;
-        set(&over, "role", "group");
+        let monitor_layer = append_svg(&element, "svg", "over")?;
+        set_attr(&monitor_layer, "role", "group");
         parent.append_child(&element).ok()?;
         let state = State {
             canvas: Canvas::new(&canvas)?,
-            text: 1.0,
-            moving: Moving::default(),
-            painted: None,
+            text_scale: 1.0,
+            frame: Moving::default(),
+            painted_frame: None,
             lang,
-            marked: Marked::default(),
+            highlights: Highlights::default(),
             layout: None,
-            drawn: None,
+            drawn_version: None,
             monitors: Vec::new(),
             partition: None,
             on_partition: Callback::noop(),
@@ -127,16 +127,16 @@ impl Ring {
         let ring = Self(Rc::new(Inner {
             run: run.clone(),
             element,
-            under: RefCell::new(under),
-            over,
+            link_layer: RefCell::new(link_layer),
+            monitor_layer,
             state: RefCell::new(state),
             size: Cell::default(),
-            alone: Cell::default(),
+            is_unobstructed: Cell::default(),
             is_figure: Cell::default(),
-            watches: RefCell::new(None),
+            observers: RefCell::new(None),
         }));
-        ring.0.name(lang);
-        ring.watch();
+        ring.0.set_aria_labels(lang);
+        ring.observe();
         Some(ring)
     }
 
@@ -144,18 +144,18 @@ impl Ring {
         Self::new(parent, run, lang).inspect(|ring| ring.0.is_figure.set(true))
     }
 
-    fn watch(&self) {
-        let on = |act: fn(&Inner)| {
+    fn observe(&self) {
+        let callback = |handler: fn(&Inner)| {
             let inner = Rc::downgrade(&self.0);
             move || {
                 if let Some(inner) = Weak::upgrade(&inner) {
-                    act(&inner);
+                    handler(&inner);
                 }
             }
         };
-        let subscription = self.0.run.subscribe(Pace::Frame, on(Inner::paint));
-        let size = SizeWatch::new(&self.0.element, on(Inner::measure));
-        *self.0.watches.borrow_mut() = Some((subscription, size));
+        let subscription = self.0.run.subscribe(Pace::Frame, callback(Inner::paint));
+        let size_observer = SizeObserver::new(&self.0.element, callback(Inner::measure));
+        *self.0.observers.borrow_mut() = Some((subscription, size_observer));
     }
 
     pub fn element(&self) -> &HtmlElement {
@@ -163,15 +163,15 @@ impl Ring {
     }
 
     /// Sets the highlighted monitors and the language, and repaints if either has changed.
-    pub fn mark(&self, marked: Marked, lang: Lang) {
+    pub fn set_highlights(&self, highlights: Highlights, lang: Lang) {
         {
             let mut state = self.0.state.borrow_mut();
-            if state.marked == marked && state.lang == lang {
+            if state.highlights == highlights && state.lang == lang {
                 return;
             }
-            (state.marked, state.lang, state.drawn) = (marked, lang, None);
+            (state.highlights, state.lang, state.drawn_version) = (highlights, lang, None);
         }
-        self.0.name(lang);
+        self.0.set_aria_labels(lang);
         self.0.paint();
     }
 
@@ -191,31 +191,31 @@ impl Ring {
     }
 
     /// Returns the message nearest to a point, if it is within `radius` pixels.
-    pub fn hit(&self, x: f32, y: f32, reach: f32) -> Option<FlyingMessage> {
+    pub fn message_at(&self, x: f32, y: f32, radius: f32) -> Option<FlyingMessage> {
         let state = self.0.state.borrow();
-        state.moving.hit(x, y, reach).copied()
+        state.frame.hit(x, y, radius).copied()
     }
 
     pub fn message(&self, id: u32) -> Option<FlyingMessage> {
         let state = self.0.state.borrow();
-        state.moving.find(&self.0.run.scene(), id).copied()
+        state.frame.find(&self.0.run.scene(), id).copied()
     }
 
     /// Returns a monitor's circle as `(x, y, radius)`.
-    pub fn spot(&self, mon: MonId) -> Option<(f32, f32, f32)> {
+    pub fn monitor_circle(&self, mon: MonId) -> Option<(f32, f32, f32)> {
         let state = self.0.state.borrow();
         let (_, layout) = state.layout.as_ref()?;
-        let spot = layout.spot(mon)?;
-        Some((spot.x, spot.y, layout.disc))
+        let position = layout.spot(mon)?;
+        Some((position.x, position.y, layout.disc))
     }
 }
 
 impl Inner {
     /// Sets the accessible names of both SVG layers.
-    fn name(&self, lang: Lang) {
-        let under = &self.under.borrow().element;
-        set(under, "aria-label", lang.say(Phrase::PageLinks));
-        set(&self.over, "aria-label", lang.say(Phrase::PageStage));
+    fn set_aria_labels(&self, lang: Lang) {
+        let link_layer = &self.link_layer.borrow().element;
+        set_attr(link_layer, "aria-label", lang.say(Phrase::PageLinks));
+        set_attr(&self.monitor_layer, "aria-label", lang.say(Phrase::PageStage));
     }
 
     fn measure(&self) {
@@ -223,21 +223,21 @@ impl Inner {
         let size = (element.client_width() as f32, element.client_height() as f32);
         let ring = element.parent_element();
         let stage = ring.and_then(|ring| ring.parent_element());
-        let alone = stage.is_some_and(|stage| {
+        let is_unobstructed = stage.is_some_and(|stage| {
             let verdict = stage.query_selector(".verdict").ok().flatten();
             let top = element.get_bounding_client_rect().top();
             stage.class_name().ends_with("beside")
                 || stage.client_width() > element.client_width()
                 || verdict.is_some_and(|verdict| verdict.get_bounding_client_rect().bottom() <= top + 1.0)
         });
-        let seen = (size, alone, zoom_of(element));
-        let zoom = std::mem::replace(&mut self.state.borrow_mut().canvas.zoom, seen.2);
-        let before = (self.size.replace(size), self.alone.replace(alone), zoom);
-        if before == seen {
+        let current = (size, is_unobstructed, css_zoom(element));
+        let zoom = std::mem::replace(&mut self.state.borrow_mut().canvas.zoom, current.2);
+        let previous = (self.size.replace(size), self.is_unobstructed.replace(is_unobstructed), zoom);
+        if previous == current {
             return;
         }
-        self.state.borrow_mut().drawn = None;
-        if before.0 == (0.0, 0.0) {
+        self.state.borrow_mut().drawn_version = None;
+        if previous.0 == (0.0, 0.0) {
             // Computed styles are available only once the element has been laid out.
             self.read_theme();
         } else {
@@ -249,11 +249,11 @@ impl Inner {
         if self.size.get().0 <= 0.0 {
             return;
         }
-        if let Some(theme) = theme_of(&self.element) {
+        if let Some(theme) = read_palette(&self.element) {
             let mut state = self.state.borrow_mut();
-            state.canvas.dress(&theme);
-            state.text = text_scale(&theme.font);
-            state.painted = None;
+            state.canvas.set_palette(&theme);
+            state.text_scale = text_scale(&theme.font);
+            state.painted_frame = None;
         }
         self.paint();
     }
@@ -262,7 +262,7 @@ impl Inner {
     fn paint(&self) {
         let run = &self.run;
         let (mut scene, now) = (run.scene(), run.now());
-        if run.story().question_open() {
+        if run.story().is_question_open() {
             conceal_answer(Rc::make_mut(&mut scene));
         }
         let Ok(mut state) = self.state.try_borrow_mut() else {
@@ -272,91 +272,91 @@ impl Inner {
             return;
         }
         // The redraw count is part of the key, because countdowns advance between events.
-        let wanted = (run.with_source(|source| source.version()), scene.now, run.revision().redraws);
-        if state.drawn != Some(wanted) {
-            state.drawn = Some(wanted);
+        let version = (run.with_source(|source| source.version()), scene.now, run.revision().redraws);
+        if state.drawn_version != Some(version) {
+            state.drawn_version = Some(version);
             self.draw(&mut state, &scene, now);
         }
-        let State { canvas, moving, painted, layout: Some((_, layout)), .. } = &mut *state else {
+        let State { canvas, frame, painted_frame, layout: Some((_, layout)), .. } = &mut *state else {
             return;
         };
-        let still = prefers_less_motion();
-        moving.update(&scene, layout, if still { scene.now } else { now }, still);
-        let looks_the_same = |painted: &Moving| painted.looks_like(moving, canvas.ratio);
-        if !painted.as_ref().is_some_and(looks_the_same) {
-            canvas.paint(&moving.shapes(), (0.0, canvas.size.0));
-            *painted = Some(moving.clone());
+        let reduce_motion = prefers_reduced_motion();
+        frame.update(&scene, layout, if reduce_motion { scene.now } else { now }, reduce_motion);
+        let is_unchanged = |painted_frame: &Moving| painted_frame.looks_like(frame, canvas.pixel_ratio);
+        if !painted_frame.as_ref().is_some_and(is_unchanged) {
+            canvas.paint(&frame.shapes(), (0.0, canvas.size.0));
+            *painted_frame = Some(frame.clone());
         }
     }
 
     fn draw(&self, state: &mut State, scene: &Rc<Scene>, now: Time) {
         let layout = self.layout(state, scene);
-        let at_now;
+        let current_scene;
         let scene = if scene.now == now {
             &**scene
         } else {
-            at_now = Scene { now, ..(**scene).clone() };
-            &at_now
+            current_scene = Scene { now, ..(**scene).clone() };
+            &current_scene
         };
         let provenance = self.run.with_source(|source| source.provenance());
         let mut picture = StagePicture::with_provenance(scene, &provenance, &layout, state.lang);
-        if self.run.story().question_open() {
+        if self.run.story().is_question_open() {
             picture.conceal_for_question(scene, &layout, state.lang);
         }
         let is_recorded = self.run.is_recorded();
-        let is_interactive = !is_recorded && !self.run.story().question_open();
+        let is_interactive = !is_recorded && !self.run.story().is_question_open();
         let partition = PartitionControls::new(scene, &layout, state.lang).filter(|_| is_interactive);
         if state.partition != partition {
             state.partition.clone_from(&partition);
             state.on_partition.emit(partition);
         }
         let size = (layout.width, layout.height);
-        let mut under = self.under.borrow_mut();
-        if state.canvas.follow_screen() || state.canvas.size != size {
-            (state.canvas.size, state.painted) = (size, None);
+        let mut link_layer = self.link_layer.borrow_mut();
+        if state.canvas.update_pixel_ratio() || state.canvas.size != size {
+            (state.canvas.size, state.painted_frame) = (size, None);
             let (width, height) = (tenths(size.0), tenths(size.1));
-            for svg in [&self.over, &under.element] {
-                set(svg, "viewBox", &["0 0", &width, &height].join(" "));
-                set(svg, "width", &width);
-                set(svg, "height", &height);
+            for svg in [&self.monitor_layer, &link_layer.element] {
+                set_attr(svg, "viewBox", &["0 0", &width, &height].join(" "));
+                set_attr(svg, "width", &width);
+                set_attr(svg, "height", &height);
             }
         }
-        under.back.show(picture.back);
-        under.follows.show(picture.follows);
-        let press = match (self.is_figure.get(), is_recorded) {
-            (true, _) => Press::Ignored,
-            (false, true) => Press::Selects,
-            (false, false) => Press::OpensMenu,
+        link_layer.background.update(picture.back);
+        link_layer.arrows.update(picture.follows);
+        let click_action = match (self.is_figure.get(), is_recorded) {
+            (true, _) => ClickAction::Ignore,
+            (false, true) => ClickAction::Select,
+            (false, false) => ClickAction::OpenMenu,
         };
         // A story exposes fewer buttons to screen readers, but its links stay clickable.
-        let has_link_buttons = press == Press::OpensMenu && !self.run.story().is_followed();
-        under.show(picture.links, if has_link_buttons { "button" } else { "img" });
-        state.show_monitors(picture.discs, &self.over, press);
+        let has_link_buttons = click_action == ClickAction::OpenMenu && !self.run.story().is_followed();
+        link_layer.update(picture.links, if has_link_buttons { "button" } else { "img" });
+        state.update_monitors(picture.discs, &self.monitor_layer, click_action);
     }
 
     /// Starts the CSS animation that moves the monitors to a new layout.
-    fn slide(&self, monitors: &[(MonId, Monitor)], layout: &Layout) {
+    fn start_slide(&self, monitors: &[(MonId, MonitorElement)], layout: &Layout) {
         for (id, monitor) in monitors {
-            if let Some(spot) = layout.spot(*id) {
-                monitor.prepare_slide((spot.x, spot.y));
+            if let Some(position) = layout.spot(*id) {
+                monitor.prepare_slide((position.x, position.y));
             }
         }
         // An animation restarts only if its name changes, so two identical ones alternate.
-        let is_odd = self.element.get_attribute("data-slide").is_some_and(|turn| turn == "odd");
-        set(&self.element, "data-slide", if is_odd { "even" } else { "odd" });
+        let is_odd = self.element.get_attribute("data-slide").is_some_and(|parity| parity == "odd");
+        set_attr(&self.element, "data-slide", if is_odd { "even" } else { "odd" });
     }
 
     /// Returns the layout, which is cached until its [`LayoutKey`] changes.
     fn layout(&self, state: &mut State, scene: &Scene) -> Rc<Layout> {
-        let notes = |player: &monscope_core::player::Player| !player.scenario().notes.is_empty();
+        let has_notes = |player: &monscope_core::player::Player| !player.scenario().notes.is_empty();
         let monitors = scene.monitors.iter().filter(|mon| mon.exists());
         let (width, height) = self.size.get();
-        let key = Key {
+        let key = LayoutKey {
             room: Room {
                 width,
                 height,
-                text: state.text,
-                clear: if self.alone.get() {
+                text: state.text_scale,
+                clear: if self.is_unobstructed.get() {
                     Vec::new()
                 } else if self.run.is_recorded() {
                     // A recording has no message legend to leave room for.
@@ -364,24 +364,31 @@ impl Inner {
                 } else if self.run.story().is_followed() {
                     overlay_of_story(width)
                 } else {
-                    overlays(width, self.run.with_player(notes))
+                    overlays(width, self.run.with_player(has_notes))
                 },
             },
-            monitors: monitors.map(|m| (m.id, m.rank, m.name.clone(), m.overlay.widest())).collect(),
+            monitors: monitors
+                .map(|monitor| (monitor.id, monitor.rank, monitor.name.clone(), monitor.overlay.widest()))
+                .collect(),
             footer_rows: scene.overlay.footer_rows(),
-            findings: scene.focus.findings.iter().map(|it| (it.monitor, it.label.clone(), it.is_possible)).collect(),
+            findings: scene
+                .focus
+                .findings
+                .iter()
+                .map(|finding| (finding.monitor, finding.label.clone(), finding.is_possible))
+                .collect(),
             sides: separated_sides(scene),
             lang: state.lang,
         };
         match &state.layout {
-            Some((known, layout)) if *known == key => layout.clone(),
+            Some((cached_key, layout)) if *cached_key == key => layout.clone(),
             _ => {
                 let arrange = if self.is_figure.get() { figure_layout } else { Layout::new };
                 let layout = Rc::new(arrange(&key.room, scene, state.lang));
-                if state.layout.as_ref().is_some_and(|(known, _)| known.sides != key.sides) {
-                    self.slide(&state.monitors, &layout);
+                if state.layout.as_ref().is_some_and(|(cached_key, _)| cached_key.sides != key.sides) {
+                    self.start_slide(&state.monitors, &layout);
                 }
-                (state.layout, state.painted) = (Some((key, layout.clone())), None);
+                (state.layout, state.painted_frame) = (Some((key, layout.clone())), None);
                 layout
             }
         }
@@ -389,41 +396,41 @@ impl Inner {
 }
 
 impl State {
-    fn show_monitors(&mut self, discs: Vec<Disc>, over: &Element, press: Press) {
+    fn update_monitors(&mut self, views: Vec<Disc>, monitor_layer: &Element, click_action: ClickAction) {
         self.monitors.retain(|(id, monitor)| {
-            let stays = discs.iter().any(|disc| disc.id == *id);
-            if !stays {
+            let is_kept = views.iter().any(|view| view.id == *id);
+            if !is_kept {
                 monitor.element.remove();
             }
-            stays
+            is_kept
         });
         // Only one monitor is a tab stop. The arrow keys reach the others.
-        let there = |id: &MonId| discs.iter().any(|disc| disc.id == *id);
-        let stop = self.marked.selected.filter(there);
-        let stop = stop.or_else(|| Some(discs.first()?.id)).unwrap_or_default();
-        for disc in discs {
-            let marked = &self.marked;
-            let marks = Marks {
-                selected: marked.selected == Some(disc.id),
-                told: marked.told == Some(disc.id),
-                picked: marked.picked.contains(&disc.id),
-                stop: disc.id == stop,
-                press,
+        let exists = |id: &MonId| views.iter().any(|view| view.id == *id);
+        let tab_stop = self.highlights.selected.filter(exists);
+        let tab_stop = tab_stop.or_else(|| Some(views.first()?.id)).unwrap_or_default();
+        for view in views {
+            let highlights = &self.highlights;
+            let flags = MonitorFlags {
+                selected: highlights.selected == Some(view.id),
+                mentioned: highlights.mentioned == Some(view.id),
+                picked: highlights.picked.contains(&view.id),
+                is_tab_stop: view.id == tab_stop,
+                click_action,
             };
-            if let Some((_, monitor)) = self.monitors.iter_mut().find(|(id, _)| *id == disc.id) {
-                if monitor.changes_state(&disc) && !prefers_less_motion() {
-                    let leads = disc.look == Look::Leader;
-                    self.canvas.pulse(disc.at, disc.r, disc.look.hues()[0], if leads { 320 } else { 240 });
-                    self.painted = None;
+            if let Some((_, monitor)) = self.monitors.iter_mut().find(|(id, _)| *id == view.id) {
+                if monitor.has_state_changed(&view) && !prefers_reduced_motion() {
+                    let is_leader = view.look == Look::Leader;
+                    self.canvas.pulse(view.at, view.r, view.look.hues()[0], if is_leader { 320 } else { 240 });
+                    self.painted_frame = None;
                 }
-                if let Some((at, hue)) = monitor.changed_epoch(&disc).filter(|_| !prefers_less_motion()) {
+                if let Some((at, hue)) = monitor.changed_epoch(&view).filter(|_| !prefers_reduced_motion()) {
                     self.canvas.pulse(at, 10.0, hue, 600);
-                    self.painted = None;
+                    self.painted_frame = None;
                 }
-                monitor.show(disc, marks);
-            } else if let Some(mut monitor) = Monitor::new(over, disc.id) {
-                let id = disc.id;
-                monitor.show(disc, marks);
+                monitor.update(view, flags);
+            } else if let Some(mut monitor) = MonitorElement::new(monitor_layer, view.id) {
+                let id = view.id;
+                monitor.update(view, flags);
                 self.monitors.push((id, monitor));
             }
         }

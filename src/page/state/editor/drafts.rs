@@ -10,7 +10,7 @@ use web_sys::{Storage, window};
 
 use crate::page::browser::to_js;
 
-const KEY: &str = "monscope-drafts";
+const DRAFTS_KEY: &str = "monscope-drafts";
 /// In session storage: identifies the draft that this tab saved last.
 const TAB_KEY: &str = "monscope-tab-draft";
 const VERSION: u32 = 1;
@@ -37,7 +37,7 @@ impl SavedDraft {
 }
 
 #[derive(Serialize, Deserialize)]
-struct Stored {
+struct StoredDrafts {
     version: u32,
     drafts: Vec<SavedDraft>,
 }
@@ -51,11 +51,11 @@ pub(super) struct Drafts {
 }
 
 impl Drafts {
-    pub fn stored() -> Self {
+    pub fn load() -> Self {
         let lists = [true, false].into_iter().filter_map(|is_private| read(&storage(is_private)?));
         let mut list: Vec<SavedDraft> = lists.flatten().collect();
-        if let Some(own) = list.iter().position(SavedDraft::is_from_this_tab) {
-            list[..=own].rotate_right(1);
+        if let Some(own_index) = list.iter().position(SavedDraft::is_from_this_tab) {
+            list[..=own_index].rotate_right(1);
         }
         Self { list: Rc::new(list), is_persistent: true }
     }
@@ -64,10 +64,10 @@ impl Drafts {
     pub fn save(&mut self, draft: &SavedDraft, previous: Option<&str>) -> bool {
         let update = |list: &mut Vec<SavedDraft>| {
             // Another draft can have the same text by chance, so only one is replaced.
-            if let Some(index) = list.iter().position(|it| it.text == previous.unwrap_or(&draft.text)) {
+            if let Some(index) = list.iter().position(|saved| saved.text == previous.unwrap_or(&draft.text)) {
                 list.remove(index);
             }
-            list.retain(|it| !it.text.is_empty());
+            list.retain(|saved| !saved.text.is_empty());
             list.insert(0, draft.clone());
             list.truncate(MAX_DRAFTS + usize::from(draft.text.is_empty()));
         };
@@ -78,8 +78,8 @@ impl Drafts {
             // Another tab may have saved its own drafts in the meantime.
             let mut drafts = read(&storage)?;
             update(&mut drafts);
-            let json = JSON::stringify(&to_js(&Stored { version: VERSION, drafts })).ok()?;
-            storage.set_item(KEY, &String::from(json)).ok()
+            let json = JSON::stringify(&to_js(&StoredDrafts { version: VERSION, drafts })).ok()?;
+            storage.set_item(DRAFTS_KEY, &String::from(json)).ok()
         };
         !self.is_persistent || write().is_some()
     }
@@ -95,8 +95,11 @@ fn storage(is_private: bool) -> Option<Storage> {
 
 /// Reads the stored drafts. Returns `None` if they have an unknown format and must not be overwritten.
 fn read(storage: &Storage) -> Option<Vec<SavedDraft>> {
-    let Some(json) = storage.get_item(KEY).ok()?.and_then(|text| JSON::parse(&text).ok()) else {
+    let Some(json) = storage.get_item(DRAFTS_KEY).ok()?.and_then(|text| JSON::parse(&text).ok()) else {
         return Some(Vec::new());
     };
-    serde_wasm_bindgen::from_value::<Stored>(json).ok().filter(|it| it.version == VERSION).map(|it| it.drafts)
+    serde_wasm_bindgen::from_value::<StoredDrafts>(json)
+        .ok()
+        .filter(|stored| stored.version == VERSION)
+        .map(|stored| stored.drafts)
 }

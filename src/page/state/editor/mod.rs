@@ -48,7 +48,7 @@ struct EditorState {
     is_unsaved: Cell<bool>,
     draft_id: Cell<u32>,
     /// The run's `loads` when a draft for it was last looked for.
-    searched: Cell<Option<u32>>,
+    searched_loads: Cell<Option<u32>>,
 }
 
 /// An open draft. It stays open while a story or a report replaces its run.
@@ -63,7 +63,7 @@ struct Session {
 
 impl EditorHandle {
     pub fn new(uses_storage: bool, source: Option<String>) -> Self {
-        let drafts = if uses_storage { Drafts::stored() } else { Drafts::default() };
+        let drafts = if uses_storage { Drafts::load() } else { Drafts::default() };
         Self(Rc::new(EditorState { drafts: drafts.into(), source: source.into(), ..EditorState::default() }))
     }
 
@@ -181,7 +181,7 @@ impl PageHandle {
             return;
         }
         if self.check_runnable() {
-            self.editor.with_session(|session| run.with_player(|player| session.draft.absorb(player)));
+            self.editor.with_session(|session| run.with_player(|player| session.draft.record_changes(player)));
         }
         self.commit_draft(None);
     }

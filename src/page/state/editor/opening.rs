@@ -1,6 +1,6 @@
 //! Decides which draft belongs to the run, and moves between the editor and a story.
 
-use monscope_core::internal::{Draft, Strings, playable};
+use monscope_core::internal::{Draft, Strings, playable_scenario};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
@@ -31,14 +31,14 @@ impl PageHandle {
     /// Keeps the editor in step with the run. It is called after each render of the page.
     pub fn sync_editor(&self) {
         let loads = Some(self.run.revision().loads);
-        if self.view != View::Run || !self.parts.all() {
+        if self.view != View::Run || !self.parts.has_all() {
             return;
         }
         if self.is_editing() {
             self.absorb_changes();
         } else if self.tab == EDITOR_TAB {
             self.edit_run(false);
-        } else if self.editor.0.searched.replace(loads) != loads && !self.run.story().is_shown() {
+        } else if self.editor.0.searched_loads.replace(loads) != loads && !self.run.story().is_shown() {
             self.reconnect();
         }
     }
@@ -50,14 +50,14 @@ impl PageHandle {
         if self.find_draft() {
             // Actions applied while previewing the draft as a story are not written into it.
             if !run.story().is_shown() {
-                self.editor.with_session(|session| run.with_player(|player| session.draft.absorb(player)));
+                self.editor.with_session(|session| run.with_player(|player| session.draft.record_changes(player)));
             }
         } else if prefers_draft && self.resume_editor() {
             return;
         } else if let Some(latest) = self.editor.drafts().first().filter(|_| prefers_draft) {
             return self.open_draft(Some(latest));
         } else {
-            let draft = run.with_player(|player| Draft::of_run(player, state.source.borrow().as_deref()));
+            let draft = run.with_player(|player| Draft::from_run(player, state.source.borrow().as_deref()));
             let is_private = self.case.derived_keys.contains(&cluster_key(draft.run()));
             self.editor.start_session(Session { is_private, ..Session::new(draft) });
         }
@@ -133,7 +133,7 @@ impl PageHandle {
         if self.editor.with_session(|session| session.describes(&scenario)) == Some(true) {
             return true;
         }
-        let (drafts, key) = (self.editor.drafts(), fingerprint(&playable(&scenario)));
+        let (drafts, key) = (self.editor.drafts(), fingerprint(&playable_scenario(&scenario)));
         // An older draft of the default cluster must not hide the latest one.
         let candidates = drafts.iter().take(if self.is_default_sandbox() { 1 } else { drafts.len() });
         // A link can have the same run as a draft, but other comments or questions.
@@ -141,9 +141,13 @@ impl PageHandle {
             let source = self.editor.0.source.borrow().as_deref().map(|text| Draft::new(text, &scenario));
             source.is_some_and(|source| fingerprint(source.run()) == key) && !saved.is_from_this_tab()
         };
-        let mut sessions =
-            candidates.filter(|it| it.run == key && !is_overridden(it)).map(|it| Session::from_saved(it, &scenario));
-        sessions.find(|it| it.describes(&scenario)).map(|it| self.editor.start_session(it)).is_some()
+        let mut sessions = candidates
+            .filter(|saved| saved.run == key && !is_overridden(saved))
+            .map(|saved| Session::from_saved(saved, &scenario));
+        sessions
+            .find(|session| session.describes(&scenario))
+            .map(|session| self.editor.start_session(session))
+            .is_some()
     }
 
     fn is_default_sandbox(&self) -> bool {

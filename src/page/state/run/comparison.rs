@@ -17,17 +17,17 @@ use super::{Inner, RunHandle};
 
 pub(super) enum Role {
     /// The run that the page has loaded, and the run that it is compared with.
-    First(Box<RefCell<Option<Second>>>),
+    First(Box<RefCell<Option<SecondRun>>>),
     Second(Weak<Inner>),
 }
 
-pub(super) struct Second {
+pub(super) struct SecondRun {
     run: RunHandle,
     comparison: Comparison,
     /// The first run's `loads` when the comparison was made.
     loads: u32,
     /// The first run's version and time when the second last followed it.
-    followed: Option<(u64, Time)>,
+    synced_at: Option<(u64, Time)>,
 }
 
 impl RunHandle {
@@ -49,7 +49,7 @@ impl RunHandle {
     pub fn comparison<T>(&self, read: impl FnOnce(&Comparison) -> T) -> Option<T> {
         let first = self.first();
         let Role::First(second) = &first.0.role else { return None };
-        let is_shown = |second: &&Second| !first.is_recorded() && second.comparison.includes(first.now());
+        let is_shown = |second: &&SecondRun| !first.is_recorded() && second.comparison.includes(first.now());
         second.borrow().as_ref().filter(is_shown).map(|second| read(&second.comparison))
     }
 }
@@ -86,26 +86,28 @@ impl Inner {
         let Role::First(second) = &self.role else { return };
         let (player, loads) = (self.player.borrow(), self.revision.get().loads);
         let mut second = second.borrow_mut();
-        if let Some(second) = second.as_ref().filter(|it| it.loads == loads && it.comparison.is_current(&player)) {
+        if let Some(second) =
+            second.as_ref().filter(|second| second.loads == loads && second.comparison.is_current(&player))
+        {
             return second.run.0.player.borrow_mut().set_overlays(player.scenario().overlays);
         }
         let previous = second.take().map(|second| second.run);
         *second = Comparison::of(&player).map(|comparison| {
-            let new = Player::new(comparison.second().clone());
+            let new_player = Player::new(comparison.second().clone());
             // The handle is kept, so that the stage and the timeline stay in place.
             let run = match previous {
                 Some(run) => {
-                    run.0.player.replace(new);
+                    run.0.player.replace(new_player);
                     run.0.phases.take();
                     run.0.scene.take();
                     run.0.update_revision(|revision| revision.loads += 1);
                     run
                 }
-                None => RunHandle::with_role(new, self.playback.clone(), Role::Second(self.this.clone())),
+                None => RunHandle::with_role(new_player, self.playback.clone(), Role::Second(self.this.clone())),
             };
             let recording = compared_real_run(&comparison).map(|real| real_recording(real, player.scenario()));
             run.0.set_recording(recording.map(Rc::new));
-            Second { run, comparison, loads, followed: None }
+            SecondRun { run, comparison, loads, synced_at: None }
         });
     }
 
@@ -125,17 +127,17 @@ impl Inner {
         let Role::First(second) = &self.role else { return true };
         let (first, mut second) = (self.player.borrow(), second.borrow_mut());
         let now = first.now();
-        let Some(second) = second.as_mut().filter(|it| it.comparison.includes(now)) else { return true };
+        let Some(second) = second.as_mut().filter(|second| second.comparison.includes(now)) else { return true };
         second.run.0.replay.borrow_mut().iter_mut().for_each(|replay| replay.seek(now));
-        if second.followed.replace((first.version(), now)) == Some((first.version(), now)) {
+        if second.synced_at.replace((first.version(), now)) == Some((first.version(), now)) {
             return true;
         }
         second.comparison.extend_to(first.known_until());
         let mut player = second.run.0.player.borrow_mut();
         // Both timelines show what is known of the future, if it can be simulated at once.
-        let known = first.known_until().min(second.comparison.end());
-        if player.known_until().max(now) < known {
-            seek_blocking(&mut player, known);
+        let known_until = first.known_until().min(second.comparison.end());
+        if player.known_until().max(now) < known_until {
+            seek_blocking(&mut player, known_until);
         }
         if first.world().last_event() == 0 && now == Time::ZERO {
             player.restart();
@@ -152,7 +154,7 @@ impl Inner {
         if let Role::First(second) = &self.role
             && let Some(second) = second.borrow_mut().as_mut().filter(|_| first.now() == now)
         {
-            second.followed = Some((first.version(), now));
+            second.synced_at = Some((first.version(), now));
         }
         drop(first);
         self.after_seek();

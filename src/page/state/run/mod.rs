@@ -26,10 +26,10 @@ use monscope_core::sim::EventId;
 use monscope_core::view::still::Window;
 use monscope_core::view::{Recording, Scene, Source};
 
-use crate::page::browser::prefers_less_motion;
+use crate::page::browser::prefers_reduced_motion;
 use comparison::Role;
-use playback::{Driven, Frame, Playback, reschedule};
-use refresh_rate::Due;
+use playback::{Frame, Playback, PlaybackTarget, reschedule};
+use refresh_rate::DueUpdate;
 pub use subscription::{Pace, Subscription, use_run, use_run_at};
 
 /// A shared handle to the run that a page shows.
@@ -60,7 +60,7 @@ pub struct Revision {
     /// The last event that the log shows as having happened.
     pub last_logged: u32,
     /// The event to explain if none is selected. Commands update it; playback does not.
-    pub explained: Option<EventId>,
+    pub explained_event: Option<EventId>,
 }
 
 struct Inner {
@@ -80,8 +80,8 @@ struct Inner {
 
     revision: Cell<Revision>,
     /// The sections that loop in the simulation and in the recording.
-    section: Cell<Option<(Time, Time)>>,
-    replay_section: Cell<Option<(Time, Time)>>,
+    loop_range: Cell<Option<(Time, Time)>>,
+    replay_loop_range: Cell<Option<(Time, Time)>>,
     /// The URL that the scenario was fetched from.
     src: RefCell<Option<Rc<str>>>,
     story: story::StoryState,
@@ -97,12 +97,12 @@ struct Inner {
 }
 
 /// Suspends playback until it is dropped, without changing [`RunHandle::playing`].
-pub struct Held(Weak<Inner>);
+pub struct PauseGuard(Weak<Inner>);
 
-impl Drop for Held {
+impl Drop for PauseGuard {
     fn drop(&mut self) {
         if let Some(inner) = self.0.upgrade() {
-            Inner::set_holds(&inner, inner.playback.holds.get() - 1);
+            Inner::set_guard_count(&inner, inner.playback.guard_count.get() - 1);
         }
     }
 }
@@ -126,12 +126,12 @@ impl RunHandle {
             this: this.clone(),
             role,
             comparison_updater: Cell::new(|_| {}),
-            section: Cell::new(authored_section(player.scenario())),
+            loop_range: Cell::new(authored_loop(player.scenario())),
             player: RefCell::new(player),
             phases: RefCell::new(None),
             recording: RefCell::new(None),
             replay: RefCell::new(None),
-            replay_section: Cell::new(None),
+            replay_loop_range: Cell::new(None),
             playback,
             is_autoplay_disabled: Cell::new(false),
 
@@ -147,7 +147,6 @@ impl RunHandle {
             subscribers: RefCell::default(),
         }))
     }
-
 
     pub fn with_player<T>(&self, read: impl FnOnce(&Player) -> T) -> T {
         read(&self.0.player.borrow())
@@ -170,10 +169,15 @@ impl RunHandle {
     pub fn revision(&self) -> Revision {
         let own = self.0.revision.get();
         let Some(first) = self.0.first().map(|first| first.revision.get()) else { return own };
-        Revision { loads: first.loads + own.loads, last_logged: own.last_logged, explained: own.explained, ..first }
+        Revision {
+            loads: first.loads + own.loads,
+            last_logged: own.last_logged,
+            explained_event: own.explained_event,
+            ..first
+        }
     }
 
-    pub fn playing(&self) -> bool {
+    pub fn is_playing(&self) -> bool {
         self.0.playback.playing.get()
     }
 
@@ -194,8 +198,8 @@ impl RunHandle {
     }
 
     /// Whether a [`PauseGuard`] is suspending playback, for example while a menu is open.
-    pub fn is_held(&self) -> bool {
-        self.0.playback.holds.get() > 0
+    pub fn is_suspended(&self) -> bool {
+        self.0.playback.guard_count.get() > 0
     }
 
     pub fn clock(&self) -> Ref<'_, Clock> {
@@ -207,8 +211,8 @@ impl RunHandle {
         self.0.after_command();
     }
 
-    pub fn section(&self) -> Option<(Time, Time)> {
-        self.first().0.shown_section().get()
+    pub fn loop_range(&self) -> Option<(Time, Time)> {
+        self.first().0.current_loop_range().get()
     }
 
     /// The options of a link to this moment. An unchanged built-in scenario is linked by name.
@@ -216,18 +220,17 @@ impl RunHandle {
         self.with_player(|player| {
             let entry = player.built_in().filter(|entry| entry.scenario().overlays == player.scenario().overlays);
             let (seed, (at, events)) = (player.scenario().seed, player.moment());
-            let has_begun = player.world().last_event() > 0;
+            let has_started = player.world().last_event() > 0;
             PageOptions {
                 text: entry.is_none().then(|| player.document().to_text()),
                 scenario: entry.map(|entry| entry.slug),
                 seed: entry.filter(|entry| entry.seed() != seed).map(|_| seed),
-                at: has_begun.then_some(at),
-                events: events.filter(|_| has_begun),
+                at: has_started.then_some(at),
+                events: events.filter(|_| has_started),
                 ..PageOptions::default()
             }
         })
     }
-
 
     pub fn set_playing(&self, playing: bool) {
         if let Some(first) = self.0.first() {
@@ -235,7 +238,7 @@ impl RunHandle {
         }
         self.0.playback.playing.set(playing);
         if !self.is_recorded() {
-            self.0.story_playing(playing);
+            self.0.on_story_playback(playing);
         } else if playing && self.with_source(|source| source.now() >= source.end()) {
             self.0.with_source_mut(|source| source.seek(Time::ZERO));
         }
@@ -247,10 +250,10 @@ impl RunHandle {
         self.0.is_autoplay_disabled.set(is_disabled);
     }
 
-    pub fn hold(&self) -> Held {
+    pub fn suspend(&self) -> PauseGuard {
         let Self(first) = self.first();
-        Inner::set_holds(&first, first.playback.holds.get() + 1);
-        Held(Rc::downgrade(&first))
+        Inner::set_guard_count(&first, first.playback.guard_count.get() + 1);
+        PauseGuard(Rc::downgrade(&first))
     }
 
     /// Playback is suspended while the page is off screen.
@@ -277,36 +280,35 @@ impl RunHandle {
         self.0.after_edit();
     }
 
-
-    pub fn act(&self, action: Action) -> Result<(), BadAction> {
+    pub fn apply(&self, action: Action) -> Result<(), BadAction> {
         let result = self.player_mut().apply(action);
         if result.is_ok() {
-            self.story_acted();
+            self.on_story_action();
         }
         self.0.after_edit();
         result.map(|_| ())
     }
 
-    pub fn answer(&self, call: Call) -> Result<Answer, DocError> {
-        let (looks, travels, acts) = (call.looks(), call.travels(), matches!(call, Call::Apply(_)));
+    pub fn handle_call(&self, call: Call) -> Result<Answer, DocError> {
+        let (is_query, is_seek, is_action) = (call.looks(), call.travels(), matches!(call, Call::Apply(_)));
         self.finish_seek();
         let mut player = self.0.player.borrow_mut();
-        if !looks {
+        if !is_query {
             // API calls do not stop at questions.
             player.ask_from(Time(u64::MAX));
         }
         let answer = player.answer(call);
-        if !looks {
+        if !is_query {
             let now = player.now();
             player.ask_from(now);
         }
         drop(player);
         let answer = answer?;
         match () {
-            () if looks => {}
-            () if travels => self.0.after_seek(),
-            () if acts => {
-                self.story_acted();
+            () if is_query => {}
+            () if is_seek => self.0.after_seek(),
+            () if is_action => {
+                self.on_story_action();
                 self.0.after_edit();
             }
             () => self.0.after_command(),
@@ -352,10 +354,10 @@ impl RunHandle {
     }
 
     fn set_scenario(&self, scenario: Scenario) {
-        self.0.section.set(authored_section(&scenario));
+        self.0.loop_range.set(authored_loop(&scenario));
         *self.player_mut() = new_player(scenario);
         self.0.src.take();
-        self.0.story_loaded();
+        self.0.on_story_loaded();
     }
 }
 
@@ -367,7 +369,7 @@ fn new_player(scenario: Scenario) -> Player {
 }
 
 /// The scenario's first loop.
-fn authored_section(scenario: &Scenario) -> Option<(Time, Time)> {
+fn authored_loop(scenario: &Scenario) -> Option<(Time, Time)> {
     let section = scenario.loops.first()?;
     Some((section.from, section.to))
 }
@@ -449,11 +451,11 @@ impl Inner {
     fn update_explained(&self) {
         let player = self.player.borrow();
         let latest = player.latest_of_interest().map(|event| event.id);
-        self.update_revision(|revision| revision.explained = latest);
+        self.update_revision(|revision| revision.explained_event = latest);
     }
 
-    fn set_holds(this: &Rc<Self>, holds: u32) {
-        this.playback.holds.set(holds);
+    fn set_guard_count(this: &Rc<Self>, count: u32) {
+        this.playback.guard_count.set(count);
         this.after_command();
         reschedule(this);
     }
@@ -473,12 +475,12 @@ impl Inner {
         true
     }
 
-    fn shown_section(&self) -> &Cell<Option<(Time, Time)>> {
-        if self.is_recorded() { &self.replay_section } else { &self.section }
+    fn current_loop_range(&self) -> &Cell<Option<(Time, Time)>> {
+        if self.is_recorded() { &self.replay_loop_range } else { &self.loop_range }
     }
 }
 
-impl Driven for Inner {
+impl PlaybackTarget for Inner {
     fn playback(&self) -> &Playback {
         &self.playback
     }
@@ -488,8 +490,8 @@ impl Driven for Inner {
     }
 
     fn advance(&self, frame: Frame) {
-        let (in_steps, is_recorded) = (prefers_less_motion(), self.is_recorded());
-        let (stop, hurries) = match self.playback.stop.get() {
+        let (in_steps, is_recorded) = (prefers_reduced_motion(), self.is_recorded());
+        let (stop, fast_forward) = match self.playback.stop.get() {
             _ if is_recorded => (None, false),
             Some(stop) => (Some(stop), self.prepare_stop(stop)),
             None => {
@@ -500,7 +502,7 @@ impl Driven for Inner {
         };
         let has_moved = {
             let mut clock = self.playback.clock.borrow_mut();
-            clock.hurries = hurries;
+            clock.hurries = fast_forward;
             self.play(&mut clock, frame.elapsed_us(), in_steps)
         };
         if !has_moved {
@@ -508,7 +510,7 @@ impl Driven for Inner {
         }
         self.align_second();
         let (now, is_stopped) = self.with_source(|source| (source.now(), source.is_stopped()));
-        let section = if is_recorded { self.replay_section.get() } else { self.loop_section() };
+        let section = if is_recorded { self.replay_loop_range.get() } else { self.active_loop() };
         let loop_start = section.filter(|(_, to)| now >= *to).map(|(from, _)| from);
         // A recording stops at its end, unless a loop ends there too.
         if stop.is_some_and(|at| now >= at) || is_stopped && !(is_recorded && loop_start.is_some()) {
@@ -525,15 +527,15 @@ impl Driven for Inner {
         }
         let has_new_event = self.version() != self.drawn_version.get();
         match self.playback.schedule.due(frame.now_ms) {
-            Due::Countdowns { text } => self.redraw(text),
-            Due::Log => {
+            DueUpdate::Countdowns { text } => self.redraw(text),
+            DueUpdate::Log => {
                 self.each_run(Self::update_log);
                 self.update_revision(|revision| revision.redraws += 1);
                 self.notify(Pace::Text);
                 self.redraw_cluster();
             }
-            Due::Nothing if has_new_event => self.redraw_cluster(),
-            Due::Nothing => self.notify(Pace::Frame),
+            DueUpdate::Nothing if has_new_event => self.redraw_cluster(),
+            DueUpdate::Nothing => self.notify(Pace::Frame),
         }
     }
 }

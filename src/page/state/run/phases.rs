@@ -8,7 +8,7 @@ use monscope_core::view::Direction;
 use super::{Inner, RunHandle};
 
 /// On the way to a stop, only this much of a steady phase plays in real time.
-const UNHURRIED: Span = Span::from_secs(2);
+const REAL_TIME_LEAD_IN: Span = Span::from_secs(2);
 
 impl RunHandle {
     /// Makes playback pause at `at`.
@@ -21,11 +21,11 @@ impl RunHandle {
         let player = self.0.player.borrow();
         // The borrow fails in a nested call, where the outer call has already updated the phases.
         if let Ok(mut phases) = self.0.phases.try_borrow_mut() {
-            phases.get_or_insert_with(|| Phases::of(&player)).update(&player);
+            phases.get_or_insert_with(|| Phases::new(&player)).update(&player);
         }
         match &*self.0.phases.borrow() {
             Some(phases) => read(phases, &player),
-            None => read(&Phases::of(&player), &player),
+            None => read(&Phases::new(&player), &player),
         }
     }
 
@@ -74,14 +74,14 @@ impl Inner {
         self.with_phases_mut(|player, phases| {
             stop_playback_at(player, stop);
             let phase_end = phases.all()[phases.current(player)].end.unwrap_or(stop);
-            player.now() + UNHURRIED < phase_end.min(stop)
+            player.now() + REAL_TIME_LEAD_IN < phase_end.min(stop)
         })
     }
 
     /// Plays for `real_us` microseconds of wall-clock time. Returns whether there is a new picture.
     pub(super) fn play_phases(&self, clock: &Clock, real_us: u64, in_steps: bool) -> bool {
         let mut phase_clock = self.playback.phase_clock.borrow_mut();
-        phase_clock.hurries = clock.hurries;
+        phase_clock.fast_forward = clock.hurries;
         let mut play = |player: &mut Player, phases: &mut Phases, second: Option<(&mut Player, &mut Phases)>| {
             if in_steps {
                 return phase_clock.play_in_steps(real_us, clock.speed_milli(), (player, phases), second);
@@ -92,14 +92,16 @@ impl Inner {
         // This reads the player, so it must come before the mutable borrow.
         let second = self.second();
         self.with_phases_mut(|player, phases| match second {
-            Some(second) => second.0.with_phases_mut(|other, others| play(player, phases, Some((other, others)))),
+            Some(second) => {
+                second.0.with_phases_mut(|other, other_phases| play(player, phases, Some((other, other_phases))))
+            }
             None => play(player, phases, None),
         })
     }
 
     fn with_phases_mut<T>(&self, change: impl FnOnce(&mut Player, &mut Phases) -> T) -> T {
         let (mut player, mut phases) = (self.player.borrow_mut(), self.phases.borrow_mut());
-        let phases = phases.get_or_insert_with(|| Phases::of(&player));
+        let phases = phases.get_or_insert_with(|| Phases::new(&player));
         phases.update(&player);
         change(&mut player, phases)
     }

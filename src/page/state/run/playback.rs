@@ -29,7 +29,7 @@ impl Frame {
 }
 
 /// A run that a [`Playback`] advances in each frame.
-pub(super) trait Driven {
+pub(super) trait PlaybackTarget {
     fn playback(&self) -> &Playback;
 
     /// Whether playback is suspended for another reason, such as a background seek.
@@ -49,7 +49,7 @@ pub(super) struct Playback {
     pub stop: Cell<Option<Time>>,
     pub is_off_screen: Cell<bool>,
     /// The number of live `PauseGuard`s.
-    pub holds: Cell<u32>,
+    pub guard_count: Cell<u32>,
 
     pub schedule: RefreshSchedule,
     request: RefCell<Option<AnimationFrame>>,
@@ -57,23 +57,23 @@ pub(super) struct Playback {
 }
 
 /// Starts or stops the frame loop to match the current state. No frames are requested while playback is paused.
-pub(super) fn reschedule(driven: &Rc<impl Driven + 'static>) {
-    driven.playback().last_frame_ms.set(None);
-    request_frame(driven);
+pub(super) fn reschedule(target: &Rc<impl PlaybackTarget + 'static>) {
+    target.playback().last_frame_ms.set(None);
+    request_frame(target);
 }
 
-fn request_frame(driven: &Rc<impl Driven + 'static>) {
-    let playback = driven.playback();
+fn request_frame(target: &Rc<impl PlaybackTarget + 'static>) {
+    let playback = target.playback();
     let is_running =
-        playback.playing.get() && !playback.is_off_screen.get() && playback.holds.get() == 0 && !driven.is_busy();
-    let weak = Rc::downgrade(driven);
+        playback.playing.get() && !playback.is_off_screen.get() && playback.guard_count.get() == 0 && !target.is_busy();
+    let weak = Rc::downgrade(target);
     let on_frame = move |now_ms: f64| {
-        if let Some(driven) = Weak::upgrade(&weak) {
-            let last_ms = driven.playback().last_frame_ms.replace(Some(now_ms)).unwrap_or(now_ms);
-            if driven.playback().playing.get() {
-                driven.advance(Frame { now_ms, elapsed_ms: now_ms - last_ms });
+        if let Some(target) = Weak::upgrade(&weak) {
+            let last_ms = target.playback().last_frame_ms.replace(Some(now_ms)).unwrap_or(now_ms);
+            if target.playback().playing.get() {
+                target.advance(Frame { now_ms, elapsed_ms: now_ms - last_ms });
             }
-            request_frame(&driven);
+            request_frame(&target);
         }
     };
     *playback.request.borrow_mut() = is_running.then(|| request_animation_frame(on_frame));

@@ -16,7 +16,7 @@ pub(super) struct PreviousRun {
     pub(super) scenario: Scenario,
     /// See [`RunHandle::target_moment`].
     pub(super) moment: (Time, Option<u32>),
-    pub(super) section: Option<(Time, Time)>,
+    pub(super) loop_range: Option<(Time, Time)>,
     pub(super) playing: bool,
     pub(super) pauses_at_notes: bool,
     pub(super) src: Option<Rc<str>>,
@@ -37,7 +37,7 @@ impl RunHandle {
         self.0.remember(PreviousRun {
             scenario,
             moment,
-            section: None,
+            loop_range: None,
             playing,
             src: None,
             pauses_at_notes: false,
@@ -70,8 +70,8 @@ impl RunHandle {
         PreviousRun {
             scenario: self.with_player(Player::as_made),
             moment: self.target_moment(),
-            section: self.section(),
-            playing: self.playing(),
+            loop_range: self.loop_range(),
+            playing: self.is_playing(),
             src: self.src(),
             pauses_at_notes: self.story().pauses_at_notes(),
             lesson: self.story().with_lesson(Lesson::bookmark),
@@ -85,7 +85,7 @@ impl RunHandle {
         self.load(last.scenario);
         self.story().restore_bookmark(&last.lesson);
         self.set_src(last.src);
-        self.0.section.set(last.section);
+        self.0.loop_range.set(last.loop_range);
         self.story().skip_questions_before(at);
         self.go_to_moment(at, events);
         self.set_playing(last.playing);

@@ -60,8 +60,8 @@ impl RunHandle {
     /// The target of the background seek, or else the current [`Player::moment`].
     pub fn target_moment(&self) -> (Time, Option<u32>) {
         let seek = self.0.background_seek.borrow();
-        let end = seek.as_ref().map(|seek| (seek.to, seek.events));
-        end.unwrap_or_else(|| self.with_player(Player::moment))
+        let target = seek.as_ref().map(|seek| (seek.to, seek.events));
+        target.unwrap_or_else(|| self.with_player(Player::moment))
     }
 
     /// Cancels the background seek and pauses where it got to. Returns whether there was one.
@@ -96,13 +96,13 @@ pub(super) fn seek_blocking(player: &mut Player, to: Time) -> bool {
 }
 
 /// Calls `step` until it returns `true` or the time is up.
-fn repeat_for(ms: f64, mut step: impl FnMut() -> bool) -> bool {
-    let end = now_ms() + ms;
+fn repeat_for(budget_ms: f64, mut step: impl FnMut() -> bool) -> bool {
+    let deadline = now_ms() + budget_ms;
     loop {
         if step() {
             return true;
         }
-        if now_ms() >= end {
+        if now_ms() >= deadline {
             return false;
         }
     }
@@ -117,10 +117,10 @@ impl Inner {
     }
 
     /// Seeks for at most `budget_ms`. Returns whether the target was reached.
-    fn seek_for(&self, to: Time, for_ms: f64) -> bool {
+    fn seek_for(&self, to: Time, budget_ms: f64) -> bool {
         let second = self.second();
         let mut player = self.player.borrow_mut();
-        repeat_for(for_ms, || {
+        repeat_for(budget_ms, || {
             // The second run catches up first, because it can need many more steps for the same time.
             let catch_up =
                 |second: &RunHandle| second.0.player.borrow_mut().seek_on(player.now().min(to), STEPS_PER_CHECK);

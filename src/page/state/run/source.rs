@@ -17,7 +17,7 @@ impl RunHandle {
         self.finish_seek();
         let inner = &self.0;
         inner.playback.playing.set(false);
-        inner.replay_section.take();
+        inner.replay_loop_range.take();
         inner.set_recording(recording);
         inner.update_revision(|revision| revision.sources += 1);
         inner.scene.take();

@@ -50,9 +50,9 @@ impl RunHandle {
     }
 
     /// Sets or clears the time range to loop. An empty range clears it.
-    pub fn set_section(&self, section: Option<(Time, Time)>) {
+    pub fn set_loop_range(&self, range: Option<(Time, Time)>) {
         let Self(first) = self.first();
-        first.shown_section().set(section.filter(|(from, to)| from < to));
+        first.current_loop_range().set(range.filter(|(from, to)| from < to));
         first.after_command();
     }
 }

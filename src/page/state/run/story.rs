@@ -33,8 +33,8 @@ impl StoryHandle<'_> {
     }
 
     /// Whether a question waits for its answer. The page then hides everything that could give it away.
-    pub fn question_open(&self) -> bool {
-        !self.run.first().is_recorded() && self.run.first().0.question_open()
+    pub fn is_question_open(&self) -> bool {
+        !self.run.first().is_recorded() && self.run.first().0.is_question_open()
     }
 
     /// Whether any question is still unanswered.
@@ -43,7 +43,7 @@ impl StoryHandle<'_> {
     }
 
     /// Whether the learner is working on a task.
-    pub fn task_open(&self) -> bool {
+    pub fn is_task_open(&self) -> bool {
         matches!(self.with_lesson(Lesson::phase), Phase::Task(..))
     }
 
@@ -66,7 +66,7 @@ impl StoryHandle<'_> {
     pub fn step_time(&self) -> Option<Time> {
         let step = |lesson: &Lesson, player: &Player| match lesson.phase(player) {
             Phase::Left => None,
-            Phase::Task(ask, _) => Some(player.scenario().asks[ask].at),
+            Phase::Task(task_index, _) => Some(player.scenario().asks[task_index].at),
             _ => lesson.step_index(player).map(|index| lesson.steps()[index].at),
         };
         self.with_lesson(step).filter(|_| self.run.0.has_story())
@@ -97,10 +97,10 @@ impl StoryHandle<'_> {
     pub fn skip_startup(&self, may_play: bool) -> Option<bool> {
         let lead_in = self.lead_in()?;
         // In slow motion, the lead-in would keep the reader waiting for the first note.
-        let plays = may_play && self.run.clock().speed_milli() >= 1_000;
+        let should_play = may_play && self.run.clock().speed_milli() >= 1_000;
         self.run.0.with_lesson_mut(|lesson, _| postpone_first_step(lesson, lead_in));
-        self.run.go_to(if plays { lead_in.start } else { lead_in.first_step });
-        Some(plays)
+        self.run.go_to(if should_play { lead_in.start } else { lead_in.first_step });
+        Some(should_play)
     }
 
     /// Keeps the startup out of the steps of a story that is reopened at a later time.
@@ -111,7 +111,7 @@ impl StoryHandle<'_> {
     }
 
     fn lead_in(&self) -> Option<LeadIn> {
-        self.run.with_player(|player| player.built_in().and_then(|_| LeadIn::of(player.scenario())))
+        self.run.with_player(|player| player.built_in().and_then(|_| LeadIn::for_scenario(player.scenario())))
     }
 
     /// Pauses at a step, or at the first open question before it.
@@ -125,16 +125,16 @@ impl StoryHandle<'_> {
     }
 
     pub fn command(&self, command: Command) {
-        let playing = self.run.playing();
+        let playing = self.run.is_playing();
         // Save the run for Undo only if it has user actions. Do so first, because the command may end the task.
-        let before = (self.run.with_player(Player::by_hand) > 0).then(|| self.run.snapshot());
+        let snapshot = (self.run.with_player(Player::by_hand) > 0).then(|| self.run.snapshot());
         let Some(plan) = self.run.0.with_lesson_mut(|lesson, player| lesson.handle(command, player, playing)) else {
             return;
         };
         if plan.restart {
             let (scenario, src) = (self.run.with_player(|player| player.begun_anew(false)), self.run.src());
             self.run.0.story.restarting.set(true);
-            before.into_iter().for_each(|run| self.run.0.remember(run));
+            snapshot.into_iter().for_each(|run| self.run.0.remember(run));
             self.run.load(scenario);
             self.run.set_src(src);
         }
@@ -155,7 +155,7 @@ impl RunHandle {
     }
 
     /// Starts playback after the first action in a story, so that the user sees its effect.
-    pub(super) fn story_acted(&self) {
+    pub(super) fn on_story_action(&self) {
         if self.0.has_story() && self.with_player(Player::by_hand) == 1 {
             self.set_playing(true);
         }
@@ -177,7 +177,7 @@ impl Inner {
     }
 
     /// Attaches the lesson to a newly loaded scenario. Progress is kept only if the same lesson is restarting.
-    pub(super) fn story_loaded(&self) {
+    pub(super) fn on_story_loaded(&self) {
         if !self.story.restarting.take() {
             self.story.lesson.take();
         }
@@ -185,7 +185,7 @@ impl Inner {
     }
 
     /// Pauses at the first step if playback starts before a lesson has begun.
-    pub(super) fn story_playing(&self, playing: bool) {
+    pub(super) fn on_story_playback(&self, playing: bool) {
         if !playing || !self.has_questions() || !self.is_story_followed() {
             return;
         }
@@ -200,16 +200,16 @@ impl Inner {
     /// Updates the lesson before a redraw, and pauses if a question is open.
     pub(super) fn sync_story(&self) {
         self.with_lesson_mut(Lesson::sync);
-        if self.question_open() {
+        if self.is_question_open() {
             self.playback.playing.set(false);
         }
     }
 
     /// Returns the time range that playback should currently repeat.
-    pub(super) fn loop_section(&self) -> Option<(Time, Time)> {
-        let (section, player) = (self.section.get(), self.player.borrow());
+    pub(super) fn active_loop(&self) -> Option<(Time, Time)> {
+        let (section, player) = (self.loop_range.get(), self.player.borrow());
         let mut authored = player.scenario().loops.iter().map(|section| (section.from, section.to));
-        let is_authored = authored.clone().any(|own| Some(own) == section);
+        let is_authored = authored.clone().any(|range| Some(range) == section);
         if self.has_story() {
             return self.with_lesson(|lesson, _| lesson.active_loop()).or(section.filter(|_| !is_authored));
         }
@@ -217,9 +217,9 @@ impl Inner {
             return section;
         }
         // Seeking past an author's loop leaves it.
-        let ahead = authored.find(|(from, to)| from < to && self.story.frame_start.get() < *to);
-        self.section.set(ahead.or(section));
-        ahead
+        let next_loop = authored.find(|(from, to)| from < to && self.story.frame_start.get() < *to);
+        self.loop_range.set(next_loop.or(section));
+        next_loop
     }
 
     /// Where playback has to stop next. Called before each frame.
@@ -229,7 +229,7 @@ impl Inner {
         self.with_lesson_mut(|lesson, player| lesson.arm_next_stop(player, after))
     }
 
-    fn question_open(&self) -> bool {
+    fn is_question_open(&self) -> bool {
         self.has_questions() && matches!(self.with_lesson(Lesson::phase), Phase::Question(_))
     }
 

@@ -42,7 +42,7 @@ impl Inner {
     /// Calls the subscribers of this run and of the second run.
     pub(super) fn notify(&self, pace: Pace) {
         let subscribers = self.subscribers.borrow();
-        let due = subscribers.iter().filter(|(own, _)| *own == pace);
+        let due = subscribers.iter().filter(|(subscribed_pace, _)| *subscribed_pace == pace);
         let due: Vec<Subscription> = due.filter_map(|(_, callback)| callback.upgrade()).collect();
         // A callback may add a subscriber.
         drop(subscribers);
@@ -69,8 +69,8 @@ where
     T: Clone + PartialEq + 'static,
 {
     let value = select(run);
-    let (watched, rendered) = (run.clone(), value.clone());
-    use_render_when(pace, run, Box::new(move || select(&watched) != rendered));
+    let (handle, rendered) = (run.clone(), value.clone());
+    use_render_when(pace, run, Box::new(move || select(&handle) != rendered));
     value
 }
 

@@ -42,16 +42,16 @@ pub(super) fn view(context: &Context<'_>, entry: &LearnEntry) -> Html {
                 <b>{ title }</b>{ " " }<small>{ entry.summary(lang) }</small>{ " " }
                 <small class="progress">{ for facts.map(|fact| html! { <span>{ fact.text(lang) }</span> }) }</small>
             </span>
-            { is_finished.then(|| icon::TICK.node()) }
+            { is_finished.then(|| icon::CHECK.view()) }
         </>
     };
     let (current, entry) = ((current.as_ref() == Some(&id)).then_some("true"), entry.clone());
-    html! { <li key={id} {class}>{ link(url, current, page.on(move |page, ()| open(page, &entry)), content) }</li> }
+    html! { <li key={id} {class}>{ link(url, current, page.callback(move |page, ()| open(page, &entry)), content) }</li> }
 }
 
 pub(super) fn open(page: &PageHandle, entry: &LearnEntry) {
     match entry {
-        LearnEntry::Story(story) => page.tell(story),
+        LearnEntry::Story(story) => page.open_built_in(story),
         LearnEntry::Lesson(lesson) => match &lesson.scenario {
             Some(scenario) => page.open_story(Scenario::clone(scenario), Some(&lesson.path.url())),
             None => spawn_local(course::open(page.clone(), lesson.path.clone())),

@@ -25,7 +25,7 @@ pub(super) struct Lessons {
 #[hook]
 pub(super) fn use_lessons(page: &PageHandle, attempt: u32) -> Lessons {
     let redraw = use_force_update();
-    let key = (course::current(page), page.lang, attempt);
+    let key = (course::current_lesson(page), page.lang, attempt);
     let state = use_memo(key.clone(), |_| RefCell::new(Lessons { is_loading: true, lessons: Vec::new(), error: None }));
     let lessons = state.borrow().clone();
     use_effect_with(key, move |(current, lang, _)| spawn_local(load(current.clone(), *lang, state, redraw)));

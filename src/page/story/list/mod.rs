@@ -43,7 +43,7 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
             attempts.set(*attempts + 1);
         }
     };
-    let forget = {
+    let clear_progress = {
         let (heading, progress) = (heading.clone(), progress.clone());
         move |_| {
             focus(heading.cast());
@@ -51,13 +51,13 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
             progress.set(storage::load());
         }
     };
-    let oninput = page.on(|page, event: InputEvent| {
+    let oninput = page.callback(|page, event: InputEvent| {
         if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
             page.dispatch(Change::Search(field.value()));
         }
     });
     let first = topics.first().and_then(|(_, entries)| entries.first()).cloned();
-    let onsubmit = page.on(move |page, event: SubmitEvent| {
+    let onsubmit = page.callback(move |page, event: SubmitEvent| {
         event.prevent_default();
         first.iter().for_each(|entry| item::open(page, entry));
     });
@@ -78,8 +78,8 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
                 <h1 tabindex="-1" ref={heading}>{ lang.say(Phrase::NavLearn) }</h1>
                 <input type="search" ref={field} aria-label={lang.say(Phrase::PickSearch)} {oninput}
                     placeholder={lang.say(Strings::LearnSearchHint)} />
-                if page.run.story().has_questions() || !page.parts.bar() {
-                    <button type="button" class="line" onclick={page.press(Change::View(View::Run))}>
+                if page.run.story().has_questions() || !page.parts.has_bar() {
+                    <button type="button" class="line" onclick={page.on_click(Change::View(View::Run))}>
                         { lang.say(Phrase::TaskLeave) }
                     </button>
                 }
@@ -101,7 +101,7 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
             if !progress.is_empty() && !topics.is_empty() {
                 <p>
                     { lang.say(Phrase::CourseStored) }
-                    <button type="button" class="line" onclick={forget}>{ lang.say(Phrase::CourseForget) }</button>
+                    <button type="button" class="line" onclick={clear_progress}>{ lang.say(Phrase::CourseForget) }</button>
                 </p>
             }
         </section>
@@ -123,29 +123,29 @@ fn use_list_focus(page: &PageHandle, heading: &NodeRef, field: &NodeRef) {
         } else {
             focus(heading.cast());
         }
-        let is_unclaimed = move |root: &Element| {
+        let can_take_focus = move |root: &Element| {
             let active = shadow_root(root).and_then(|shadow| shadow.active_element());
             run.story().has_questions() && active.is_none_or(|active| active == *root)
         };
-        move || spawn_local(async move { root.filter(is_unclaimed).iter().for_each(focus_story) })
+        move || spawn_local(async move { root.filter(can_take_focus).iter().for_each(focus_story) })
     });
 }
 
 /// Up and Down move between the search field and the entries. Typing anywhere searches.
 fn on_key(event: KeyboardEvent) {
     let Some(target) = event.target_dyn_into::<Element>() else { return };
-    let stops = target.closest(".learn").ok().flatten().and_then(|it| it.query_selector_all("input, li > *").ok());
-    let Some(stops) = stops else { return };
-    let stop = |index: u32| stops.item(index)?.dyn_into::<Element>().ok();
-    let here = (0..stops.length()).find(|index| stop(*index).as_ref() == Some(&target)).unwrap_or(0);
+    let focusable = target.closest(".learn").ok().flatten().and_then(|it| it.query_selector_all("input, li > *").ok());
+    let Some(focusable) = focusable else { return };
+    let focusable_at = |index: u32| focusable.item(index)?.dyn_into::<Element>().ok();
+    let current = (0..focusable.length()).find(|index| focusable_at(*index).as_ref() == Some(&target)).unwrap_or(0);
     match event.key().as_str() {
         key @ ("ArrowDown" | "ArrowUp") => {
             event.prevent_default();
-            focus(stop(if key == "ArrowDown" { here + 1 } else { here.saturating_sub(1) }));
+            focus(focusable_at(if key == "ArrowDown" { current + 1 } else { current.saturating_sub(1) }));
         }
         key if key.chars().count() == 1 && key != " " && !event.ctrl_key() && !event.meta_key() => {
             event.stop_propagation();
-            focus(stop(0));
+            focus(focusable_at(0));
         }
         _ => {}
     }

@@ -20,7 +20,8 @@ pub(super) struct ThumbnailProps {
 #[component]
 pub(super) fn Thumbnail(ThumbnailProps { entry }: &ThumbnailProps) -> Html {
     let (redraw, id) = (use_force_update(), entry.id());
-    let picture = CACHE.with_borrow(|cache| cache.iter().find(|(known, _)| *known == id).map(|(_, svg)| svg.clone()));
+    let picture =
+        CACHE.with_borrow(|cache| cache.iter().find(|(cached_id, _)| *cached_id == id).map(|(_, svg)| svg.clone()));
     use_effect_with(picture.is_none().then(|| entry.clone()), move |missing| {
         let timer = missing.clone().map(|entry| {
             Timeout::new(0, move || {

@@ -3,17 +3,17 @@
 use monscope_core::view::{Direction, Stride};
 use web_sys::KeyboardEvent;
 
-use super::Hands;
+use super::TimelineController;
 use crate::page::state::Change;
-use crate::page::timeline::canvas::Board;
+use crate::page::timeline::canvas::TimelineRenderer;
 
 /// A key press pans the view by this fraction of its width.
-const KEY_PAN: f32 = 0.25;
+const PAN_FRACTION: f32 = 0.25;
 
-impl Hands {
+impl TimelineController {
     pub(super) fn on_key(&self, event: &KeyboardEvent) {
-        let other = event.ctrl_key() || event.meta_key() || event.alt_key();
-        if !other && self.key(&event.key(), event.shift_key()) {
+        let has_modifier = event.ctrl_key() || event.meta_key() || event.alt_key();
+        if !has_modifier && self.key(&event.key(), event.shift_key()) {
             event.prevent_default();
             event.stop_propagation();
         }
@@ -21,11 +21,12 @@ impl Hands {
 
     fn key(&self, key: &str, shift: bool) -> bool {
         let run = &self.run;
-        self.board.borrow_mut().follow();
-        let pan = |part: f32| self.view(|board, source| board.pan(source, part * board.width()));
+        self.renderer.borrow_mut().follow_playhead();
+        let pan =
+            |fraction: f32| self.change_view(|renderer, source| renderer.pan(source, fraction * renderer.width()));
         match key {
-            "ArrowLeft" if shift => pan(-KEY_PAN),
-            "ArrowRight" if shift => pan(KEY_PAN),
+            "ArrowLeft" if shift => pan(-PAN_FRACTION),
+            "ArrowRight" if shift => pan(PAN_FRACTION),
             "ArrowLeft" | "ArrowDown" => run.skip(Stride::Event, Direction::Back),
             "ArrowRight" | "ArrowUp" => run.skip(Stride::Event, Direction::Forward),
             "PageDown" => run.skip(Stride::Election, Direction::Back),
@@ -34,7 +35,7 @@ impl Hands {
             "End" => run.go_to(run.with_source(|source| source.end())),
             "+" | "=" => self.zoom(1_500),
             "-" => self.zoom(667),
-            "0" => self.view(Board::fit),
+            "0" => self.change_view(TimelineRenderer::fit),
             "Enter" if !run.is_recorded() => {
                 let last = run.with_player(|player| player.events().last().map(|event| event.id));
                 self.ui.borrow().dispatch(Change::InspectSecond(run.is_second()));
@@ -45,10 +46,10 @@ impl Hands {
         true
     }
 
-    fn zoom(&self, by_milli: u64) {
-        self.view(|board, source| {
-            let x = board.strip(source).x(source.now());
-            board.zoom(source, x.max(0.0).min(board.width()), by_milli);
+    fn zoom(&self, factor_milli: u64) {
+        self.change_view(|renderer, source| {
+            let x = renderer.layout(source).x(source.now());
+            renderer.zoom(source, x.max(0.0).min(renderer.width()), factor_milli);
         });
     }
 }

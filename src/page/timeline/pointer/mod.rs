@@ -19,136 +19,137 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlCanvasElement, HtmlElement, KeyboardEvent, PointerEvent, ShadowRoot, WheelEvent};
 use yew::prelude::*;
 
-use super::canvas::{Board, Mode, Parts};
+use super::canvas::{Mode, TimelineElements, TimelineRenderer};
 
 use super::has_phase_axis;
 use super::marker::Marker;
-use super::pinch::Fingers;
-use crate::page::browser::{SizeWatch, listen, put_at};
+use super::pinch::PinchTracker;
+use crate::page::browser::{SizeObserver, listen, set_position};
 use crate::page::stage::canvas::Canvas;
 use crate::page::state::{Axis, Change, Pace, PageHandle, RunHandle, Subscription, Theme, UiHandle, View};
 
 /// A press that moves less than this is a click.
-const CLICK: f32 = 4.0;
+const DRAG_THRESHOLD_PX: f32 = 4.0;
 
 #[derive(Clone, Copy, PartialEq)]
-enum Grip {
+enum Gesture {
     /// The pointer was pressed at this x coordinate and has not been dragged yet.
     Pressed(f32),
     /// Dragging the playhead. Holds whether to resume playback afterward.
-    Travels(bool),
+    Scrubbing(bool),
     /// Dragging the view. Holds the previous x coordinate.
-    Pans(f32),
+    Panning(f32),
     /// Selecting a loop range that is anchored at this time.
-    Loops(Time),
+    SelectingLoop(Time),
 }
 
-pub(super) struct Hands {
+pub(super) struct TimelineController {
     run: RunHandle,
     ui: RefCell<UiHandle>,
-    board: RefCell<Board>,
+    renderer: RefCell<TimelineRenderer>,
     hover: Cell<Option<Found>>,
-    grip: Cell<Option<Grip>>,
+    gesture: Cell<Option<Gesture>>,
 
-    fingers: Cell<Fingers>,
+    touches: Cell<PinchTracker>,
     /// The theme and color revision last painted. Stored separately, because an old `UiHandle` yields the latest state.
     theme: Cell<(Theme, u32)>,
     /// The last event or recording version seen, to detect when the ARIA values are outdated.
-    told: Cell<u64>,
+    aria_version: Cell<u64>,
 
     lanes: HtmlElement,
-    whole: HtmlElement,
-    tip: HtmlElement,
+    minimap: HtmlElement,
+    tooltip: HtmlElement,
 }
 
-pub(super) struct Watches {
+pub(super) struct Observers {
     _subscription: Subscription,
-    _size: Option<SizeWatch>,
-    _hands: [Vec<EventListener>; 2],
+    _size_observer: Option<SizeObserver>,
+    _listeners: [Vec<EventListener>; 2],
 }
 
-const ON_LANES: &[&str] =
+const LANE_EVENTS: &[&str] =
     &["pointerdown", "pointermove", "pointerup", "pointercancel", "pointerleave", "wheel", "keydown"];
-const ON_WHOLE: &[&str] = &["pointerdown", "pointermove"];
+const MINIMAP_EVENTS: &[&str] = &["pointerdown", "pointermove"];
 
-impl Drop for Hands {
+impl Drop for TimelineController {
     fn drop(&mut self) {
         self.run.set_timeline_view(None);
     }
 }
 
-impl Hands {
+impl TimelineController {
     /// Starts painting in the timeline's markup and listening to it.
-    pub(super) fn begin(strip: &Element, run: RunHandle, ui: UiHandle) -> Option<(Rc<Self>, Watches)> {
-        let part = |css: &str| -> Option<HtmlElement> { strip.query_selector(css).ok()??.dyn_into().ok() };
-        let canvas = |css: &str| Canvas::new(part(css)?.dyn_ref::<HtmlCanvasElement>()?);
-        let marker = |css: &str| part(css).map(Marker::new);
-        let board = Board::new(
+    pub(super) fn attach(root: &Element, run: RunHandle, ui: UiHandle) -> Option<(Rc<Self>, Observers)> {
+        let query = |selector: &str| -> Option<HtmlElement> { root.query_selector(selector).ok()??.dyn_into().ok() };
+        let canvas = |selector: &str| Canvas::new(query(selector)?.dyn_ref::<HtmlCanvasElement>()?);
+        let marker = |selector: &str| query(selector).map(Marker::new);
+        let renderer = TimelineRenderer::new(
             ui.lang,
-            Parts {
+            TimelineElements {
                 lanes: canvas(".lanes canvas")?,
-                whole: canvas(".whole canvas")?,
-                head: marker(".playhead")?,
-                section: marker(".section")?,
-                after: marker(".after")?,
+                minimap: canvas(".whole canvas")?,
+                playhead: marker(".playhead")?,
+                loop_range: marker(".section")?,
+                future_shade: marker(".after")?,
                 names: marker(".names")?,
                 cover: marker(".covered")?,
-                margins: Marker::new(strip.clone().dyn_into().ok()?),
-                spot: marker(".spot")?,
+                margins: Marker::new(root.clone().dyn_into().ok()?),
+                event_ring: marker(".spot")?,
                 frame: marker(".frame")?,
             },
         );
-        let hands = Rc::new(Self {
+        let controller = Rc::new(Self {
             run,
-            board: RefCell::new(board),
+            renderer: RefCell::new(renderer),
             ui: RefCell::new(ui),
             hover: Cell::new(None),
-            grip: Cell::new(None),
+            gesture: Cell::new(None),
 
-            fingers: Cell::default(),
+            touches: Cell::default(),
             theme: Cell::default(),
-            told: Cell::new(0),
+            aria_version: Cell::new(0),
 
-            lanes: part(".lanes")?,
-            whole: part(".whole")?,
-            tip: part(".tip")?,
+            lanes: query(".lanes")?,
+            minimap: query(".whole")?,
+            tooltip: query(".tip")?,
         });
-        let watches = hands.watch();
-        Some((hands, watches))
+        let observers = controller.observe();
+        Some((controller, observers))
     }
 
-    fn watch(self: &Rc<Self>) -> Watches {
-        let (painter, sizer) = (self.clone(), self.clone());
-        let (on_lanes, on_whole) = (self.clone(), self.clone());
-        Watches {
-            _subscription: self.run.subscribe(Pace::Countdown, move || painter.paint()),
-            _size: SizeWatch::new(&self.lanes, move || sizer.measure()),
-            _hands: [
-                listen(&self.lanes, ON_LANES, move |event| on_lanes.on_event(event)),
-                listen(&self.whole, ON_WHOLE, move |event| on_whole.on_whole(event)),
+    fn observe(self: &Rc<Self>) -> Observers {
+        let (for_paint, for_resize) = (self.clone(), self.clone());
+        let (for_lanes, for_minimap) = (self.clone(), self.clone());
+        Observers {
+            _subscription: self.run.subscribe(Pace::Countdown, move || for_paint.paint()),
+            _size_observer: SizeObserver::new(&self.lanes, move || for_resize.measure()),
+            _listeners: [
+                listen(&self.lanes, LANE_EVENTS, move |event| for_lanes.on_event(event)),
+                listen(&self.minimap, MINIMAP_EVENTS, move |event| for_minimap.on_minimap_event(event)),
             ],
         }
     }
 
     /// Updates the timeline after a render. `verdict` is the current headline, for screen readers.
     pub(super) fn update(&self, ui: UiHandle, verdict: &str) {
-        let before = self.ui.replace(ui);
+        let previous = self.ui.replace(ui);
         let ui = self.ui.borrow().clone();
-        let theme = (ui.theme, ui.colours);
+        let theme = (ui.theme, ui.color_revision);
         if self.theme.replace(theme) != theme {
             self.read_theme();
         }
         self.run.with_source(|source| {
-            self.board.borrow_mut().set_real_time(source, ui.axis == Axis::ToScale);
+            self.renderer.borrow_mut().set_real_time(source, ui.axis == Axis::ToScale);
             // Screen readers announce every change of a focused slider, so update that only while paused.
-            let now = if self.run.is_recorded() { source.version() } else { self.run.revision().last_logged.into() };
-            let told = self.told.replace(now) != now;
-            if !self.run.playing() || told && !self.has_focus() {
-                self.say(source, ui.lang, verdict);
+            let version =
+                if self.run.is_recorded() { source.version() } else { self.run.revision().last_logged.into() };
+            let has_changed = self.aria_version.replace(version) != version;
+            if !self.run.is_playing() || has_changed && !self.has_focus() {
+                self.update_aria_values(source, ui.lang, verdict);
             }
         });
         // During playback, the subscription triggers the repaints.
-        if !self.run.playing() || before != ui {
+        if !self.run.is_playing() || previous != ui {
             self.paint();
         }
     }
@@ -157,46 +158,45 @@ impl Hands {
         self.lanes.matches(":focus").unwrap_or_default()
     }
 
-    fn say(&self, source: &dyn Source, lang: Lang, verdict: &str) {
+    fn update_aria_values(&self, source: &dyn Source, lang: Lang, verdict: &str) {
         let ms = |at: Time| decimal(at.0 / 1_000);
-        set(&self.lanes, "aria-valuemax", &ms(source.end()));
-        set(&self.lanes, "aria-valuenow", &ms(source.now()));
+        set_attr(&self.lanes, "aria-valuemax", &ms(source.end()));
+        set_attr(&self.lanes, "aria-valuenow", &ms(source.now()));
         let position = match self.run.first().is_recorded() {
             true => Phrase::RecordedPosition.with("clock", source.clock_text(lang)),
             false => Phrase::StripNow.with("at", thousandths(source.now().0)),
         };
-        set(&self.lanes, "aria-valuetext", &position.with("verdict", verdict).text(lang));
+        set_attr(&self.lanes, "aria-valuetext", &position.with("verdict", verdict).text(lang));
     }
 
     fn read_theme(&self) {
-        self.board.borrow_mut().read_theme(&self.lanes);
+        self.renderer.borrow_mut().read_theme(&self.lanes);
         self.paint();
     }
 
     fn measure(&self) {
-        let size = |e: &HtmlElement| (e.client_width() as f32, e.client_height() as f32);
-        self.board.borrow_mut().set_sizes(size(&self.lanes), size(&self.whole));
+        let size = |element: &HtmlElement| (element.client_width() as f32, element.client_height() as f32);
+        self.renderer.borrow_mut().set_sizes(size(&self.lanes), size(&self.minimap));
         self.read_theme();
     }
 
     fn paint(&self) {
-        let mut board = self.board.borrow_mut();
-        board.set_mode(Mode {
-            presents: self.ui.borrow().presents,
-            tells_story: !self.run.is_recorded() && self.run.story().is_followed(),
-            is_locked: self.run.story().question_open(),
-            is_dragged: matches!(self.grip.get(), Some(Grip::Travels(_))),
+        let mut renderer = self.renderer.borrow_mut();
+        renderer.set_mode(Mode {
+            is_presenting: self.ui.borrow().is_presenting,
+            in_story: !self.run.is_recorded() && self.run.story().is_followed(),
+            is_locked: self.run.story().is_question_open(),
+            is_dragged: matches!(self.gesture.get(), Some(Gesture::Scrubbing(_))),
             aligned_end: self.run.comparison(Comparison::end).filter(|_| self.ui.borrow().view == View::Run),
             is_second: self.run.is_second(),
-            by_phase: has_phase_axis(&PageHandle::new(&self.run, &self.ui.borrow())),
+            has_phase_axis: has_phase_axis(&PageHandle::new(&self.run, &self.ui.borrow())),
         });
-        let shown = self.hover.get().map(|found| found.event).or(self.ui.borrow().event);
-        self.run.with_player(|player| board.set_kin(player, shown));
-        board.update(&self.run);
+        let highlighted = self.hover.get().map(|hit| hit.event).or(self.ui.borrow().event);
+        self.run.with_player(|player| renderer.set_highlight(player, highlighted));
+        renderer.update(&self.run);
     }
 
-
-    fn place(element: &Element, event: &MouseEvent) -> (f32, f32) {
+    fn local_position(element: &Element, event: &MouseEvent) -> (f32, f32) {
         let bounds = element.get_bounding_client_rect();
         // Presenter mode enlarges the timeline with CSS zoom.
         let zoom = bounds.width().max(1.0) / f64::from(element.client_width().max(1));
@@ -205,8 +205,8 @@ impl Hands {
     }
 
     fn on_event(&self, event: &Event) {
-        if self.run.story().question_open() {
-            return self.let_go();
+        if self.run.story().is_question_open() {
+            return self.end_gesture();
         }
         if let Some(key) = event.dyn_ref::<KeyboardEvent>() {
             return self.on_key(key);
@@ -214,55 +214,55 @@ impl Hands {
         let Some(mouse) = event.dyn_ref::<MouseEvent>() else {
             return;
         };
-        let (x, y) = Self::place(&self.lanes, mouse);
-        if event.dyn_ref().is_some_and(|pointer| self.on_finger(pointer, x)) {
+        let (x, y) = Self::local_position(&self.lanes, mouse);
+        if event.dyn_ref().is_some_and(|pointer| self.on_touch(pointer, x)) {
             return;
         }
         match event.type_().as_str() {
             "pointerdown" => self.on_down(event, mouse, (x, y)),
             "pointermove" => self.on_move(x, y),
             "pointerup" => {
-                if let Some(Grip::Pressed(_)) = self.grip.get() {
-                    let found = self.find(x, y);
-                    self.select(found);
+                if let Some(Gesture::Pressed(_)) = self.gesture.get() {
+                    let hit = self.hit_test(x, y);
+                    self.select(hit);
                 }
-                self.let_go();
+                self.end_gesture();
             }
-            "pointercancel" => self.let_go(),
-            "pointerleave" => self.hover_over(None, x, y),
+            "pointercancel" => self.end_gesture(),
+            "pointerleave" => self.set_hover(None, x, y),
             _ => self.on_wheel(event, mouse, x),
         }
     }
 
     /// Tracks a touch event. Returns whether it belongs to a pinch.
-    fn on_finger(&self, event: &PointerEvent, x: f32) -> bool {
+    fn on_touch(&self, event: &PointerEvent, x: f32) -> bool {
         if event.pointer_type() != "touch" {
             return false;
         }
-        let (id, mut fingers) = (event.pointer_id(), self.fingers.get());
-        let had_two = fingers.are_two();
+        let (id, mut touches) = (event.pointer_id(), self.touches.get());
+        let was_pinching = touches.is_pinching();
         let pinch = match event.type_().as_str() {
             "pointerdown" => {
-                fingers.down(id, x);
+                touches.on_down(id, x);
                 None
             }
-            "pointermove" => fingers.moves(id, x),
+            "pointermove" => touches.on_move(id, x),
             _ => {
-                fingers.up(id);
+                touches.on_up(id);
                 None
             }
         };
-        self.fingers.set(fingers);
+        self.touches.set(touches);
         if let Some(pinch) = pinch {
-            self.view(|board, source| {
-                board.pan(source, pinch.by);
-                board.zoom(source, pinch.about, pinch.closer);
+            self.change_view(|renderer, source| {
+                renderer.pan(source, pinch.pan_px);
+                renderer.zoom(source, pinch.center, pinch.zoom_milli);
             });
         }
-        if fingers.are_two() && !had_two {
-            self.let_go();
+        if touches.is_pinching() && !was_pinching {
+            self.end_gesture();
         }
-        had_two || fingers.are_two()
+        was_pinching || touches.is_pinching()
     }
 
     fn on_down(&self, event: &Event, mouse: &MouseEvent, (x, y): (f32, f32)) {
@@ -272,127 +272,127 @@ impl Hands {
         capture(&self.lanes, event);
         event.prevent_default();
         if mouse.button() == 1 || mouse.shift_key() {
-            self.grip.set(Some(Grip::Pans(x)));
+            self.gesture.set(Some(Gesture::Panning(x)));
             return;
         }
         if mouse.alt_key() {
-            let from = self.time(x);
-            return self.grip.set(Some(Grip::Loops(from)));
+            let from = self.time_at(x);
+            return self.gesture.set(Some(Gesture::SelectingLoop(from)));
         }
-        self.grip.set(Some(Grip::Pressed(x)));
-        let at_once = self.run.with_source(|source| {
-            let board = self.board.borrow();
-            let strip = board.strip(source);
-            let heights = strip.heights();
-            let by_head = (strip.x(source.now()) - x).abs() < 7.0;
+        self.gesture.set(Some(Gesture::Pressed(x)));
+        let starts_scrub = self.run.with_source(|source| {
+            let renderer = self.renderer.borrow();
+            let layout = renderer.layout(source);
+            let heights = layout.heights();
+            let is_near_playhead = (layout.x(source.now()) - x).abs() < 7.0;
             // Start scrubbing immediately where there is nothing to select.
-            !board.has_events() || y > heights.bottom + 2.0 || y < heights.top - 2.0 || by_head
+            !renderer.has_events() || y > heights.bottom + 2.0 || y < heights.top - 2.0 || is_near_playhead
         });
-        if at_once {
-            self.travel(x);
+        if starts_scrub {
+            self.scrub_to(x);
         }
     }
 
     fn on_move(&self, x: f32, y: f32) {
-        match self.grip.get() {
+        match self.gesture.get() {
             None => {
-                let found = self.find(x, y);
-                self.hover_over(found, x, y);
+                let hit = self.hit_test(x, y);
+                self.set_hover(hit, x, y);
             }
-            Some(Grip::Pressed(from)) if (x - from).abs() < CLICK => {}
-            Some(Grip::Pressed(_) | Grip::Travels(_)) => self.travel(x),
-            Some(Grip::Loops(from)) => {
-                let to = self.time(x);
-                self.run.set_section(Some((from.min(to), from.max(to))));
+            Some(Gesture::Pressed(from)) if (x - from).abs() < DRAG_THRESHOLD_PX => {}
+            Some(Gesture::Pressed(_) | Gesture::Scrubbing(_)) => self.scrub_to(x),
+            Some(Gesture::SelectingLoop(from)) => {
+                let to = self.time_at(x);
+                self.run.set_loop_range(Some((from.min(to), from.max(to))));
             }
-            Some(Grip::Pans(from)) => {
-                self.grip.set(Some(Grip::Pans(x)));
-                self.view(|board, source| board.pan(source, from - x));
+            Some(Gesture::Panning(from)) => {
+                self.gesture.set(Some(Gesture::Panning(x)));
+                self.change_view(|renderer, source| renderer.pan(source, from - x));
             }
         }
     }
 
-    fn time(&self, x: f32) -> Time {
-        let board = self.board.borrow();
-        self.run.with_source(|source| board.strip(source).time(x))
+    fn time_at(&self, x: f32) -> Time {
+        let renderer = self.renderer.borrow();
+        self.run.with_source(|source| renderer.layout(source).time(x))
     }
 
-    fn find(&self, x: f32, y: f32) -> Option<Found> {
-        let board = self.board.borrow();
-        self.run.with_source(|source| board.strip(source).hit(x, y)).filter(|_| board.has_events())
+    fn hit_test(&self, x: f32, y: f32) -> Option<Found> {
+        let renderer = self.renderer.borrow();
+        self.run.with_source(|source| renderer.layout(source).hit(x, y)).filter(|_| renderer.has_events())
     }
 
-    fn select(&self, found: Option<Found>) {
-        let event = found.map(|found| found.event);
+    fn select(&self, hit: Option<Found>) {
+        let event = hit.map(|hit| hit.event);
         // A long run discards old events. Seeking to one simulates it again.
-        let kept = |id: u32| self.run.with_player(|p| !p.known_between(id - 1, id).is_empty());
-        if let Some(event) = event.filter(|event| !kept(event.get())) {
+        let is_retained = |id: u32| self.run.with_player(|player| !player.known_between(id - 1, id).is_empty());
+        if let Some(event) = event.filter(|event| !is_retained(event.get())) {
             self.run.go_to_event(event);
         }
         self.ui.borrow().dispatch(Change::SelectEvent(event));
     }
 
-    fn let_go(&self) {
-        if let Some(Grip::Travels(true)) = self.grip.take() {
+    fn end_gesture(&self) {
+        if let Some(Gesture::Scrubbing(true)) = self.gesture.take() {
             self.run.set_playing(true);
         }
     }
 
     /// Shows a tooltip for the hovered event, and highlights its causes and effects.
-    fn hover_over(&self, found: Option<Found>, x: f32, y: f32) {
-        if self.hover.replace(found) == found {
+    fn set_hover(&self, hit: Option<Found>, x: f32, y: f32) {
+        if self.hover.replace(hit) == hit {
             return;
         }
-        let words = found.and_then(|found| self.run.with_player(|player| self.tell(player, found)));
-        let tip = &self.tip;
-        tip.set_hidden(words.is_none());
-        tip.set_text_content(words.as_deref());
+        let text = hit.and_then(|hit| self.run.with_player(|player| self.tooltip_text(player, hit)));
+        let tooltip = &self.tooltip;
+        tooltip.set_hidden(text.is_none());
+        tooltip.set_text_content(text.as_deref());
         let track = self.lanes.parent_element().and_then(|track| track.dyn_into::<HtmlElement>().ok());
         let (left, width) = (track.map_or(0, |track| track.offset_left()) as f32, self.lanes.offset_width() as f32);
-        let wide = tip.offset_width() as f32;
+        let tooltip_width = tooltip.offset_width() as f32;
         // Flip the tooltip to the left if it would overflow.
-        let beside = if x + 14.0 + wide > width { -14.0 - wide } else { 14.0 };
-        put_at(tip, left + x + beside, y - 10.0);
+        let offset = if x + 14.0 + tooltip_width > width { -14.0 - tooltip_width } else { 14.0 };
+        set_position(tooltip, left + x + offset, y - 10.0);
         self.paint();
     }
 
-    fn tell(&self, player: &Player, found: Found) -> Option<String> {
+    fn tooltip_text(&self, player: &Player, hit: Found) -> Option<String> {
         // Describe a state change by the input that caused it.
-        let event = subject(player, player.known_event(found.event)?);
-        let said = log_line(player, event, self.ui.borrow().lang);
-        let mon = said.mon.map_or_else(String::new, |(mon, _)| mon);
-        let parts = [&said.at, " s  ", &mon, "  ", &said.words.text()];
+        let event = subject(player, player.known_event(hit.event)?);
+        let line = log_line(player, event, self.ui.borrow().lang);
+        let mon = line.mon.map_or_else(String::new, |(mon, _)| mon);
+        let parts = [&line.at, " s  ", &mon, "  ", &line.words.text()];
         Some(parts.concat())
     }
 
-    fn travel(&self, x: f32) {
-        if !matches!(self.grip.get(), Some(Grip::Travels(_))) {
-            self.grip.set(Some(Grip::Travels(self.run.playing())));
+    fn scrub_to(&self, x: f32) {
+        if !matches!(self.gesture.get(), Some(Gesture::Scrubbing(_))) {
+            self.gesture.set(Some(Gesture::Scrubbing(self.run.is_playing())));
             self.run.set_playing(false);
-            self.hover_over(None, x, 0.0);
+            self.set_hover(None, x, 0.0);
         }
-        self.board.borrow_mut().follow();
-        let to = self.time(x);
+        self.renderer.borrow_mut().follow_playhead();
+        let to = self.time_at(x);
         if to != self.run.now() {
             self.run.go_to(to);
         }
     }
 
     /// Scrolls the timeline to the time that is pressed or dragged over on the minimap.
-    fn on_whole(&self, event: &Event) {
+    fn on_minimap_event(&self, event: &Event) {
         let Some(mouse) = event.dyn_ref::<MouseEvent>() else {
             return;
         };
         if event.type_() == "pointerdown" {
-            capture(&self.whole, event);
+            capture(&self.minimap, event);
         } else if mouse.buttons() == 0 {
             return;
         }
-        let (x, _) = Self::place(&self.whole, mouse);
-        let Some(at) = self.board.borrow().time_of_whole(x) else { return };
-        if !self.board.borrow().has_fixed_axis() {
-            self.view(|board, source| board.show(source, at, 0.5));
-        } else if !self.run.story().question_open() {
+        let (x, _) = Self::local_position(&self.minimap, mouse);
+        let Some(at) = self.renderer.borrow().minimap_time(x) else { return };
+        if !self.renderer.borrow().has_fixed_axis() {
+            self.change_view(|renderer, source| renderer.scroll_to(source, at, 0.5));
+        } else if !self.run.story().is_question_open() {
             // The phase bar always shows the current round.
             self.run.go_to(at.min(self.run.with_source(|source| source.end())));
         }
@@ -404,30 +404,32 @@ impl Hands {
         };
         let lanes = &self.lanes;
         // On a scrollable page, leave the wheel to the page until the timeline is focused or Ctrl is held.
-        if !self.has_focus() && !mouse.ctrl_key() && scrolls(lanes) || self.board.borrow().has_fixed_axis() {
+        if !self.has_focus() && !mouse.ctrl_key() && is_page_scrollable(lanes)
+            || self.renderer.borrow().has_fixed_axis()
+        {
             return;
         }
         event.prevent_default();
         let (dx, dy) = (wheel.delta_x() as f32, wheel.delta_y() as f32);
-        self.view(|board, source| {
+        self.change_view(|renderer, source| {
             if mouse.shift_key() || dx.abs() > dy.abs() {
-                board.pan(source, if dx == 0.0 { dy } else { dx });
+                renderer.pan(source, if dx == 0.0 { dy } else { dx });
             } else {
-                board.zoom(source, x, if dy < 0.0 { 1_200 } else { 833 });
+                renderer.zoom(source, x, if dy < 0.0 { 1_200 } else { 833 });
             }
         });
     }
 
-    fn view(&self, change: impl FnOnce(&mut Board, &dyn Source)) {
-        if self.board.borrow().has_fixed_axis() {
+    fn change_view(&self, change: impl FnOnce(&mut TimelineRenderer, &dyn Source)) {
+        if self.renderer.borrow().has_fixed_axis() {
             return;
         }
-        self.run.with_source(|source| change(&mut self.board.borrow_mut(), source));
+        self.run.with_source(|source| change(&mut self.renderer.borrow_mut(), source));
         self.paint();
     }
 }
 
-fn set(element: &Element, name: &str, value: &str) {
+fn set_attr(element: &Element, name: &str, value: &str) {
     let _ = element.set_attribute(name, value);
 }
 
@@ -439,14 +441,14 @@ fn capture(element: &HtmlElement, event: &Event) {
     }
     // Blur first, or the timeline would inherit the previous element's focus ring, which a pointer user does not need.
     let root = element.get_root_node().dyn_into::<ShadowRoot>().ok();
-    if let Some(before) = root.and_then(|root| root.active_element()) {
+    if let Some(previous) = root.and_then(|root| root.active_element()) {
         // SVG elements have the same `blur` method as HTML elements.
-        let _ = before.unchecked_into::<HtmlElement>().blur();
+        let _ = previous.unchecked_into::<HtmlElement>().blur();
     }
     let _ = element.focus();
 }
 
-fn scrolls(element: &Element) -> bool {
+fn is_page_scrollable(element: &Element) -> bool {
     let root = element.owner_document().and_then(|document| document.document_element());
     root.is_some_and(|root| root.scroll_height() > root.client_height())
 }

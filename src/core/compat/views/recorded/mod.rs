@@ -2,11 +2,11 @@
 
 mod overview;
 mod scene;
-mod strip;
+mod timeline;
 
 pub use crate::view::{Known, Told};
 pub use overview::Overview;
-pub use strip::{RecordedStrip, Window};
+pub use timeline::{RecordedStrip, Window};
 
 use crate::diagnosis;
 use crate::input::logs::{Instant, Run};
@@ -18,7 +18,7 @@ use crate::view::{Direction, Recording};
 impl Recording {
     /// Creates a recording from analyzed logs, with event descriptions in `lang`.
     pub fn of_logs(recorded: &Recorded, lang: Lang) -> Self {
-        Self::of_run(&recorded.run, lang)
+        Self::from_run(&recorded.run, lang)
     }
 }
 
@@ -39,7 +39,7 @@ impl Recorded {
     }
 
     pub fn new(run: Run) -> Self {
-        Self { states: Recording::states_of(&run), run, evidence: Evidence::default() }
+        Self { states: Recording::from_run_without_events(&run), run, evidence: Evidence::default() }
     }
 
     pub const fn run(&self) -> &Run {
@@ -50,7 +50,7 @@ impl Recorded {
         self.states.end()
     }
 
-    fn time(&self, at: Instant) -> Time {
+    fn time_of(&self, at: Instant) -> Time {
         self.states.time_of(at)
     }
 
@@ -60,14 +60,14 @@ impl Recorded {
     }
 
     /// See [`Recording::log_rows`]. For repeated calls, keep a [`Recording`].
-    pub fn told(&self, now: Time, mon: Option<usize>, most: usize, lang: Lang) -> (Vec<Told>, usize) {
+    pub fn told(&self, now: Time, mon: Option<usize>, limit: usize, lang: Lang) -> (Vec<Told>, usize) {
         let mon = mon.map(|mon| MonId(mon.try_into().unwrap_or(u8::MAX)));
-        Recording::of_logs(self, lang).log_rows(now, mon, most)
+        Recording::of_logs(self, lang).log_rows(now, mon, limit)
     }
 
     /// Returns the time of the next event, or of the previous one if `forward` is false.
-    pub fn beside(&self, now: Time, is_later: bool) -> Option<Time> {
-        let direction = if is_later { Direction::Forward } else { Direction::Back };
-        Recording::of_logs(self, Lang::En).event_beside(now, direction, false)
+    pub fn beside(&self, now: Time, forward: bool) -> Option<Time> {
+        let direction = if forward { Direction::Forward } else { Direction::Back };
+        Recording::of_logs(self, Lang::En).adjacent_event_time(now, direction, false)
     }
 }

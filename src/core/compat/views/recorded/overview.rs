@@ -12,9 +12,9 @@ use crate::view::recording::events::proof;
 use crate::view::wording::{Line, Role};
 
 /// The maximum number of findings shown. The most important ones come first.
-const FINDINGS_MAX: usize = 60;
+const MAX_FINDINGS: usize = 60;
 /// The maximum number of log lines quoted per finding.
-const LINES_MAX: usize = 20;
+const MAX_QUOTED_LINES: usize = 20;
 
 #[derive(Clone, Debug, Serialize)]
 pub struct Overview {
@@ -111,44 +111,44 @@ impl Words {
 
 impl Recorded {
     /// Builds the overview. `was_canceled` adds a note that reading was stopped early.
-    pub fn overview(&self, is_cut: bool, lang: Lang) -> Overview {
+    pub fn overview(&self, was_canceled: bool, lang: Lang) -> Overview {
         let run = &self.run;
         let files: Vec<&str> =
             run.files.iter().map(|file| file.name.as_str()).filter(|name| !name.is_empty()).collect();
         let lines: u64 = run.files.iter().map(|file| file.lines).sum();
-        let read = Phrase::RecordedRead.with("files", lang.list(&files)).with("lines", lines);
-        let read = read.with("from", self.clock(crate::mon::Time::ZERO)).with("to", self.clock(self.end()));
+        let sources = Phrase::RecordedRead.with("files", lang.list(&files)).with("lines", lines);
+        let sources = sources.with("from", self.clock(crate::mon::Time::ZERO)).with("to", self.clock(self.end()));
         let mut report = diagnosis::diagnose(&self.evidence, &Options::new(&self.evidence, lang));
         report.add_events(run, lang);
         let causes = &report.findings;
         let is_listed =
             |index: usize| index == 0 || report.events.get(index).is_none_or(|it| it.explained_by.is_empty());
         let incidents: Vec<_> = run.findings.iter().enumerate().filter(|it| is_listed(it.0)).map(|it| it.1).collect();
-        let omitted = (causes.len() + incidents.len()).saturating_sub(FINDINGS_MAX + 1) as u64;
+        let omitted = (causes.len() + incidents.len()).saturating_sub(MAX_FINDINGS + 1) as u64;
         let omitted = (omitted > 0).then(|| Phrase::RecordedOmitted.with("count", omitted).text(lang));
         let verdict = (!self.evidence.is_empty()).then(|| report.quorum.text.clone());
-        let cut = is_cut.then(|| lang.say(Phrase::RecordedStopped).to_owned());
-        let (head, findings) = incidents.split_first().unzip();
-        let head = head.map(|head| head.text.line(lang)).unwrap_or_default();
+        let cancel_note = was_canceled.then(|| lang.say(Phrase::RecordedStopped).to_owned());
+        let (summary, findings) = incidents.split_first().unzip();
+        let summary = summary.map(|summary| summary.text.line(lang)).unwrap_or_default();
         // If the summary has no bold part, all of it is the heading.
         let (headline, detail): (Vec<_>, Vec<_>) =
-            head.0.iter().cloned().partition(|run| run.role == Role::Strong || head.0.len() == 1);
+            summary.0.iter().cloned().partition(|run| run.role == Role::Strong || summary.0.len() == 1);
         Overview {
-            read: read.text(lang),
+            read: sources.text(lang),
             remarks: verdict
                 .into_iter()
-                .chain(run.remarks.iter().map(|said| said.text(lang)))
+                .chain(run.remarks.iter().map(|remark| remark.text(lang)))
                 .chain(omitted)
-                .chain(cut)
+                .chain(cancel_note)
                 .collect(),
-            head: head.text(),
+            head: summary.text(),
             headline: Line(headline).text(),
             detail: Line(detail).text().trim().to_owned(),
             findings: causes
                 .iter()
-                .map(|cause| self.cause(cause, lang))
-                .chain(findings.unwrap_or_default().iter().map(|found| self.found(found, lang)))
-                .take(FINDINGS_MAX)
+                .map(|cause| self.format_cause(cause, lang))
+                .chain(findings.unwrap_or_default().iter().map(|finding| self.incident(finding, lang)))
+                .take(MAX_FINDINGS)
                 .collect(),
             end_ms: self.end().0 / 1_000,
             words: Words::new(lang),
@@ -156,10 +156,10 @@ impl Recorded {
         }
     }
 
-    fn cause(&self, finding: &diagnosis::Finding, lang: Lang) -> Found {
+    fn format_cause(&self, finding: &diagnosis::Finding, lang: Lang) -> Found {
         let check = finding.next.iter().find(|step| !step.changes_cluster && !step.commands.is_empty());
         let command = check.map(|step| step.commands.join("; "));
-        let proof = |quote: &Quote| Proof {
+        let to_proof = |quote: &Quote| Proof {
             file: quote.file.clone(),
             number: quote.line.unwrap_or(1),
             text: quote.text.clone(),
@@ -174,24 +174,24 @@ impl Recorded {
             next: check.zip(command.as_ref()).map(|(step, command)| format!("{} `{command}`", step.text)),
             command,
             at_ms: match &finding.when {
-                Some(when) => [when.span.from, when.span.to].map(|at| self.time(at).0 / 1_000),
+                Some(when) => [when.span.from, when.span.to].map(|at| self.time_of(at).0 / 1_000),
                 None => [self.end().0 / 1_000; 2],
             },
-            lines: finding.evidence.iter().map(proof).collect(),
+            lines: finding.evidence.iter().map(to_proof).collect(),
         }
     }
 
-    fn found(&self, found: &Finding, lang: Lang) -> Found {
+    fn incident(&self, incident: &Finding, lang: Lang) -> Found {
         Found {
-            known: found.is.into(),
-            text: found.text.text(lang),
-            next: found.next.as_ref().map(|next| next.text(lang)),
-            command: match found.next.as_ref().and_then(|next| next.value("command")) {
+            known: incident.is.into(),
+            text: incident.text.text(lang),
+            next: incident.next.as_ref().map(|next| next.text(lang)),
+            command: match incident.next.as_ref().and_then(|next| next.value("command")) {
                 Some(Arg::Text(command)) => Some(command.clone()),
                 _ => None,
             },
-            at_ms: [found.when.from, found.when.to].map(|at| self.time(at).0 / 1_000),
-            lines: found.lines.iter().take(LINES_MAX).map(|line| proof(&self.run, *line)).collect(),
+            at_ms: [incident.when.from, incident.when.to].map(|at| self.time_of(at).0 / 1_000),
+            lines: incident.lines.iter().take(MAX_QUOTED_LINES).map(|line| proof(&self.run, *line)).collect(),
         }
     }
 }

@@ -37,26 +37,26 @@ impl Recorded {
 
     /// Renders the cluster at `now`, at a size in pixels. `text_scale` is the font's width relative to the built-in
     /// metrics.
-    pub fn stage(&self, now: Time, (width, height): (f32, f32), text: f32, lang: Lang) -> DrawnStage {
+    pub fn stage(&self, now: Time, (width, height): (f32, f32), text_scale: f32, lang: Lang) -> DrawnStage {
         let scene = self.scene(now);
-        let layout = Layout::new(&Room { width, height, text, clear: Vec::new() }, &scene, lang);
+        let layout = Layout::new(&Room { width, height, text: text_scale, clear: Vec::new() }, &scene, lang);
         let picture = StagePicture::with_provenance(&scene, &self.states.provenance(now), &layout, lang);
         let verdict = self.states.verdict(&scene, lang);
         let links = picture.links.iter().flat_map(|link| &link.shapes);
-        let back = picture.back.iter().chain(links).chain(&picture.follows).map(svg::element).collect();
-        let drawn = |shapes: &[Shape]| shapes.iter().map(svg::element).collect();
-        let mons = picture.discs.into_iter().map(|disc| DrawnMon {
-            id: disc.id.0,
-            at: disc.at,
-            name: disc.name,
-            disc: drawn(&disc.shapes),
-            words: drawn(&disc.words),
+        let background = picture.back.iter().chain(links).chain(&picture.follows).map(svg::element).collect();
+        let to_svg = |shapes: &[Shape]| shapes.iter().map(svg::element).collect();
+        let mons = picture.discs.into_iter().map(|monitor| DrawnMon {
+            id: monitor.id.0,
+            at: monitor.at,
+            name: monitor.name,
+            disc: to_svg(&monitor.shapes),
+            words: to_svg(&monitor.words),
         });
         DrawnStage {
             headline: [verdict.headline.text(), verdict.count.text()].concat(),
             line: verdict.line.text(),
             clock: self.clock(now),
-            back,
+            back: background,
             mons: mons.collect(),
         }
     }

@@ -27,33 +27,36 @@ pub(super) fn apply(model: &Model<'_>, monmap: &Monmap, scenario: &mut Scenario)
     }
 }
 
-fn apply_answer(scenario: &mut Scenario, index: usize, answer: &Answer, common: &Monmap) {
-    let (own, mon) = (&answer.monmap, &scenario.monitors[index]);
-    let epoch = own.epoch.filter(|epoch| *epoch <= limits::EPOCH_MAX).map_or(scenario.monmap_epoch, |it| it as u32);
-    let fsid = own.fsid.clone().filter(|_| differ(&own.fsid, &scenario.fsid));
-    let has_same_members = own.members.len() == common.members.len()
-        && own.members.iter().zip(&common.members).all(|(one, other)| is_same_member(one, other));
-    let expected = address(common, &mon.name).unwrap_or(&mon.addr);
-    let moved_to = address(own, &mon.name).filter(|it| *it != expected).cloned();
+fn apply_answer(scenario: &mut Scenario, index: usize, answer: &Answer, cluster_monmap: &Monmap) {
+    let (own_monmap, mon) = (&answer.monmap, &scenario.monitors[index]);
+    let epoch =
+        own_monmap.epoch.filter(|epoch| *epoch <= limits::EPOCH_MAX).map_or(scenario.monmap_epoch, |it| it as u32);
+    let fsid = own_monmap.fsid.clone().filter(|_| differ(&own_monmap.fsid, &scenario.fsid));
+    let has_same_members = own_monmap.members.len() == cluster_monmap.members.len()
+        && own_monmap.members.iter().zip(&cluster_monmap.members).all(|(a, b)| is_same_member(a, b));
+    let expected = address(cluster_monmap, &mon.name).unwrap_or(&mon.addr);
+    let new_addr = address(own_monmap, &mon.name).filter(|it| *it != expected).cloned();
     let is_member = mon.seat;
-    let is_alone = own.members.len() == 1 && scenario.seats() > 1;
-    if is_member && (fsid.is_some() || is_alone || moved_to.is_some()) {
-        run_out_of_quorum(scenario, MonId(index as u8));
+    let is_alone = own_monmap.members.len() == 1 && scenario.seats() > 1;
+    if is_member && (fsid.is_some() || is_alone || new_addr.is_some()) {
+        start_out_of_quorum(scenario, MonId(index as u8));
     }
-    let has_own_monmap =
-        !is_member || !has_same_members && !own.members.is_empty() || epoch != scenario.monmap_epoch || fsid.is_some();
+    let has_own_monmap = !is_member
+        || !has_same_members && !own_monmap.members.is_empty()
+        || epoch != scenario.monmap_epoch
+        || fsid.is_some();
     if has_own_monmap {
-        let members = own.members.iter().filter(|_| !has_same_members || !is_member);
-        let members = members.filter_map(|member| find_or_add(scenario, &member.name, own)).collect();
+        let members = own_monmap.members.iter().filter(|_| !has_same_members || !is_member);
+        let members = members.filter_map(|member| find_or_add(scenario, &member.name, own_monmap)).collect();
         let mon = &mut scenario.monitors[index];
-        (mon.own_map, mon.monmap_epoch, mon.fsid, mon.public_addr) = (members, Some(epoch), fsid, moved_to);
+        (mon.own_map, mon.monmap_epoch, mon.fsid, mon.public_addr) = (members, Some(epoch), fsid, new_addr);
     }
     // The recorded quorum already implies the state of its members.
     scenario.monitors[index].state = Some(answer.state).filter(|state| has_own_monmap || !state.in_quorum());
 }
 
 /// Starts `mon` running but out of quorum. Its own monmap keeps it out of the simulated quorum too.
-fn run_out_of_quorum(scenario: &mut Scenario, mon: MonId) {
+fn start_out_of_quorum(scenario: &mut Scenario, mon: MonId) {
     scenario.monitors[mon.index()].starts = Starts::Up;
     if let Origin::Ceph { down, led, .. } = &mut scenario.origin {
         if let Err(index) = down.binary_search(&mon) {
@@ -85,7 +88,7 @@ fn find_or_add(scenario: &mut Scenario, name: &str, monmap: &Monmap) -> Option<M
 fn add_remarks(model: &Model<'_>, scenario: &mut Scenario) {
     let states: Vec<_> = model.answers.iter().map(|(_, name, it)| format!("mon.{name} {}", it.state.name())).collect();
     let summary = Phrase::GivenAnswers.with("count", states.len() as u64).with("states", states.join(", "));
-    scenario.import_remarks.extend([summary].into_iter().chain(partition(model)));
+    scenario.import_remarks.extend([summary].into_iter().chain(partition_remark(model)));
     for (_, name, answer) in &model.answers {
         let epoch = answer.monmap.epoch.unwrap_or_default();
         let phrase = if differ(&answer.monmap.fsid, &scenario.fsid) {
@@ -102,7 +105,7 @@ fn add_remarks(model: &Model<'_>, scenario: &mut Scenario) {
 }
 
 /// Returns a remark if the probing monitors form two disjoint groups.
-fn partition(model: &Model<'_>) -> Option<Said> {
+fn partition_remark(model: &Model<'_>) -> Option<Said> {
     let mut groups = model.answers.iter().filter_map(|(_, name, Answer { reached, .. })| {
         (reached.len() > 1 && reached.iter().any(|it| it == name)).then_some(reached)
     });

@@ -9,7 +9,7 @@ pub(super) fn build(mut listing: Listing) -> Scenario {
     listing.guess_edition();
     listing.assign_placeholders();
     if listing.fsid.take_if(|fsid| fsid.len() > limits::NAME_MAX).is_some() {
-        listing.unread("fsid");
+        listing.warn_unparsed("fsid");
     }
     let mut scenario = Scenario::of(0);
     scenario.origin = Origin::Ceph { command: listing.command, down: Vec::new(), led: Led::Unsaid };
@@ -20,7 +20,7 @@ pub(super) fn build(mut listing: Listing) -> Scenario {
     scenario.fsid = listing.fsid;
     scenario.import_remarks = listing.remarks;
     for (index, member) in listing.mons.into_iter().enumerate() {
-        if member.location.is_lost() {
+        if member.location.is_unusable() {
             scenario.import_remarks.push(Phrase::PrintedNoSite.with("name", member.name.as_str()));
         }
         scenario.monitors.push(MonSpec {
@@ -44,7 +44,7 @@ pub(super) fn build(mut listing: Listing) -> Scenario {
     if listing.edition == Edition::Modern && listing.min_release > 0 {
         set_min_release(&mut scenario, listing.min_release);
     }
-    if listing.stretch && scenario.tiebreaker.is_none() {
+    if listing.is_stretch_mode && scenario.tiebreaker.is_none() {
         scenario.import_remarks.push(Phrase::PrintedNoTiebreaker.into());
     }
     scenario

@@ -21,7 +21,7 @@ const MAX_ANSWERS: usize = 64;
 type Output<'a> = (&'a Listing, &'a [Observation]);
 
 struct Model<'a> {
-    all: &'a [Observation],
+    observations: &'a [Observation],
     /// `None` if there are only lists of processes or hosts.
     monmap: Option<&'a Monmap>,
     /// The outputs of the chosen cluster.
@@ -31,31 +31,31 @@ struct Model<'a> {
 }
 
 /// Returns `None` if no listing describes the chosen monmap well enough to simulate it.
-pub(in crate::input) fn derive_scenario(all: &[Observation], outputs: Vec<Output<'_>>) -> Option<Scenario> {
-    let model = Model::new(all, outputs);
+pub(in crate::input) fn derive_scenario(observations: &[Observation], outputs: Vec<Output<'_>>) -> Option<Scenario> {
+    let model = Model::new(observations, outputs);
     let mut listing = model.best_listing()?.clone();
     model.complete(&mut listing);
-    let printed = listing.monmap();
+    let listed_monmap = listing.monmap();
     let mut scenario = members::build(listing);
     scenario.import_remarks.extend(model.unused_monmaps());
     start::apply(&model, &mut scenario);
     scenario.import_remarks.extend(model.unused_clusters(&scenario));
     model.set_releases(&mut scenario);
-    answers::apply(&model, &printed, &mut scenario);
+    answers::apply(&model, &listed_monmap, &mut scenario);
     Some(scenario)
 }
 
-fn differ<T: PartialEq>(one: &Option<T>, other: &Option<T>) -> bool {
-    one.is_some() && other.is_some() && one != other
+fn differ<T: PartialEq>(a: &Option<T>, b: &Option<T>) -> bool {
+    a.is_some() && b.is_some() && a != b
 }
 
-fn is_same_member(one: &Member, other: &Member) -> bool {
-    one.name == other.name && !differ(&one.address, &other.address)
+fn is_same_member(a: &Member, b: &Member) -> bool {
+    a.name == b.name && !differ(&a.address, &b.address)
 }
 
-fn has_same_members(one: &Monmap, other: &Monmap) -> bool {
-    one.members.len() == other.members.len()
-        && one.members.iter().all(|member| other.members.iter().any(|it| is_same_member(member, it)))
+fn has_same_members(a: &Monmap, b: &Monmap) -> bool {
+    a.members.len() == b.members.len()
+        && a.members.iter().all(|member| b.members.iter().any(|it| is_same_member(member, it)))
 }
 
 fn monmap_in(observations: &[Observation]) -> Option<&Monmap> {
@@ -63,14 +63,15 @@ fn monmap_in(observations: &[Observation]) -> Option<&Monmap> {
 }
 
 impl<'a> Model<'a> {
-    fn new(all: &'a [Observation], mut outputs: Vec<Output<'a>>) -> Self {
-        let monmap = choose_monmap(all);
-        outputs.retain(|(_, observations)| {
-            let monmaps = monmap_in(observations).zip(monmap);
-            monmaps.is_none_or(|(its, ours)| !differ(&its.fsid, &ours.fsid) && !is_own_cluster(its, all))
+    fn new(observations: &'a [Observation], mut outputs: Vec<Output<'a>>) -> Self {
+        let monmap = choose_monmap(observations);
+        outputs.retain(|(_, output)| {
+            let monmaps = monmap_in(output).zip(monmap);
+            monmaps
+                .is_none_or(|(theirs, ours)| !differ(&theirs.fsid, &ours.fsid) && !is_own_cluster(theirs, observations))
         });
         let mut answers: Vec<(&Observation, &str, &Answer)> = Vec::new();
-        for observation in all.iter().filter(|it| !is_unrelated(it, monmap)) {
+        for observation in observations.iter().filter(|it| !is_unrelated(it, monmap)) {
             let (Fact::Answer(answer), [name]) = (&observation.fact, &observation.monitors[..]) else { continue };
             match answers.iter().position(|(_, known, _)| known == name) {
                 Some(index) => answers[index] = (observation, name, answer),
@@ -78,7 +79,7 @@ impl<'a> Model<'a> {
                 None => {}
             }
         }
-        Self { all, monmap, outputs, answers }
+        Self { observations, monmap, outputs, answers }
     }
 
     fn answer(&self, name: &str) -> Option<&'a Answer> {
@@ -95,34 +96,41 @@ impl<'a> Model<'a> {
             !differ(&listing.monmap_epoch, &ours.epoch) && has_same_members(&listing.monmap(), ours)
         };
         let listings = self.outputs.iter().map(|(listing, _)| *listing);
-        listings.filter(|it| it.obstacle.is_none() && self.monmap.is_none_or(|ours| agrees(it, ours))).max_by_key(
-            |it| {
-                let has_quorum = it.quorum.is_some() && !it.no_quorum;
-                (it.omits_addresses.is_none(), it.monmap_epoch, !it.is_summary, has_quorum, Reverse(it.remarks.len()))
+        listings.filter(|it| it.import_error.is_none() && self.monmap.is_none_or(|ours| agrees(it, ours))).max_by_key(
+            |listing| {
+                let has_quorum = listing.quorum.is_some() && !listing.no_quorum;
+                (
+                    listing.omits_addresses.is_none(),
+                    listing.monmap_epoch,
+                    !listing.is_summary,
+                    has_quorum,
+                    Reverse(listing.remarks.len()),
+                )
             },
         )
     }
 
     /// Fills in the details that the listing omits from the other outputs.
     fn complete(&self, listing: &mut Listing) {
-        if listing.is_summary && self.all.iter().any(|it| it.fact == Fact::StretchMode) {
-            (listing.edition, listing.strategy, listing.stretch) = (Edition::Modern, Strategy::Connectivity, true);
+        if listing.is_summary && self.observations.iter().any(|it| it.fact == Fact::StretchMode) {
+            (listing.edition, listing.strategy, listing.is_stretch_mode) =
+                (Edition::Modern, Strategy::Connectivity, true);
             let assumes_classic = Phrase::PrintedGuessed.with("command", listing.command);
             listing.remarks.retain(|remark| *remark != assumes_classic);
         }
         let Some(ours) = self.monmap else { return };
         listing.fsid = ours.fsid.clone().or_else(|| self.monmaps().find_map(|it| it.fsid.clone()));
         // Default to an epoch above all answers, or a monitor's outdated monmap would replace the simulated cluster's.
-        let after_answers = self.answers.iter().filter_map(|(.., answer)| answer.monmap.epoch).max();
-        let after_answers = after_answers.map(|epoch| epoch.min(limits::EPOCH_MAX - 1) + 1);
-        listing.monmap_epoch = ours.epoch.or(listing.monmap_epoch).or(after_answers);
+        let fallback_epoch = self.answers.iter().filter_map(|(.., answer)| answer.monmap.epoch).max();
+        let fallback_epoch = fallback_epoch.map(|epoch| epoch.min(limits::EPOCH_MAX - 1) + 1);
+        listing.monmap_epoch = ours.epoch.or(listing.monmap_epoch).or(fallback_epoch);
         if ours.is_ranked {
             listing.mons.sort_by_key(|mon| ours.members.iter().position(|it| it.name == mon.name));
             let guesses = [Phrase::GivenRanks, Phrase::PrintedRanksGuessed].map(Said::from);
             listing.remarks.retain(|remark| !guesses.contains(remark));
         }
-        let printed = listing.monmap().members;
-        for (mon, _) in listing.mons.iter_mut().zip(printed).filter(|(_, it)| it.address.is_none()) {
+        let listed_members = listing.monmap().members;
+        for (mon, _) in listing.mons.iter_mut().zip(listed_members).filter(|(_, it)| it.address.is_none()) {
             let known = self.monmaps().filter_map(|it| Some((it.epoch, it.member(&mon.name)?.address.as_ref()?)));
             if let Some((_, address)) = known.max_by_key(|(epoch, _)| *epoch) {
                 mon.addr.clone_from(address);
@@ -135,16 +143,20 @@ impl<'a> Model<'a> {
         let Some(epoch) = ours.epoch else {
             return self.monmaps().any(|it| !has_same_members(it, ours)).then(|| Strings::GivenOtherMembers.into());
         };
-        let monmaps = self.all.iter().filter_map(Observation::monmap).filter(|it| !differ(&it.fsid, &ours.fsid));
+        let monmaps =
+            self.observations.iter().filter_map(Observation::monmap).filter(|it| !differ(&it.fsid, &ours.fsid));
         let epochs: BTreeSet<u64> = monmaps.filter_map(|it| it.epoch).filter(|it| *it <= epoch).collect();
         // A monitor that answered starts with its own monmap.
-        let is_used = |it: &u64| *it == epoch || self.answers.iter().any(|(.., own)| own.monmap.epoch == Some(*it));
+        let is_used = |candidate: &u64| {
+            *candidate == epoch || self.answers.iter().any(|(.., own)| own.monmap.epoch == Some(*candidate))
+        };
         let remark = Phrase::PrintedNewest.with("count", epochs.len() as u64).with("epoch", epoch);
         (!epochs.iter().all(is_used)).then_some(remark)
     }
 
     fn unused_clusters(&self, scenario: &Scenario) -> Option<Said> {
-        let mut fsids: BTreeSet<&String> = self.all.iter().filter_map(|it| it.monmap()?.fsid.as_ref()).collect();
+        let mut fsids: BTreeSet<&String> =
+            self.observations.iter().filter_map(|it| it.monmap()?.fsid.as_ref()).collect();
         let count = fsids.len() as u64;
         for used in self.answers.iter().flat_map(|(.., answer)| &answer.monmap.fsid).chain(&scenario.fsid) {
             fsids.remove(used);
@@ -155,15 +167,16 @@ impl<'a> Model<'a> {
     /// Sets the monitors' releases, but only if they differ or the monmap requires a newer one.
     fn set_releases(&self, scenario: &mut Scenario) {
         let release_of = |name: &str| {
-            self.all.iter().rev().find_map(|it| match it.fact {
+            self.observations.iter().rev().find_map(|it| match it.fact {
                 Fact::Release(number) if it.is_about(name) => Some(Release(number)),
                 _ => None,
             })
         };
         let mut releases = scenario.monitors.iter().filter_map(|mon| release_of(&mon.name));
         let required = scenario.min_release.unwrap_or_default();
-        let matter = releases.next().is_some_and(|first| first < required || releases.any(|other| other != first));
-        if matter && scenario.edition == Edition::Modern {
+        let releases_matter =
+            releases.next().is_some_and(|first| first < required || releases.any(|other| other != first));
+        if releases_matter && scenario.edition == Edition::Modern {
             scenario.monitors.iter_mut().for_each(|mon| mon.release = release_of(&mon.name));
         }
     }

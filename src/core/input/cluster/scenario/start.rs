@@ -17,9 +17,9 @@ struct Start<'a> {
 }
 
 pub(super) fn apply(model: &Model<'_>, scenario: &mut Scenario) {
-    let of_quorum = from_quorum(model, scenario);
-    let has_claim = of_quorum.is_some();
-    let start = of_quorum.or_else(|| without_quorum(model, scenario));
+    let quorum_start = from_quorum(model, scenario);
+    let has_claim = quorum_start.is_some();
+    let start = quorum_start.or_else(|| without_quorum(model, scenario));
     let is_quorum_known = has_claim || start.as_ref().is_some_and(|it| it.led == Led::Nobody);
     note_assumptions(&mut scenario.import_remarks, is_quorum_known);
     let Some(Start { command, epoch, running, led }) = start else { return };
@@ -46,13 +46,14 @@ pub(super) fn apply(model: &Model<'_>, scenario: &mut Scenario) {
 }
 
 fn from_quorum<'a>(model: &Model<'a>, scenario: &mut Scenario) -> Option<Start<'a>> {
-    let claims = StatusClaims { all: model.all, monmap: model.monmap };
+    let claims = StatusClaims { observations: model.observations, monmap: model.monmap };
     let newest = claims.newest().filter(|claim| !claim.members.is_empty())?;
     let is_same = |it: &Claim<'_>| it.has_same_members(&newest) && (it.epoch.is_none() || it.epoch == newest.epoch);
     // A scenario records the leader only if an output names it, and the command with the most detail.
     let leader = newest.leader.or_else(|| claims.iter().filter(is_same).find_map(|it| it.leader));
     let observation = claims.iter().filter(is_same).max_by_key(|it| (it.epoch, it.leader.is_some()))?.observation;
-    let output = model.outputs.iter().find(|(_, all)| all.iter().any(|it| std::ptr::eq(it, observation)));
+    let output =
+        model.outputs.iter().find(|(_, observations)| observations.iter().any(|it| std::ptr::eq(it, observation)));
     let known_command = COMMANDS.iter().find(|it| **it == observation.source.summary).unwrap_or(&OTHER_TOOLS);
     let mut start = Start {
         command: output.map_or(known_command, |(listing, _)| listing.command),
@@ -73,7 +74,10 @@ fn from_quorum<'a>(model: &Model<'a>, scenario: &mut Scenario) -> Option<Start<'
 fn without_quorum<'a>(model: &Model<'a>, scenario: &Scenario) -> Option<Start<'a>> {
     let is_out = |it: &Observation| matches!(&it.fact, Fact::Answer(answer) if !answer.state.in_quorum());
     let is_complete = |listing: &Listing| listing.mons.len() > 1 || scenario.monitors.len() == 1;
-    let outputs = model.outputs.iter().map(|(listing, all)| (*listing, listing.no_quorum || all.iter().any(is_out)));
+    let outputs = model
+        .outputs
+        .iter()
+        .map(|(listing, observations)| (*listing, listing.no_quorum || observations.iter().any(is_out)));
     let (listing, is_out) = outputs
         .filter(|(listing, is_out)| (*is_out || listing.quorum.is_some()) && is_complete(listing))
         .max_by_key(|(listing, is_out)| (*is_out, listing.election_epoch))?;

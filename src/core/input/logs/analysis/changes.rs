@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use super::elections::{MAX_ROUND, is_call};
-use super::incidents::{Incident, JOINS, MIN_FAILED_ELECTION, NOT_IN_MAP};
-use super::merge::{Act, Merged};
+use super::elections::{MAX_ROUND_US, is_call};
+use super::incidents::{Incident, JOINED, MIN_FAILED_ELECTION_US, NOT_IN_MAP};
+use super::merge::{MergedEvent, MergedLog};
 use super::stalls::{self, Stall};
 use super::victories::round;
-use crate::input::logs::parse::commands::OF_THE_MAP;
+use crate::input::logs::parse::commands::MONMAP_COMMANDS;
 use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::{Instant, SECOND};
 use crate::input::logs::run::{Election, Kind, Outage, Sure};
@@ -15,34 +15,34 @@ use crate::input::observation::Period;
 use crate::input::timeline::{Change, ChangeRecord, Setting};
 
 /// An ordinary failover takes a round or two, and is not reported as an outage.
-const MIN_LONG_ELECTION: i64 = 20 * SECOND;
+const MIN_LONG_ELECTION_US: i64 = 20 * SECOND;
 
 pub(in crate::input) fn find(
-    merged: &Merged,
+    merged: &MergedLog,
     elections: &[Election],
     incidents: &[Incident],
     stalls: &[Stall],
     outages: &[Outage],
 ) -> Vec<ChangeRecord> {
-    let mut found: Vec<ChangeRecord> = incidents.iter().filter_map(monmap_change).collect();
-    found.extend(elections.iter().filter_map(|election| past_outage(merged, election, stalls)));
+    let mut records: Vec<ChangeRecord> = incidents.iter().filter_map(monmap_change).collect();
+    records.extend(elections.iter().filter_map(|election| past_outage(merged, election, stalls)));
     if let Some(outage) = outages.last().filter(|outage| outage.to.is_none()) {
         // An outage also includes quorums that ended before they could commit anything.
         let last_victory = elections.iter().rfind(|it| it.is_decided()).map(|it| it.won_at.unwrap_or(it.tried_at));
         let since = last_victory.map_or(outage.from, |at| at.plus(1).max(outage.from));
-        let acts = merged.between(since, Instant(i64::MAX));
-        found.extend((0..merged.mons.len()).filter_map(|monitor| ongoing_outage(merged, acts, monitor)));
+        let events = merged.between(since, Instant(i64::MAX));
+        records.extend((0..merged.mons.len()).filter_map(|monitor| ongoing_outage(merged, events, monitor)));
     }
-    found
+    records
 }
 
 fn monmap_change(incident: &Incident) -> Option<ChangeRecord> {
-    if incident.kind != Kind::Monmap || incident.is == Sure::Unknown || incident.number == NOT_IN_MAP {
+    if incident.kind != Kind::Monmap || incident.certainty == Sure::Unknown || incident.number == NOT_IN_MAP {
         return None;
     }
-    let change = match OF_THE_MAP.get(incident.number as usize).copied().unwrap_or_default() {
+    let change = match MONMAP_COMMANDS.get(incident.number as usize).copied().unwrap_or_default() {
         _ if incident.is_removal() => Change::Removed,
-        _ if incident.number == JOINS => Change::Added,
+        _ if incident.number == JOINED => Change::Added,
         "mon add" => Change::Added,
         "mon set election_strategy" => Change::Setting(Setting::Strategy),
         "mon add disallowed_leader" => Change::Setting(Setting::LeaderDisallowed),
@@ -58,7 +58,7 @@ fn monmap_change(incident: &Incident) -> Option<ChangeRecord> {
 }
 
 /// The outage that this election ended, if it followed a stall or took many rounds.
-fn past_outage(merged: &Merged, election: &Election, stalls: &[Stall]) -> Option<ChangeRecord> {
+fn past_outage(merged: &MergedLog, election: &Election, stalls: &[Stall]) -> Option<ChangeRecord> {
     let last = election.won_at.or(election.is_decided().then_some(election.tried_at))?;
     let has_no_gap = is_continuous(merged.between(election.at, last), last);
     let (monitor, period, line) = match stalls::ended_by(stalls, election) {
@@ -66,7 +66,7 @@ fn past_outage(merged: &Merged, election: &Election, stalls: &[Stall]) -> Option
             let last = if has_no_gap { last } else { election.at };
             (stall.monitor, Period { first: stall.outage_start(), last }, stall.line)
         }
-        None if has_no_gap && election.rounds > 2 && election.won_at?.since(election.at) >= MIN_LONG_ELECTION => {
+        None if has_no_gap && election.rounds > 2 && election.won_at?.since(election.at) >= MIN_LONG_ELECTION_US => {
             (*election.called_by.first()?, Period { first: election.at, last }, *election.lines.first()?)
         }
         None => return None,
@@ -74,37 +74,37 @@ fn past_outage(merged: &Merged, election: &Election, stalls: &[Stall]) -> Option
     if !stalls::rules_out_other_quorum(merged, election, monitor) {
         return Some(ChangeRecord { change: Change::PastIsolation, monitors: vec![monitor], period, line });
     }
-    let starts = merged.between(period.first, period.last).iter().filter(|act| act.what == EventKind::Starts);
-    let restarted: BTreeSet<usize> = starts.map(|act| act.mon).collect();
+    let starts = merged.between(period.first, period.last).iter().filter(|event| event.kind == EventKind::Started);
+    let restarted: BTreeSet<usize> = starts.map(|event| event.mon).collect();
     Some(ChangeRecord { change: Change::PastOutage, monitors: restarted.into_iter().collect(), period, line })
 }
 
 /// Whether rounds follow each other until `end`. A peon does not log a victory, so a gap may hide a quorum.
-fn is_continuous(acts: &[Act], end: Instant) -> bool {
-    let times = acts.iter().filter(|act| is_call(act)).map(|act| act.at).chain([end]);
-    times.is_sorted_by(|at, next| next.since(*at) <= MAX_ROUND)
+fn is_continuous(events: &[MergedEvent], end: Instant) -> bool {
+    let times = events.iter().filter(|event| is_call(event)).map(|event| event.at).chain([end]);
+    times.is_sorted_by(|at, next| next.since(*at) <= MAX_ROUND_US)
 }
 
 /// The period at the end of a monitor's own log in which it only probes or retries an election.
-fn ongoing_outage(merged: &Merged, acts: &[Act], monitor: usize) -> Option<ChangeRecord> {
+fn ongoing_outage(merged: &MergedLog, events: &[MergedEvent], monitor: usize) -> Option<ChangeRecord> {
     let (_, end) = merged.mons[monitor].log?;
-    let is_attempt = |act: &&Act| act.mon == monitor && (act.what.is_timeout() || round(act).is_some());
-    let mut first: Option<&Act> = None;
-    let mut attempts = acts.iter().rev().filter(is_attempt).peekable();
+    let is_attempt = |event: &&MergedEvent| event.mon == monitor && (event.kind.is_timeout() || round(event).is_some());
+    let mut first: Option<&MergedEvent> = None;
+    let mut attempts = events.iter().rev().filter(is_attempt).peekable();
     let last = **attempts.peek()?;
-    for act in attempts {
+    for event in attempts {
         // A timeout shows that the monitor was in a quorum until then.
-        if act.what.is_timeout() {
-            first = Some(act);
+        if event.kind.is_timeout() {
+            first = Some(event);
             break;
         }
-        if first.map_or(end, |next| next.at).since(act.at) > MAX_ROUND {
+        if first.map_or(end, |next| next.at).since(event.at) > MAX_ROUND_US {
             break;
         }
-        first = Some(act);
+        first = Some(event);
     }
     let first = first?;
     let period = Period { first: first.at, last: end };
     let record = ChangeRecord { change: Change::NoQuorum, monitors: vec![monitor], period, line: first.line };
-    (last.what.is_timeout() || last.at.since(first.at) >= MIN_FAILED_ELECTION).then_some(record)
+    (last.kind.is_timeout() || last.at.since(first.at) >= MIN_FAILED_ELECTION_US).then_some(record)
 }

@@ -7,21 +7,21 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use crate::input::logs::analysis::merge::{Act, Merged};
+use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
 use crate::input::logs::analysis::skew;
 use crate::input::logs::analysis::victories::{Victory, round};
-use crate::input::logs::parse::event::{EventKind, Seen};
+use crate::input::logs::parse::event::{EventKind, Provenance};
 
 /// Two monitors whose clocks are compared.
 type Pair = (usize, usize);
 
 /// A smaller offset may just be message latency.
-const LEAST: i64 = 20_000;
+const MIN_MESSAGE_OFFSET_US: i64 = 20_000;
 /// Monitors can start the same round this far apart, so a smaller offset is not significant.
-const LEAST_BY_ROUNDS: i64 = 2_000_000;
+const MIN_ROUND_OFFSET_US: i64 = 2_000_000;
 
 /// Skew that Ceph tolerates, and delays in logging, displace a line by less than this.
-const MAX_DISPLACEMENT: i64 = 1_000_000;
+const MAX_DISPLACEMENT_US: i64 = 1_000_000;
 
 /// The offset of a monitor's clock from that of the reference monitor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,13 +36,13 @@ pub struct Clock {
 }
 
 impl Clock {
-    pub(in crate::input) fn is_far_off(&self) -> bool {
+    pub(in crate::input) fn has_large_offset(&self) -> bool {
         self.ahead.is_some_and(|ahead| ahead.abs() > 60_000_000)
     }
 }
 
 /// Aligns all clocks with that of a reference monitor, which is first in the result.
-pub(in crate::input) fn align(merged: &mut Merged) -> Vec<Clock> {
+pub(in crate::input) fn align(merged: &mut MergedLog) -> Vec<Clock> {
     let measured = skew::compensate(merged);
     let offset = |monitor: usize| measured.get(&monitor).copied().unwrap_or_default();
     let mut clocks = align_by_messages(merged);
@@ -55,140 +55,142 @@ pub(in crate::input) fn align(merged: &mut Merged) -> Vec<Clock> {
 }
 
 /// Moves each call that is close to a victory before or after it, according to its epoch. Returns whether any moved.
-pub(in crate::input) fn order_by_epochs(merged: &mut Merged, victories: &[Victory]) -> bool {
+pub(in crate::input) fn order_by_epochs(merged: &mut MergedLog, victories: &[Victory]) -> bool {
     let mut moves = Vec::new();
     for victory in victories.iter().filter(|victory| victory.is_timed) {
-        let start = merged.acts.partition_point(|act| act.at < victory.at);
-        let near = merged.between(victory.at, victory.at.plus(MAX_DISPLACEMENT));
-        for (index, act) in (start..).zip(near.iter().take(100)) {
-            let Some((round, epoch)) = round(act).zip(victory.epoch) else { continue };
-            let shift = match act.at == victory.at {
+        let start = merged.events.partition_point(|event| event.at < victory.at);
+        let nearby = merged.between(victory.at, victory.at.plus(MAX_DISPLACEMENT_US));
+        for (index, event) in (start..).zip(nearby.iter().take(100)) {
+            let Some((round, epoch)) = round(event).zip(victory.epoch) else { continue };
+            let shift = match event.at == victory.at {
                 true if round > epoch => 1,
-                false if round < epoch && victory.quorum.contains(&act.mon) => -1,
+                false if round < epoch && victory.quorum.contains(&event.mon) => -1,
                 _ => continue,
             };
-            let call = (start..index).rfind(|call| merged.acts[*call].mon == act.mon);
-            let call = call.filter(|call| merged.acts[*call].what == EventKind::Calls);
+            let call = (start..index).rfind(|call| merged.events[*call].mon == event.mon);
+            let call = call.filter(|call| merged.events[*call].kind == EventKind::ElectionCall);
             moves.extend(call.into_iter().chain([index]).map(|index| (index, victory.at.plus(shift))));
         }
     }
     for (index, at) in &moves {
-        merged.acts[*index].at = *at;
+        merged.events[*index].at = *at;
     }
-    merged.acts.sort_by_key(|act| act.at);
+    merged.events.sort_by_key(|event| event.at);
     !moves.is_empty()
 }
 
-fn align_by_messages(merged: &mut Merged) -> Vec<Clock> {
-    let mut own: Vec<usize> = Vec::new();
-    for act in merged.acts.iter().filter(|act| act.seen == Seen::Own && act.mon != usize::MAX) {
-        if !own.contains(&act.mon) {
-            own.push(act.mon);
+fn align_by_messages(merged: &mut MergedLog) -> Vec<Clock> {
+    let mut mons_with_logs: Vec<usize> = Vec::new();
+    for event in merged.events.iter().filter(|event| event.provenance == Provenance::Own && event.mon != usize::MAX) {
+        if !mons_with_logs.contains(&event.mon) {
+            mons_with_logs.push(event.mon);
         }
     }
-    own.sort_unstable();
-    let exact = by_messages(&merged.acts);
-    let rough = by_rounds(&merged.acts);
+    mons_with_logs.sort_unstable();
+    let exact_offsets = offsets_from_messages(&merged.events);
+    let rough_offsets = offsets_from_rounds(&merged.events);
     // The reference is the monitor that can be compared with the most others.
-    let compared = |mon: &&usize| {
-        let pairs = exact.keys().chain(rough.keys());
-        (pairs.filter(|(one, other)| one == *mon || other == *mon).count(), Reverse(**mon))
+    let comparison_count = |mon: &&usize| {
+        let pairs = exact_offsets.keys().chain(rough_offsets.keys());
+        (pairs.filter(|(a, b)| a == *mon || b == *mon).count(), Reverse(**mon))
     };
-    let first = own.iter().max_by_key(compared).copied();
-    let Some(first) = first.filter(|_| own.len() > 1) else { return Vec::new() };
-    let mut ahead: BTreeMap<usize, (i64, bool)> = BTreeMap::from([(first, (0, true))]);
+    let reference = mons_with_logs.iter().max_by_key(comparison_count).copied();
+    let Some(reference) = reference.filter(|_| mons_with_logs.len() > 1) else { return Vec::new() };
+    let mut offsets: BTreeMap<usize, (i64, bool)> = BTreeMap::from([(reference, (0, true))]);
     // Propagate offsets from monitors with a known offset to their peers.
-    for (found, is_exact) in [(&exact, true), (&rough, false)] {
-        let mut grows = true;
-        while grows {
-            grows = false;
-            for ((one, other), by) in found {
-                for (from, to, by) in [(*other, *one, *by), (*one, *other, -*by)] {
-                    if let Some((known, exactly)) = ahead.get(&from).copied()
-                        && !ahead.contains_key(&to)
+    for (pair_offsets, is_exact) in [(&exact_offsets, true), (&rough_offsets, false)] {
+        let mut changed = true;
+        while changed {
+            changed = false;
+            for ((a, b), offset) in pair_offsets {
+                for (from, to, offset) in [(*b, *a, *offset), (*a, *b, -*offset)] {
+                    if let Some((known, is_source_exact)) = offsets.get(&from).copied()
+                        && !offsets.contains_key(&to)
                     {
-                        ahead.insert(to, (known + by, exactly && is_exact));
-                        grows = true;
+                        offsets.insert(to, (known + offset, is_source_exact && is_exact));
+                        changed = true;
                     }
                 }
             }
         }
     }
     let clock = |monitor: usize| {
-        let known = ahead.get(&monitor).copied();
-        Clock { monitor, ahead: known.map(|(by, _)| by), is_exact: known.is_some_and(|(_, is_exact)| is_exact) }
+        let known = offsets.get(&monitor).copied();
+        Clock { monitor, ahead: known.map(|(offset, _)| offset), is_exact: known.is_some_and(|(_, is_exact)| is_exact) }
     };
-    own.sort_by_key(|mon| (*mon != first, *mon));
-    let clocks: Vec<Clock> = own.into_iter().map(clock).collect();
-    let is_apart = |clock: &&Clock| {
-        let least = if clock.is_exact { LEAST } else { LEAST_BY_ROUNDS };
-        clock.ahead.is_some_and(|by| by.abs() >= least)
+    mons_with_logs.sort_by_key(|mon| (*mon != reference, *mon));
+    let clocks: Vec<Clock> = mons_with_logs.into_iter().map(clock).collect();
+    let is_significant = |clock: &&Clock| {
+        let threshold = if clock.is_exact { MIN_MESSAGE_OFFSET_US } else { MIN_ROUND_OFFSET_US };
+        clock.ahead.is_some_and(|offset| offset.abs() >= threshold)
     };
-    let apart: BTreeMap<usize, i64> =
-        clocks.iter().filter(is_apart).filter_map(|clock| Some((clock.monitor, clock.ahead?))).collect();
-    if !apart.is_empty() {
-        for act in &mut merged.acts {
-            act.at = act.at.plus(-apart.get(&act.mon).copied().unwrap_or_default());
+    let corrections: BTreeMap<usize, i64> =
+        clocks.iter().filter(is_significant).filter_map(|clock| Some((clock.monitor, clock.ahead?))).collect();
+    if !corrections.is_empty() {
+        for event in &mut merged.events {
+            event.at = event.at.plus(-corrections.get(&event.mon).copied().unwrap_or_default());
         }
-        for (mon, by) in &apart {
+        for (mon, offset) in &corrections {
             if let Some(log) = &mut merged.mons[*mon].log {
-                *log = (log.0.plus(-by), log.1.plus(-by));
+                *log = (log.0.plus(-offset), log.1.plus(-offset));
             }
         }
-        merged.acts.sort_by_key(|act| act.at);
+        merged.events.sort_by_key(|event| event.at);
     }
     clocks
 }
 
 /// Estimates how far the first clock of each pair is ahead of the second, from messages that both monitors logged.
-fn by_messages(acts: &[Act]) -> BTreeMap<Pair, i64> {
+fn offsets_from_messages(events: &[MergedEvent]) -> BTreeMap<Pair, i64> {
     // Send times, keyed by sender, receiver (for acks) and epoch.
     let mut acks = BTreeMap::new();
     let mut victories = BTreeMap::new();
-    for act in acts.iter().filter(|act| act.seen == Seen::Own) {
-        match (act.what, act.peer) {
-            (EventKind::Defers, Some(peer)) => {
-                acks.insert((act.mon, peer, act.number), act.at);
+    for event in events.iter().filter(|event| event.provenance == Provenance::Own) {
+        match (event.kind, event.peer) {
+            (EventKind::Deferred, Some(peer)) => {
+                acks.insert((event.mon, peer, event.number), event.at);
             }
-            (EventKind::WinsEpoch, _) => {
-                victories.insert((act.mon, act.number), act.at);
+            (EventKind::WinElection, _) => {
+                victories.insert((event.mon, event.number), event.at);
             }
             _ => {}
         }
     }
-    let mut least: BTreeMap<Pair, i64> = BTreeMap::new();
-    for act in acts.iter().filter(|act| act.seen == Seen::Own) {
-        let Some(peer) = act.peer else { continue };
-        let sent = match act.what {
-            EventKind::Acked => acks.get(&(peer, act.mon, act.number)),
-            EventKind::Follows => victories.get(&(peer, act.number)),
+    let mut min_latencies: BTreeMap<Pair, i64> = BTreeMap::new();
+    for event in events.iter().filter(|event| event.provenance == Provenance::Own) {
+        let Some(peer) = event.peer else { continue };
+        let sent_at = match event.kind {
+            EventKind::Acked => acks.get(&(peer, event.mon, event.number)),
+            EventKind::LoseElection => victories.get(&(peer, event.number)),
             _ => None,
         };
-        if let Some(sent) = sent {
-            let took = act.at.since(*sent);
-            let least = least.entry((act.mon, peer)).or_insert(took);
-            *least = took.min(*least);
+        if let Some(sent_at) = sent_at {
+            let latency = event.at.since(*sent_at);
+            let min_latency = min_latencies.entry((event.mon, peer)).or_insert(latency);
+            *min_latency = latency.min(*min_latency);
         }
     }
-    let both = least.iter().filter(|((one, other), _)| one < other);
-    both.filter_map(|((one, other), there)| {
-        let back = least.get(&(*other, *one))?;
-        // Only a negative latency proves that the clocks differ: a cut link can delay messages for a long time.
-        let is_possible = *there >= 0 && *back >= 0;
-        Some(((*one, *other), if is_possible { 0 } else { (there - back) / 2 }))
-    })
-    .collect()
+    let pairs = min_latencies.iter().filter(|((a, b), _)| a < b);
+    pairs
+        .filter_map(|((a, b), inbound)| {
+            let outbound = min_latencies.get(&(*b, *a))?;
+            // Only a negative latency proves that the clocks differ: a cut link can delay messages for a long time.
+            let is_possible = *inbound >= 0 && *outbound >= 0;
+            Some(((*a, *b), if is_possible { 0 } else { (inbound - outbound) / 2 }))
+        })
+        .collect()
 }
 
 /// The pairs whose clocks agree, because they started some round together.
-fn by_rounds(acts: &[Act]) -> BTreeMap<Pair, i64> {
-    let mut latest: BTreeMap<usize, &Act> = BTreeMap::new();
+fn offsets_from_rounds(events: &[MergedEvent]) -> BTreeMap<Pair, i64> {
+    let mut latest: BTreeMap<usize, &MergedEvent> = BTreeMap::new();
     let mut agreeing = BTreeMap::new();
-    for act in acts.iter().filter(|act| round(act).is_some()) {
-        latest.insert(act.mon, act);
-        let is_together = |other: &&&Act| round(other) == round(act) && act.at.since(other.at) < LEAST_BY_ROUNDS;
-        for other in latest.values().filter(|other| other.mon != act.mon).filter(is_together) {
-            agreeing.insert((act.mon.min(other.mon), act.mon.max(other.mon)), 0);
+    for event in events.iter().filter(|event| round(event).is_some()) {
+        latest.insert(event.mon, event);
+        let is_simultaneous =
+            |other: &&&MergedEvent| round(other) == round(event) && event.at.since(other.at) < MIN_ROUND_OFFSET_US;
+        for other in latest.values().filter(|other| other.mon != event.mon).filter(is_simultaneous) {
+            agreeing.insert((event.mon.min(other.mon), event.mon.max(other.mon)), 0);
         }
     }
     agreeing

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::clocks::Clock;
-use super::incidents::{Incident, JOINS, NOT_IN_MAP, REMOVED, Timeline};
-use crate::input::logs::parse::commands::OF_THE_MAP;
+use super::incidents::{Incident, IncidentIndex, JOINED, NOT_IN_MAP, REMOVED};
+use crate::input::logs::parse::commands::MONMAP_COMMANDS;
 use crate::input::logs::parse::instant::{Instant, SECOND};
 use crate::input::logs::run::{Election, Kind, Reason, Run, Sure, When};
 
@@ -12,8 +12,8 @@ use crate::input::logs::run::{Election, Kind, Reason, Run, Sure, When};
 const MAX_DRIFT_US: i64 = 50_000;
 const MAX_LINES: usize = 50;
 /// A stopped monitor is detected as down within 13 s, and one that starts can take a few elections to get in.
-const MAINTENANCE_EFFECT: i64 = 30 * SECOND;
-const MAINTENANCE: [Kind; 5] = [Kind::Shutdown, Kind::Restart, Kind::QuorumExit, Kind::QuorumEnter, Kind::Monmap];
+const MAINTENANCE_EFFECT_US: i64 = 30 * SECOND;
+const MAINTENANCE_KINDS: [Kind; 5] = [Kind::Shutdown, Kind::Restart, Kind::QuorumExit, Kind::QuorumEnter, Kind::Monmap];
 
 /// One or more incidents of the same kind on the same monitors.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -67,10 +67,10 @@ pub(crate) enum Assessment {
 impl Episode {
     pub(in crate::input) fn new(incident: &Incident) -> Self {
         let detail = match (incident.kind, incident.number) {
-            (Kind::Monmap, JOINS) => Some(EpisodeDetail::Added),
+            (Kind::Monmap, JOINED) => Some(EpisodeDetail::Added),
             (Kind::Monmap, REMOVED) => Some(EpisodeDetail::Removed),
             (Kind::Monmap, NOT_IN_MAP) => Some(EpisodeDetail::StartedAfterRemoval),
-            (Kind::Monmap, command) => OF_THE_MAP.get(command as usize).copied().map(EpisodeDetail::Command),
+            (Kind::Monmap, command) => MONMAP_COMMANDS.get(command as usize).copied().map(EpisodeDetail::Command),
             _ => incident.skew.map(|skew| EpisodeDetail::Skew {
                 ahead_us: skew.micros,
                 has_direction: skew.has_direction,
@@ -82,7 +82,7 @@ impl Episode {
             kind: incident.kind,
             monitors: incident.monitors.clone(),
             when: incident.when,
-            certainty: incident.is,
+            certainty: incident.certainty,
             lines: incident.lines.iter().copied().take(MAX_LINES).collect(),
             line_count: incident.lines.len(),
             occurrences: 1,
@@ -94,10 +94,10 @@ impl Episode {
     }
 
     /// `incidents` are in order of time.
-    fn of_group(incidents: &[&Incident]) -> Option<Self> {
+    fn from_group(incidents: &[&Incident]) -> Option<Self> {
         Some(Self {
             when: When { from: incidents.first()?.when.from, to: incidents.iter().map(|it| it.when.to).max()? },
-            certainty: incidents.iter().map(|incident| incident.is).max()?,
+            certainty: incidents.iter().map(|incident| incident.certainty).max()?,
             lines: incidents.iter().rev().flat_map(|incident| &incident.lines).copied().take(MAX_LINES).collect(),
             line_count: incidents.iter().map(|incident| incident.lines.len()).sum(),
             occurrences: incidents.len() as u32,
@@ -113,7 +113,7 @@ impl Run {
         let mut groups: BTreeMap<_, Vec<&Incident>> = BTreeMap::new();
         for incident in &self.episodes {
             // Changes of the monmap differ by their command and its success.
-            let change = (incident.kind == Kind::Monmap).then_some((incident.number, incident.is));
+            let change = (incident.kind == Kind::Monmap).then_some((incident.number, incident.certainty));
             groups.entry((incident.kind, &incident.monitors, change)).or_default().push(incident);
         }
         let mut episodes = vec![Episode {
@@ -122,7 +122,7 @@ impl Run {
             line_count: self.elections.iter().map(|election| election.lines.len()).sum(),
             ..Episode::new(&Incident::new(Kind::Elections, Vec::new(), self.period(), Sure::InLog))
         }];
-        episodes.extend(groups.values().filter_map(|incidents| Episode::of_group(incidents)));
+        episodes.extend(groups.values().filter_map(|incidents| Episode::from_group(incidents)));
         episodes.extend(self.clocks.iter().filter_map(|clock| self.unreported_skew(clock)));
         episodes.sort_by_key(|episode| (episode.kind, episode.when.from));
         episodes
@@ -145,12 +145,13 @@ impl Run {
 
     pub(crate) fn assess_elections(&self) -> Assessment {
         let incidents = &self.episodes;
-        let maintenance = Timeline::of(incidents, |incident| MAINTENANCE.contains(&incident.kind));
+        let maintenance = IncidentIndex::new(incidents, |incident| MAINTENANCE_KINDS.contains(&incident.kind));
         let is_maintenance = |election: &&Election| {
             matches!(election.reason, Reason::Restart | Reason::QuorumExit | Reason::QuorumEnter | Reason::Monmap)
-                || !maintenance.ending(election.at.plus(-MAINTENANCE_EFFECT), election.at).is_empty()
+                || !maintenance.ending_between(election.at.plus(-MAINTENANCE_EFFECT_US), election.at).is_empty()
         };
-        let is_fault = |it: &Incident| !MAINTENANCE.contains(&it.kind) && !matches!(it.kind, Kind::Back | Kind::Writes);
+        let is_fault =
+            |it: &Incident| !MAINTENANCE_KINDS.contains(&it.kind) && !matches!(it.kind, Kind::Back | Kind::Writes);
         let unexplained: Vec<&Election> = self.elections.iter().filter(|election| !is_maintenance(election)).collect();
         if self.quorum_lost_at().is_some()
             || unexplained.iter().any(|election| !matches!(election.reason, Reason::Unknown | Reason::Outsider))
@@ -177,6 +178,6 @@ fn regular_interval(times: impl Iterator<Item = Instant> + Clone) -> Option<i64>
     let mut intervals: Vec<i64> = times.clone().zip(times.skip(1)).map(|(at, next)| next.since(at)).collect();
     intervals.sort_unstable();
     let median = *intervals.get(intervals.len() / 2)?;
-    let close = intervals.iter().filter(|interval| (*interval - median).abs() <= median / 4).count();
-    (intervals.len() >= 2 && median >= SECOND && 5 * close >= 4 * intervals.len()).then_some(median)
+    let close_count = intervals.iter().filter(|interval| (*interval - median).abs() <= median / 4).count();
+    (intervals.len() >= 2 && median >= SECOND && 5 * close_count >= 4 * intervals.len()).then_some(median)
 }

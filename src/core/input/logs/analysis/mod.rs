@@ -9,7 +9,7 @@ pub(super) mod links;
 pub(super) mod losses;
 pub(super) mod merge;
 pub(super) mod outages;
-pub(super) mod outside;
+pub(super) mod probing;
 pub(super) mod skew;
 pub(super) mod stalls;
 pub(super) mod states;

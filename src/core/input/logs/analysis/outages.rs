@@ -1,31 +1,32 @@
 //! The periods in which map updates were blocked.
 
-use super::incidents::{Incident, Timeline};
+use super::incidents::{Incident, IncidentIndex};
 use super::stalls::{self, Stall};
 use crate::input::logs::parse::instant::{Instant, SECOND};
 use crate::input::logs::run::{Election, Kind, Outage, Reason};
 
-const ACCEPT_TIMEOUT: i64 = 10 * SECOND;
-const LEASE_TIMEOUT: i64 = 10 * SECOND;
+const ACCEPT_TIMEOUT_US: i64 = 10 * SECOND;
+const LEASE_TIMEOUT_US: i64 = 10 * SECOND;
 /// An election follows the failure of a quorum member within this time.
-const MAX_DETECTION_DELAY: i64 = 15 * SECOND;
-const EXITS: [Kind; 5] = [Kind::Stop, Kind::Shutdown, Kind::Crash, Kind::DiskFull, Kind::OutOfMemory];
-const LOSSES: [Kind; 7] =
+const MAX_DETECTION_DELAY_US: i64 = 15 * SECOND;
+const EXIT_KINDS: [Kind; 5] = [Kind::Stop, Kind::Shutdown, Kind::Crash, Kind::DiskFull, Kind::OutOfMemory];
+const LOSS_KINDS: [Kind; 7] =
     [Kind::Stop, Kind::Lost, Kind::CutOff, Kind::Freeze, Kind::BrokenLink, Kind::Shutdown, Kind::OutOfMemory];
 
 pub(in crate::input) fn find(elections: &[Election], incidents: &[Incident], stalls: &[Stall]) -> Vec<Outage> {
-    let losses = Timeline::of(incidents, |incident| LOSSES.contains(&incident.kind));
-    let exits = Timeline::of(incidents, |incident| EXITS.contains(&incident.kind));
-    let mut found: Vec<Outage> = Vec::new();
+    let losses = IncidentIndex::new(incidents, |incident| LOSS_KINDS.contains(&incident.kind));
+    let exits = IncidentIndex::new(incidents, |incident| EXIT_KINDS.contains(&incident.kind));
+    let mut outages: Vec<Outage> = Vec::new();
     let (mut previous_end, mut leader) = (Instant(i64::MIN), None);
     for election in elections.iter().filter(|election| !election.called_by.is_empty()) {
         let failure = match election.reason {
             // The previous leader never finished recovery.
             Reason::CollectTimeout if previous_end > Instant(i64::MIN) => Some(previous_end),
-            Reason::CollectTimeout | Reason::AcceptTimeout => Some(election.at.plus(-ACCEPT_TIMEOUT)),
-            Reason::Lease | Reason::PeonLost | Reason::Unknown => {
-                losses.ending(election.at.plus(-MAX_DETECTION_DELAY), election.at).first().map(|loss| loss.when.to)
-            }
+            Reason::CollectTimeout | Reason::AcceptTimeout => Some(election.at.plus(-ACCEPT_TIMEOUT_US)),
+            Reason::Lease | Reason::PeonLost | Reason::Unknown => losses
+                .ending_between(election.at.plus(-MAX_DETECTION_DELAY_US), election.at)
+                .first()
+                .map(|loss| loss.when.to),
             Reason::Restart => {
                 leader_exit(&exits, election, leader).or_else(|| majority_exit(&exits, election, previous_end))
             }
@@ -45,29 +46,29 @@ pub(in crate::input) fn find(elections: &[Election], incidents: &[Incident], sta
         if !is_open && election.won_at.is_none() && election.tried_at.since(from) < SECOND {
             continue;
         }
-        match found.last_mut().filter(|last| last.to.is_none_or(|to| to >= from)) {
+        match outages.last_mut().filter(|last| last.to.is_none_or(|to| to >= from)) {
             Some(last) => last.to = to.map(|to| last.to.map_or(to, |known| known.max(to))),
-            None => found.push(Outage { from, to }),
+            None => outages.push(Outage { from, to }),
         }
     }
     if let Some(stall) = stalls.last().filter(|stall| stall.until.is_none())
-        && found.last().is_none_or(|last| last.to.is_some())
+        && outages.last().is_none_or(|last| last.to.is_some())
     {
-        found.push(Outage { from: stall.from, to: None });
+        outages.push(Outage { from: stall.from, to: None });
     }
-    found
+    outages
 }
 
 /// When the leader exited, if it restarted before its peons could replace it.
-fn leader_exit(exits: &Timeline<'_>, election: &Election, leader: Option<usize>) -> Option<Instant> {
+fn leader_exit(exits: &IncidentIndex<'_>, election: &Election, leader: Option<usize>) -> Option<Instant> {
     let leader = leader.or(election.won_by).filter(|leader| election.called_by.contains(leader))?;
-    let recent = exits.ending(election.at.plus(-LEASE_TIMEOUT), election.at);
+    let recent = exits.ending_between(election.at.plus(-LEASE_TIMEOUT_US), election.at);
     Some(recent.iter().rfind(|exit| exit.monitors == [leader])?.when.to)
 }
 
 /// When the last member of the new quorum exited, if all of them did. The other monitors are a minority.
-fn majority_exit(exits: &Timeline<'_>, election: &Election, since: Instant) -> Option<Instant> {
-    let exits = exits.ending(since, election.at);
+fn majority_exit(exits: &IncidentIndex<'_>, election: &Election, since: Instant) -> Option<Instant> {
+    let exits = exits.ending_between(since, election.at);
     election.quorum.as_ref()?.iter().try_fold(since, |latest, member| {
         Some(latest.max(exits.iter().rfind(|exit| exit.monitors.contains(member))?.when.to))
     })

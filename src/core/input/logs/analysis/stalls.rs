@@ -3,15 +3,15 @@
 use std::collections::BTreeMap;
 
 use super::elections::is_call;
-use super::losses::LEADER_LOST;
-use super::merge::Merged;
+use super::losses::LEADER_LOSS_DELAY_US;
+use super::merge::MergedLog;
 use super::victories::{members, round};
 use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::{Instant, SECOND};
 use crate::input::logs::run::Election;
 
 /// With a majority in reach, a call follows a timeout sooner than this.
-pub(in crate::input) const MIN_STALL: i64 = 10 * SECOND;
+pub(in crate::input) const MIN_STALL_US: i64 = 10 * SECOND;
 
 #[derive(Clone, Copy, Debug)]
 pub(in crate::input) struct Stall {
@@ -27,33 +27,41 @@ pub(in crate::input) struct Stall {
 impl Stall {
     /// The latest time at which the outage can have begun. The failure precedes the timeout that detects it.
     pub(super) const fn outage_start(&self) -> Instant {
-        if self.is_cluster_wide { self.from.plus(-LEADER_LOST.1) } else { self.from }
+        if self.is_cluster_wide { self.from.plus(-LEADER_LOSS_DELAY_US.1) } else { self.from }
     }
 }
 
 /// Returns the stalls in chronological order.
-pub(in crate::input) fn find(merged: &Merged, elections: &[Election]) -> Vec<Stall> {
+pub(in crate::input) fn find(merged: &MergedLog, elections: &[Election]) -> Vec<Stall> {
     let election_at = |at: Instant| elections[..elections.partition_point(|election| election.at <= at)].last();
     let was_member = |monitor: usize, at: Instant| {
         election_at(at).and_then(|last| last.quorum.as_ref()).is_none_or(|quorum| quorum.contains(&monitor))
     };
-    let mut found = Vec::new();
-    let mut open: Option<Stall> = None;
-    for act in &merged.acts {
-        let shows_quorum =
-            matches!(act.what, EventKind::Wins | EventKind::Follows | EventKind::Settled | EventKind::Commits);
-        if act.what.is_timeout() && open.is_none() && was_member(act.mon, act.at) {
-            open = Some(Stall { monitor: act.mon, from: act.at, until: None, line: act.line, is_cluster_wide: false });
-        } else if (shows_quorum || is_call(act))
-            && let Some(stall) = open.take().filter(|stall| act.at.since(stall.from) >= MIN_STALL)
+    let mut stalls = Vec::new();
+    let mut ongoing: Option<Stall> = None;
+    for event in &merged.events {
+        let shows_quorum = matches!(
+            event.kind,
+            EventKind::NewLeader | EventKind::LoseElection | EventKind::InQuorum | EventKind::Commit
+        );
+        if event.kind.is_timeout() && ongoing.is_none() && was_member(event.mon, event.at) {
+            ongoing = Some(Stall {
+                monitor: event.mon,
+                from: event.at,
+                until: None,
+                line: event.line,
+                is_cluster_wide: false,
+            });
+        } else if (shows_quorum || is_call(event))
+            && let Some(stall) = ongoing.take().filter(|stall| event.at.since(stall.from) >= MIN_STALL_US)
         {
             let next = elections.get(elections.partition_point(|election| election.at <= stall.from));
             let is_cluster_wide = next.is_some_and(|next| rules_out_other_quorum(merged, next, stall.monitor));
-            found.push(Stall { until: Some(act.at), is_cluster_wide, ..stall });
+            stalls.push(Stall { until: Some(event.at), is_cluster_wide, ..stall });
         }
     }
-    found.extend(open);
-    found
+    stalls.extend(ongoing);
+    stalls
 }
 
 /// The stall that lasted until this election began.
@@ -64,13 +72,13 @@ pub(super) fn ended_by<'a>(stalls: &'a [Stall], election: &Election) -> Option<&
 
 /// Whether no quorum can have formed between the last one of `monitor` and this election's victory. Such a quorum would
 /// have raised the epoch of a majority, so it is ruled out if half of the monitors enter with an older epoch.
-pub(super) fn rules_out_other_quorum(merged: &Merged, election: &Election, monitor: usize) -> bool {
+pub(super) fn rules_out_other_quorum(merged: &MergedLog, election: &Election, monitor: usize) -> bool {
     let Some(won_at) = election.won_at else { return false };
     let mut epochs: BTreeMap<usize, u32> = BTreeMap::new();
-    for act in merged.between(election.at, won_at).iter().filter(|act| round(act).is_some()) {
-        epochs.entry(act.mon).or_insert(act.number);
+    for event in merged.between(election.at, won_at).iter().filter(|event| round(event).is_some()) {
+        epochs.entry(event.mon).or_insert(event.number);
     }
     // A victory makes the epoch even.
-    let Some(own) = epochs.get(&monitor).map(|epoch| epoch / 2) else { return false };
-    2 * epochs.values().filter(|epoch| *epoch / 2 <= own).count() >= members(merged, won_at).len()
+    let Some(own_half_epoch) = epochs.get(&monitor).map(|epoch| epoch / 2) else { return false };
+    2 * epochs.values().filter(|epoch| *epoch / 2 <= own_half_epoch).count() >= members(merged, won_at).len()
 }

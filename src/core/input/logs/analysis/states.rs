@@ -1,7 +1,7 @@
 //! The state of each monitor over time.
 
 use super::incidents::Incident;
-use super::merge::{Merged, Mon};
+use super::merge::{MergedLog, Mon};
 use super::stalls::{self, Stall};
 use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::Instant;
@@ -11,7 +11,7 @@ const UNKNOWN: (State, Sure) = (State::Unknown, Sure::Unknown);
 
 /// Consumes the events: they and the states are the largest allocations, and need not exist at the same time.
 pub(in crate::input) fn find(
-    merged: Merged,
+    merged: MergedLog,
     elections: &[Election],
     incidents: &[Incident],
     stalls: &[Stall],
@@ -23,26 +23,28 @@ pub(in crate::input) fn find(
             joined[mon].push(index);
         }
     }
-    drop(merged.acts);
+    drop(merged.events);
     let states = |(mon, (monitor, joined)): (usize, (&Mon, Vec<usize>))| {
-        let own = if monitor.log.is_some() { Sure::InLog } else { Sure::Concluded };
-        let roles = roles(mon, own, elections, &joined, stalls, period);
+        let certainty = if monitor.log.is_some() { Sure::InLog } else { Sure::Concluded };
+        let roles = roles(mon, certainty, elections, &joined, stalls, period);
         overlay_downtimes(roles, &downtimes(mon, incidents, period.to))
     };
     merged.mons.iter().zip(joined).enumerate().map(states).collect()
 }
 
 /// The monitors that called an election, voted in it, or are in its quorum.
-fn participants(merged: &Merged, election: &Election) -> Vec<usize> {
-    if election.is_reign() {
+fn participants(merged: &MergedLog, election: &Election) -> Vec<usize> {
+    if election.is_initial_quorum() {
         return Vec::new();
     }
     let end = election.won_at.unwrap_or(election.tried_at);
-    let began = merged.acts.partition_point(|act| act.at < election.at);
-    let during = merged.acts[began..].iter().take_while(|act| act.at <= end);
-    let acts = during
-        .filter(|act| matches!(act.what, EventKind::Calls | EventKind::Round | EventKind::Defers | EventKind::Acked));
-    let joined = acts.flat_map(|act| [Some(act.mon), act.peer.filter(|_| act.what == EventKind::Acked)]).flatten();
+    let start = merged.events.partition_point(|event| event.at < election.at);
+    let election_events = merged.events[start..].iter().take_while(|event| event.at <= end);
+    let events = election_events.filter(|event| {
+        matches!(event.kind, EventKind::ElectionCall | EventKind::Round | EventKind::Deferred | EventKind::Acked)
+    });
+    let joined =
+        events.flat_map(|event| [Some(event.mon), event.peer.filter(|_| event.kind == EventKind::Acked)]).flatten();
     let mut electing: Vec<usize> = joined.chain(election.called_by.iter().copied()).collect();
     electing.extend(election.quorum.iter().flatten());
     electing.sort_unstable();
@@ -80,14 +82,14 @@ fn downtimes(mon: usize, incidents: &[Incident], to: Instant) -> Vec<(Instant, I
 
 /// A downtime overrides the state that the elections imply.
 fn overlay_downtimes(states: Vec<Stretch>, down: &[(Instant, Instant)]) -> Vec<Stretch> {
-    let mut found: Vec<Stretch> = Vec::new();
+    let mut result: Vec<Stretch> = Vec::new();
     let mut push = |stretch: Stretch| {
         if stretch.to <= stretch.from {
             return;
         }
-        match found.last_mut().filter(|last| (last.state, last.is) == (stretch.state, stretch.is)) {
+        match result.last_mut().filter(|last| (last.state, last.is) == (stretch.state, stretch.is)) {
             Some(last) => last.to = stretch.to,
-            None => found.push(stretch),
+            None => result.push(stretch),
         }
     };
     let mut next = 0;
@@ -109,14 +111,14 @@ fn overlay_downtimes(states: Vec<Stretch>, down: &[(Instant, Instant)]) -> Vec<S
         }
         push(Stretch { from, ..state });
     }
-    found
+    result
 }
 
 /// Returns the states that the elections imply. `joined` has the indices of the elections that the monitor took part
 /// in. `certainty` applies to a state that only the monitor's own log can confirm.
 fn roles(
     mon: usize,
-    own: Sure,
+    certainty: Sure,
     elections: &[Election],
     joined: &[usize],
     stalls: &[Stall],
@@ -131,29 +133,31 @@ fn roles(
         }
         current = next;
     };
-    let during = |stall: &Stall| if stall.monitor == mon { (State::Outside, Sure::Concluded) } else { UNKNOWN };
+    let stall_state = |stall: &Stall| if stall.monitor == mon { (State::Outside, Sure::Concluded) } else { UNKNOWN };
     for (index, election) in elections.iter().enumerate() {
         if let Some(stall) = stalls::ended_by(stalls, election).filter(|it| it.is_cluster_wide || it.monitor == mon) {
-            change(during(stall), stall.from);
+            change(stall_state(stall), stall.from);
         }
         let quorum = election.quorum.as_deref().unwrap_or_default();
         let takes_part = joined.binary_search(&index).is_ok();
         if takes_part {
-            change((State::Electing, own), election.at);
+            change((State::Electing, certainty), election.at);
         }
-        let reign = election.is_reign().then_some(election.at);
-        let Some(won_at) = election.won_at.or(reign) else { continue };
-        let own = if reign.is_some() { Sure::Concluded } else { own };
+        let initial_at = election.is_initial_quorum().then_some(election.at);
+        let Some(won_at) = election.won_at.or(initial_at) else { continue };
+        let certainty = if initial_at.is_some() { Sure::Concluded } else { certainty };
         let role = match election.won_by {
-            Some(winner) if winner == mon => (State::Leader, if reign.is_some() { own } else { Sure::InLog }),
-            _ if quorum.contains(&mon) => (State::Peon, own),
-            _ if takes_part && !quorum.is_empty() => (State::Outside, own),
+            Some(winner) if winner == mon => {
+                (State::Leader, if initial_at.is_some() { certainty } else { Sure::InLog })
+            }
+            _ if quorum.contains(&mon) => (State::Peon, certainty),
+            _ if takes_part && !quorum.is_empty() => (State::Outside, certainty),
             _ => UNKNOWN,
         };
         change(role, won_at);
     }
     if let Some(stall) = stalls.last().filter(|stall| stall.until.is_none()) {
-        change(during(stall), stall.from.min(period.to));
+        change(stall_state(stall), stall.from.min(period.to));
     }
     states.extend((period.to > since).then_some(Stretch {
         from: since,

@@ -2,23 +2,23 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::victories::round_of;
-use crate::input::logs::parse::event::{Event, EventKind, MonitorRef, Precision, Seen};
-use crate::input::logs::parse::found::EventStore;
+use super::victories::round_epoch;
+use crate::input::logs::parse::event::{Event, EventKind, MonitorRef, Precision, Provenance};
+use crate::input::logs::parse::event_store::EventStore;
 use crate::input::logs::parse::instant::{Instant, MINUTE, SECOND};
 use crate::input::logs::parse::timebase::{LineTime, Timebase, extent};
 
-const ZONE_STEP: i64 = 30 * MINUTE;
-const MAX_ZONE_DIFFERENCE: i64 = 52 * ZONE_STEP;
+const ZONE_STEP_US: i64 = 30 * MINUTE;
+const MAX_ZONE_DIFFERENCE_US: i64 = 52 * ZONE_STEP_US;
 /// Monitors start the same round at most this far apart.
-const ROUND_TOLERANCE: i64 = 30 * SECOND;
+const ROUND_TOLERANCE_US: i64 = 30 * SECOND;
 
 /// When each round, or each start with its process ID, was first logged.
 type Landmarks = BTreeMap<(EventKind, u32), Instant>;
 
 /// Maps provisional times to final ones.
 #[derive(Debug, Default)]
-pub(in crate::input) struct Times {
+pub(in crate::input) struct TimeCorrections {
     pub timebase: Timebase,
     /// The monitor that wrote each file; `None` if several did.
     owners: BTreeMap<usize, Option<MonitorRef>>,
@@ -28,42 +28,42 @@ pub(in crate::input) struct Times {
     pub has_whole_seconds: bool,
 }
 
-impl Times {
+impl TimeCorrections {
     /// Corrects the times of the events, and returns the period that each monitor's own log covers.
-    pub fn apply(found: &mut EventStore) -> (Self, Vec<(MonitorRef, Instant, Instant)>) {
-        let mut times = Self { timebase: std::mem::take(&mut found.timebase), ..Self::default() };
-        for (segment, who) in found.coverage.keys().filter(|(_, who)| matches!(who, MonitorRef::Name(_))) {
-            let owner = times.owners.entry(times.timebase.segments[*segment as usize].file).or_insert(Some(*who));
-            *owner = owner.filter(|owner| owner == who);
+    pub fn apply(store: &mut EventStore) -> (Self, Vec<(MonitorRef, Instant, Instant)>) {
+        let mut times = Self { timebase: std::mem::take(&mut store.timebase), ..Self::default() };
+        for (segment, mon_ref) in store.coverage.keys().filter(|(_, mon_ref)| matches!(mon_ref, MonitorRef::Name(_))) {
+            let owner = times.owners.entry(times.timebase.segments[*segment as usize].file).or_insert(Some(*mon_ref));
+            *owner = owner.filter(|owner| owner == mon_ref);
         }
-        times.zone_offsets = times.find_zone_offsets(&found.events);
-        for event in &mut found.events {
+        times.zone_offsets = times.find_zone_offsets(&store.events);
+        for event in &mut store.events {
             event.at = times.corrected(event.time(), writer(event));
         }
-        order_simultaneous(&mut found.events);
+        order_simultaneous(&mut store.events);
         times.has_whole_seconds =
-            found.events.iter().any(|it| it.what == EventKind::Calls && it.precision == Precision::Seconds);
-        let period = |((segment, who), range): (&(u32, MonitorRef), &(Instant, Instant))| {
-            let [from, to] = [range.0, range.1].map(|at| times.corrected(LineTime { at, segment: *segment }, *who));
-            (*who, from.min(to), from.max(to))
+            store.events.iter().any(|it| it.kind == EventKind::ElectionCall && it.precision == Precision::Seconds);
+        let period = |((segment, mon_ref), range): (&(u32, MonitorRef), &(Instant, Instant))| {
+            let [from, to] = [range.0, range.1].map(|at| times.corrected(LineTime { at, segment: *segment }, *mon_ref));
+            (*mon_ref, from.min(to), from.max(to))
         };
-        let logs = found.coverage.iter().map(period).collect();
+        let logs = store.coverage.iter().map(period).collect();
         (times, logs)
     }
 
-    pub fn of_line(&self, file: usize, line: u64, at: Instant) -> Instant {
+    pub fn line_time(&self, file: usize, line: u64, at: Instant) -> Instant {
         self.timebase
             .segment_of(file, line)
-            .map_or(at, |segment| self.corrected(LineTime { at, segment }, MonitorRef::Nobody))
+            .map_or(at, |segment| self.corrected(LineTime { at, segment }, MonitorRef::Unknown))
     }
 
     /// The earliest and the latest time in a file.
-    pub fn of_file(&self, file: usize) -> Option<(Instant, Instant)> {
+    pub fn file_period(&self, file: usize) -> Option<(Instant, Instant)> {
         let segments = &self.timebase.segments;
         let indices = segments.partition_point(|it| it.file < file)..segments.partition_point(|it| it.file <= file);
         let ends = indices.flat_map(|index| {
             let (from, to) = segments[index].range;
-            [from, to].map(|at| self.corrected(LineTime { at, segment: index as u32 }, MonitorRef::Nobody))
+            [from, to].map(|at| self.corrected(LineTime { at, segment: index as u32 }, MonitorRef::Unknown))
         });
         extent(ends.map(|at| (at, at)))
     }
@@ -84,49 +84,57 @@ impl Times {
         // By host, or `None` for all times with a zone.
         let mut rounds: BTreeMap<Option<MonitorRef>, Landmarks> = BTreeMap::new();
         // By monitor, and by whether the time is local.
-        let mut own: BTreeMap<(MonitorRef, bool), Landmarks> = BTreeMap::new();
+        let mut by_monitor: BTreeMap<(MonitorRef, bool), Landmarks> = BTreeMap::new();
         let mut started: BTreeSet<MonitorRef> = BTreeSet::new();
         for event in events {
-            let round = round_of(event.what, event.number);
-            if round.is_none() && event.what != EventKind::Starts {
+            let round = round_epoch(event.kind, event.number);
+            if round.is_none() && event.kind != EventKind::Started {
                 continue;
             }
-            let (host, at) = (self.local_host(event.time(), event.who), self.timebase.corrected(event.time()));
-            own.entry((event.who, host.is_some())).or_default().entry((event.what, event.number)).or_insert(at);
+            let (host, at) = (self.local_host(event.time(), event.mon), self.timebase.corrected(event.time()));
+            by_monitor.entry((event.mon, host.is_some())).or_default().entry((event.kind, event.number)).or_insert(at);
             match round {
-                None => _ = started.insert(event.who),
+                None => _ = started.insert(event.mon),
                 // After a start, a monitor begins with the epoch that it had when it stopped.
-                Some(_) if started.remove(&event.who) => {}
+                Some(_) if started.remove(&event.mon) => {}
                 Some(round) => _ = rounds.entry(host).or_default().entry((EventKind::Round, round)).or_insert(at),
             }
         }
         // Times with a zone are the reference. Without any, the zone that most hosts share is.
-        let agreeing = |one| rounds.values().filter(|other| zone_difference(one, other) == Some(0)).count();
-        let reference = rounds.get(&None).or_else(|| rounds.values().rev().max_by_key(|one| agreeing(one)));
+        let agreement_count =
+            |landmarks| rounds.values().filter(|other| zone_difference(landmarks, other) == Some(0)).count();
+        let reference =
+            rounds.get(&None).or_else(|| rounds.values().rev().max_by_key(|landmarks| agreement_count(landmarks)));
         let offset = |host: MonitorRef| {
             // The same lines in a journal and in the log file are the best evidence.
-            let zoned = own.get(&(host, false)).and_then(|zoned| zone_difference(own.get(&(host, true))?, zoned));
+            let zoned =
+                by_monitor.get(&(host, false)).and_then(|zoned| zone_difference(by_monitor.get(&(host, true))?, zoned));
             zoned.or_else(|| zone_difference(rounds.get(&Some(host))?, reference?)).filter(|offset| *offset != 0)
         };
-        own.keys().filter(|(_, is_local)| *is_local).filter_map(|(host, _)| Some((*host, offset(*host)?))).collect()
+        by_monitor
+            .keys()
+            .filter(|(_, is_local)| *is_local)
+            .filter_map(|(host, _)| Some((*host, offset(*host)?)))
+            .collect()
     }
 }
 
 const fn writer(event: &Event) -> MonitorRef {
-    if matches!(event.seen, Seen::Own) { event.who } else { MonitorRef::Nobody }
+    if matches!(event.provenance, Provenance::Own) { event.mon } else { MonitorRef::Unknown }
 }
 
 /// The difference in whole zones between the common landmarks. A single simultaneous one rules out a difference.
-fn zone_difference(own: &Landmarks, other: &Landmarks) -> Option<i64> {
-    let mut differences: Vec<i64> = own.iter().filter_map(|(round, at)| Some(at.since(*other.get(round)?))).collect();
-    if differences.iter().any(|difference| difference.abs() <= ROUND_TOLERANCE) {
+fn zone_difference(landmarks: &Landmarks, other: &Landmarks) -> Option<i64> {
+    let mut differences: Vec<i64> =
+        landmarks.iter().filter_map(|(round, at)| Some(at.since(*other.get(round)?))).collect();
+    if differences.iter().any(|difference| difference.abs() <= ROUND_TOLERANCE_US) {
         return Some(0);
     }
     differences.sort_unstable();
-    let zone = (differences.get(differences.len() / 2)? + ZONE_STEP / 2).div_euclid(ZONE_STEP) * ZONE_STEP;
+    let zone = (differences.get(differences.len() / 2)? + ZONE_STEP_US / 2).div_euclid(ZONE_STEP_US) * ZONE_STEP_US;
     // A monitor that was cut off reaches a round late, so not all landmarks match.
-    let has_match = differences.iter().any(|difference| (difference - zone).abs() <= ROUND_TOLERANCE);
-    (has_match && zone.abs() <= MAX_ZONE_DIFFERENCE).then_some(zone)
+    let has_match = differences.iter().any(|difference| (difference - zone).abs() <= ROUND_TOLERANCE_US);
+    (has_match && zone.abs() <= MAX_ZONE_DIFFERENCE_US).then_some(zone)
 }
 
 /// Adds a microsecond to events that follow a victory with the same timestamp, so that sorting keeps the line order.
@@ -135,7 +143,7 @@ fn order_simultaneous(events: &mut [Event]) {
         let mut victories = 0;
         for event in group {
             event.at = event.at.plus(victories);
-            victories += i64::from(event.what == EventKind::Wins);
+            victories += i64::from(event.kind == EventKind::NewLeader);
         }
     }
 }

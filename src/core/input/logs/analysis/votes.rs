@@ -1,6 +1,6 @@
 //! Extracts votes, which are logged only at `debug_mon = 5` or higher.
 
-use super::merge::Merged;
+use super::merge::MergedLog;
 use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::Instant;
 
@@ -13,14 +13,14 @@ pub struct Vote {
 }
 
 /// Returns all votes in chronological order. A vote appears twice if both sender and receiver logged it.
-pub(in crate::input) fn find(merged: &Merged) -> Vec<Vote> {
-    let vote = |act: &super::merge::Act| {
-        let (from, to) = match act.what {
-            EventKind::Defers => (act.mon, act.peer?),
-            EventKind::Acked => (act.peer?, act.mon),
+pub(in crate::input) fn find(merged: &MergedLog) -> Vec<Vote> {
+    let vote = |event: &super::merge::MergedEvent| {
+        let (from, to) = match event.kind {
+            EventKind::Deferred => (event.mon, event.peer?),
+            EventKind::Acked => (event.peer?, event.mon),
             _ => return None,
         };
-        Some(Vote { at: act.at, from, to })
+        Some(Vote { at: event.at, from, to })
     };
-    merged.acts.iter().filter_map(vote).collect()
+    merged.events.iter().filter_map(vote).collect()
 }

@@ -47,7 +47,7 @@ pub(super) struct Blocks {
     /// Whether a command used an admin socket, so that the session is on a monitor's host.
     is_on_monitor_host: bool,
     /// How often an earlier writer reappeared while time advanced, as in merged logs.
-    returns: u64,
+    interleavings: u64,
     /// How often the writer changed while time went backward, as in concatenated logs.
     rewinds: u64,
     /// Observations from blocks that have no single monitor.
@@ -104,7 +104,7 @@ impl Blocks {
 
     /// Whether several monitors' logs were merged by time, so that the lines around a line do not show who wrote it.
     pub const fn is_interleaved(&self) -> bool {
-        self.returns > 2 * self.rewinds
+        self.interleavings > 2 * self.rewinds
     }
 
     pub fn begin(&mut self, origin: Origin<'_>) {
@@ -118,7 +118,7 @@ impl Blocks {
             if block.source == Source::Monitor {
                 observation = assign(observation, UNNAMED);
             }
-            match only(if is_local && is_reply(&observation) { &self.writers } else { &block.writers }) {
+            match sole_name(if is_local && is_reply(&observation) { &self.writers } else { &block.writers }) {
                 Some(name) => self.attributed.add(assign(observation, name)),
                 None if self.tag.is_empty() => self.unattributed.add(observation),
                 // A tagged container runs a different monitor from the rest of the file.
@@ -131,7 +131,7 @@ impl Blocks {
 
     /// Continues the block of a container, or with an empty tag, that of the lines without one.
     pub fn switch_to(&mut self, tag: &str) {
-        let next = self.suspended.remove(tag).unwrap_or_else(|| Block::new(origin::of_label(tag)));
+        let next = self.suspended.remove(tag).unwrap_or_else(|| Block::new(origin::from_label(tag)));
         if self.suspended.len() < MAX_TAGS {
             self.suspended.insert(self.tag.clone(), mem::take(&mut self.current));
         } else {
@@ -153,11 +153,11 @@ impl Blocks {
     }
 
     /// Notes the monitor that a line names. `is_rewind` is `None` if the line has no timestamp.
-    pub fn name_writer(&mut self, name: &str, is_in_quorum: bool, is_rewind: Option<bool>) {
+    pub fn set_writer(&mut self, name: &str, is_in_quorum: bool, is_rewind: Option<bool>) {
         let block = &mut self.current;
         if let Some(is_rewind) = is_rewind.filter(|_| self.last_writer != name) {
             self.rewinds += u64::from(is_rewind && !self.last_writer.is_empty());
-            self.returns +=
+            self.interleavings +=
                 u64::from(!is_rewind && block.writers.contains(name) && block.writers.contains(&self.last_writer));
             name.clone_into(&mut self.last_writer);
         }
@@ -221,7 +221,7 @@ impl Blocks {
             (self.tag, self.current) = next;
             self.begin(Origin::default());
         }
-        let owner = if self.writers.is_empty() { named_by_file } else { only(&self.writers) };
+        let owner = if self.writers.is_empty() { named_by_file } else { sole_name(&self.writers) };
         for observation in self.unattributed.drain() {
             // Another command in the same paste may have asked another monitor.
             match owner.filter(|_| self.writers.is_empty() || !is_reply(&observation)) {
@@ -234,7 +234,7 @@ impl Blocks {
     }
 }
 
-fn only(names: &BTreeSet<String>) -> Option<&str> {
+fn sole_name(names: &BTreeSet<String>) -> Option<&str> {
     names.first().filter(|_| names.len() == 1).map(String::as_str)
 }
 

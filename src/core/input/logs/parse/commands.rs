@@ -1,7 +1,7 @@
 //! Parses the logged commands that can affect elections.
 
 /// Commands that change the monmap: every monitor probes again after them.
-pub(in crate::input) const OF_THE_MAP: [&str; 14] = [
+pub(in crate::input) const MONMAP_COMMANDS: [&str; 14] = [
     "mon add",
     "mon remove",
     "mon rm",
@@ -19,33 +19,33 @@ pub(in crate::input) const OF_THE_MAP: [&str; 14] = [
 ];
 
 /// The indexes in `MONMAP_COMMANDS` of the commands that remove a monitor.
-pub(in crate::input) const REMOVE: [u32; 2] = [1, 2];
+pub(in crate::input) const REMOVAL_COMMANDS: [u32; 2] = [1, 2];
 
 /// A logged command, such as `{"prefix": "mon remove", "name": "e"}` or `[{prefix=config-key set, key=field/0}]`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::input) enum Command<'a> {
     /// A monmap change: its index in `MONMAP_COMMANDS`, and the monitor that it names.
-    Map(usize, &'a [u8]),
+    Monmap(usize, &'a [u8]),
     /// Any other write command, with its prefix.
     Write(&'a [u8]),
 }
 
-pub(in crate::input) fn read(text: &[u8]) -> Option<Command<'_>> {
+pub(in crate::input) fn parse(text: &[u8]) -> Option<Command<'_>> {
     let prefix = argument(text, b"prefix")?;
-    if let Some(place) = OF_THE_MAP.iter().position(|words| words.as_bytes() == prefix) {
-        return Some(Command::Map(place, argument(text, b"name").unwrap_or_default()));
+    if let Some(index) = MONMAP_COMMANDS.iter().position(|command| command.as_bytes() == prefix) {
+        return Some(Command::Monmap(index, argument(text, b"name").unwrap_or_default()));
     }
     let last = prefix.rsplit(|byte| *byte == b' ').next()?;
     [&b"set"[..], b"put", b"rm", b"create", b"add"].contains(&last).then_some(Command::Write(prefix))
 }
 
 fn argument<'a>(text: &'a [u8], name: &[u8]) -> Option<&'a [u8]> {
-    let at = memchr::memmem::find(text, name)? + name.len();
-    let value = text[at..].strip_prefix(b"\"").unwrap_or(&text[at..]);
+    let offset = memchr::memmem::find(text, name)? + name.len();
+    let value = text[offset..].strip_prefix(b"\"").unwrap_or(&text[offset..]);
     let value = value.strip_prefix(b":").or_else(|| value.strip_prefix(b"="))?.trim_ascii_start();
-    let end: &[u8] = if value.starts_with(b"\"") { b"\"" } else { b",}]" };
+    let terminators: &[u8] = if value.starts_with(b"\"") { b"\"" } else { b",}]" };
     let value = value.strip_prefix(b"\"").unwrap_or(value);
-    value.split(|byte| end.contains(byte)).next()
+    value.split(|byte| terminators.contains(byte)).next()
 }
 
 #[cfg(test)]
@@ -53,15 +53,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn both_ways_to_print_a_command_are_read() {
+    fn both_command_formats_are_parsed() {
         for (text, command) in [
-            (r#"[{"prefix": "mon remove", "name": "e"}]"#, Some(Command::Map(1, b"e"))),
-            (r#"{"prefix": "mon set election_strategy", "strategy": "disallow"}"#, Some(Command::Map(5, b""))),
+            (r#"[{"prefix": "mon remove", "name": "e"}]"#, Some(Command::Monmap(1, b"e"))),
+            (r#"{"prefix": "mon set election_strategy", "strategy": "disallow"}"#, Some(Command::Monmap(5, b""))),
             ("[{prefix=config-key set, key=field/0}]", Some(Command::Write(b"config-key set"))),
             (r#"[{"prefix": "quorum_status", "format": "json"}]"#, None),
             ("cmd", None),
         ] {
-            assert_eq!(read(text.as_bytes()), command, "{text}");
+            assert_eq!(parse(text.as_bytes()), command, "{text}");
         }
     }
 }

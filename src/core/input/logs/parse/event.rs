@@ -7,7 +7,7 @@ use crate::input::logs::parse::timebase::LineTime;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::input) enum MonitorRef {
     #[default]
-    Nobody,
+    Unknown,
     /// An index into the interned names.
     Name(u16),
     Rank(u8),
@@ -19,22 +19,22 @@ pub(in crate::input) enum MonitorRef {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::input) enum EventKind {
     /// The last line before a gap in the log.
-    Silent,
+    LogGap,
 
-    Starts,
+    Started,
     /// systemd started the monitor's unit.
-    Launched,
+    UnitStarted,
     FirstBoot,
     Terminated,
     Crashed,
     DiskFull,
-    Exits,
-    Enters,
-    Absent,
-    Commands,
+    QuorumExit,
+    QuorumEnter,
+    NotParticipating,
+    Command,
     /// A burst of write commands.
-    Writes,
-    Joins,
+    WriteBurst,
+    Joined,
     Removed,
     /// The monitor was removed from the monmap before it started.
     NotInMap,
@@ -44,48 +44,48 @@ pub(in crate::input) enum EventKind {
     CollectTimeout,
     AcceptTimeout,
 
-    Calls,
+    ElectionCall,
     Round,
     RoundBumped,
     Proposed,
     OldProposal,
-    Defers,
+    Deferred,
     Acked,
-    Wins,
-    WinsEpoch,
-    Follows,
+    NewLeader,
+    WinElection,
+    LoseElection,
     Victory,
 
     /// The monitor has the rank in `peer` from now on.
-    Ranked,
-    Map,
-    Outside,
+    RankAssigned,
+    Monmap,
+    OutsideQuorum,
     /// A peer answered a probe with the current quorum.
-    Probed,
+    ProbeReply,
     /// The `MON_DOWN` health check cleared; `list` is the previous quorum.
-    Lacked,
+    MonDownCleared,
     /// The `MON_DOWN` health check failed; `list` is the new quorum.
-    Lacks,
+    MonDown,
     /// The leader found a clock skewed; `number` is the amount in milliseconds, if the line has it.
-    Skewed,
+    ClockSkew,
     /// The leader wrote a map or a health summary, so there is a quorum.
-    Commits,
+    Commit,
     /// The monitor is a peon or the leader for the first time since its call.
-    Settled,
+    InQuorum,
     /// The monitor is probing, synchronizing or electing.
-    Seeks,
+    SeekingQuorum,
     /// The monitor received a probe from another cluster.
-    Foreign,
+    ForeignFsid,
     /// A peer's message had a timestamp `number` milliseconds in the future.
-    Future,
+    FutureMessage,
     /// A lease had already expired when it arrived.
     LateLease,
     /// The kernel's OOM killer ended the process.
     OutOfMemory,
     /// systemd reported that the process exited.
-    Ended,
+    Exited,
     /// The line only shows that the monitor is running.
-    Runs,
+    Alive,
 }
 
 impl EventKind {
@@ -94,14 +94,14 @@ impl EventKind {
     }
 
     /// Whether the event ends the monitor's process.
-    pub(in crate::input) const fn ends(self) -> bool {
+    pub(in crate::input) const fn ends_process(self) -> bool {
         matches!(
             self,
             Self::Terminated
                 | Self::Crashed
                 | Self::DiskFull
                 | Self::OutOfMemory
-                | Self::Ended
+                | Self::Exited
                 | Self::Removed
                 | Self::NotInMap
         )
@@ -110,7 +110,7 @@ impl EventKind {
 
 /// The kind of log in which an event was found.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::input) enum Seen {
+pub(in crate::input) enum Provenance {
     /// The monitor's own log.
     #[default]
     Own,
@@ -136,12 +136,12 @@ pub(in crate::input) struct Event {
     pub(in crate::input) segment: u32,
     pub(in crate::input) precision: Precision,
     /// The writer according to this line alone; `mon` may come from the surrounding lines.
-    pub(in crate::input) named: MonitorRef,
-    pub(in crate::input) what: EventKind,
-    pub(in crate::input) who: MonitorRef,
+    pub(in crate::input) named_writer: MonitorRef,
+    pub(in crate::input) kind: EventKind,
+    pub(in crate::input) mon: MonitorRef,
     /// The other monitor that the line names, such as a proposer or leader.
     pub(in crate::input) peer: MonitorRef,
-    pub(in crate::input) seen: Seen,
+    pub(in crate::input) provenance: Provenance,
     /// Whether Paxos was in the middle of a write.
     pub(in crate::input) is_writing: bool,
     /// The epoch or other number that the pattern captured, or 0.

@@ -2,18 +2,18 @@
 
 use memchr::{memchr, memchr_iter, memmem};
 
-use super::event::Seen;
+use super::event::Provenance;
 use super::mentions;
-use super::stamp::{self, Stamp};
+use super::timestamp::{self, LogTimestamp};
 
 /// A line that has a timestamp.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Entry<'a> {
     /// The text before the first timestamp, such as the file name that `grep` prints.
-    pub front: &'a [u8],
-    pub stamp: Stamp,
+    pub preamble: &'a [u8],
+    pub timestamp: LogTimestamp,
     /// The timestamp of the tool that relayed the line: `Jan 18 03:42:09 hv4 bash[90411]: debug 2022-01-18T02:42:09…`
-    pub outer: Option<Stamp>,
+    pub outer: Option<LogTimestamp>,
     /// Whether the line has a thread ID, as in the log that a Ceph program writes itself.
     pub is_native: bool,
     pub level: Option<i8>,
@@ -37,7 +37,7 @@ impl Entry<'_> {
 
     /// Whether the timestamp starts the line, unlike in `Active: failed since Tue 2026-03-01 10:00:00 UTC`.
     pub fn starts_line(&self) -> bool {
-        self.front == b"debug " || !self.front.iter().any(u8::is_ascii_alphabetic)
+        self.preamble == b"debug " || !self.preamble.iter().any(u8::is_ascii_alphabetic)
     }
 
     /// Whether the daemon wrote the line, to its log file or to the journal.
@@ -47,7 +47,7 @@ impl Entry<'_> {
 
     /// Whether `grep` selected the line, so that its neighbors are missing.
     pub fn is_excerpt(&self) -> bool {
-        self.front.ends_with(b":") && !self.front.contains(&b' ')
+        self.preamble.ends_with(b":") && !self.preamble.contains(&b' ')
     }
 
     pub fn thread<'a>(&self, line: &'a [u8]) -> Option<&'a [u8]> {
@@ -84,7 +84,7 @@ impl Component {
 pub(super) struct Body<'a> {
     pub component: Component,
     pub text: &'a [u8],
-    pub seen: Seen,
+    pub provenance: Provenance,
     /// `mon.a@0(leader)`
     pub prefix: &'a [u8],
     pub name: &'a [u8],
@@ -98,8 +98,18 @@ pub(super) struct Body<'a> {
 
 impl<'a> Body<'a> {
     pub const fn new(component: Component, text: &'a [u8]) -> Self {
-        let (text, seen) = (text.trim_ascii_start(), Seen::Own);
-        Self { component, text, seen, prefix: b"", name: b"", rank: b"", state: b"", epoch: b"", is_writing: false }
+        let (text, provenance) = (text.trim_ascii_start(), Provenance::Own);
+        Self {
+            component,
+            text,
+            provenance,
+            prefix: b"",
+            name: b"",
+            rank: b"",
+            state: b"",
+            epoch: b"",
+            is_writing: false,
+        }
     }
 
     pub const fn is_in_quorum(&self) -> bool {
@@ -115,7 +125,7 @@ pub(super) struct JournalPrefix<'a> {
 }
 
 /// A timestamp or prefix further into a line is a quotation.
-const MAX_FRONT_BYTES: usize = 160;
+const MAX_PREAMBLE_BYTES: usize = 160;
 
 /// Text between a relay's timestamp and the monitor's own.
 const RELAY_SEPARATORS: [&[u8]; 9] =
@@ -123,41 +133,41 @@ const RELAY_SEPARATORS: [&[u8]; 9] =
 
 /// Returns `None` if the line has no timestamp.
 pub(super) fn parse(line: &[u8]) -> Option<Entry<'_>> {
-    let bare = line.strip_prefix(b"debug ").unwrap_or(line);
-    if let [b'1' | b'2', ..] = bare
-        && let Some(stamp) = stamp::read(bare)
-        && let Some(rest) = bare[stamp.length..].strip_prefix(b" ")
-        && let Some((level, message)) = after_thread(rest)
+    let stripped = line.strip_prefix(b"debug ").unwrap_or(line);
+    if let [b'1' | b'2', ..] = stripped
+        && let Some(timestamp) = timestamp::parse(stripped)
+        && let Some(rest) = stripped[timestamp.length..].strip_prefix(b" ")
+        && let Some((level, message)) = parse_after_thread(rest)
     {
         return Some(Entry {
-            stamp,
+            timestamp,
             outer: None,
             body: parse_native(message),
-            front: b"",
+            preamble: b"",
             is_native: true,
             level,
             message,
         });
     }
-    let line = unquoted(line);
+    let line = strip_quoting(line);
     // `-- Logs begin at Mon 2022-10-03 06:11:01 CEST, end at …`
     // `"stamp":` is a field in `ceph log last -f json-pretty`, whose records span several lines.
     if line.starts_with(b"-- ") || line.starts_with(b"\"stamp\":") {
         return None;
     }
-    let (start, mut stamp) = next_stamp(line)?;
-    let (first, mut outer) = (stamp, None);
-    let mut rest = &line[start + stamp.length..];
-    while let Some((at, own)) = next_stamp(rest)
-        && RELAY_SEPARATORS.iter().any(|words| rest[..at].ends_with(words))
-        && !is_journal_prefix(rest[at + own.length..].trim_ascii_start())
+    let (start, mut timestamp) = next_timestamp(line)?;
+    let (first, mut outer) = (timestamp, None);
+    let mut rest = &line[start + timestamp.length..];
+    while let Some((offset, inner)) = next_timestamp(rest)
+        && RELAY_SEPARATORS.iter().any(|separator| rest[..offset].ends_with(separator))
+        && !is_journal_prefix(rest[offset + inner.length..].trim_ascii_start())
     {
-        (stamp, outer) = (own, Some(first));
-        rest = &rest[at + own.length..];
+        (timestamp, outer) = (inner, Some(first));
+        rest = &rest[offset + inner.length..];
     }
     let rest = rest.trim_ascii_start();
-    let own = after_thread(rest);
-    let (is_native, (level, message)) = (own.is_some(), own.unwrap_or((None, rest)));
+    let native = parse_after_thread(rest);
+    let (is_native, (level, message)) = (native.is_some(), native.unwrap_or((None, rest)));
     let body = if is_native {
         parse_native(message)
     } else if rest.starts_with(b"mon") {
@@ -165,7 +175,7 @@ pub(super) fn parse(line: &[u8]) -> Option<Entry<'_>> {
     } else {
         parse_journal(rest)
     };
-    Some(Entry { stamp, outer, body, front: &line[..start], is_native, level, message })
+    Some(Entry { timestamp, outer, body, preamble: &line[..start], is_native, level, message })
 }
 
 /// The offset of the next record, in a line into which several ran together because line breaks were lost.
@@ -179,30 +189,30 @@ pub(super) fn next_record(line: &[u8], entry: &Entry<'_>, message_start: usize) 
         return None;
     }
     let message = &line[message_start..];
-    let starts_record = |(start, stamp): &(usize, Stamp)| {
-        let Some(rest) = message[start + stamp.length..].strip_prefix(b" ") else { return false };
+    let starts_record = |(start, timestamp): &(usize, LogTimestamp)| {
+        let Some(rest) = message[start + timestamp.length..].strip_prefix(b" ") else { return false };
         let is_cluster = [b"mon.", b"mgr.", b"osd."].iter().any(|name| rest.starts_with(*name));
-        after_thread(rest).is_some() || is_cluster && !is_debug || is_journal_prefix(rest)
+        parse_after_thread(rest).is_some() || is_cluster && !is_debug || is_journal_prefix(rest)
     };
-    let (start, _) = stamps(message, message.len()).find(starts_record)?;
+    let (start, _) = timestamps(message, message.len()).find(starts_record)?;
     Some(message_start + start)
 }
 
 /// `box7 ceph-mon[29621]: `
 fn is_journal_prefix(text: &[u8]) -> bool {
-    let program = text[..text.len().min(MAX_FRONT_BYTES)].split(|byte| *byte == b' ').nth(1).unwrap_or_default();
+    let program = text[..text.len().min(MAX_PREAMBLE_BYTES)].split(|byte| *byte == b' ').nth(1).unwrap_or_default();
     program.ends_with(b"]:") || program == b"kernel:"
 }
 
 /// The year in which a journal ends, by its first line: `-- Logs begin at …, end at Thu 2022-12-08 10:31:00 CET. --`
 pub(super) fn year_of_journal(line: &[u8]) -> Option<i64> {
-    let line = unquoted(line).strip_prefix(b"-- ")?;
+    let line = strip_quoting(line).strip_prefix(b"-- ")?;
     let end = memmem::find(line, b"end at ").or_else(|| memmem::find(line, b"ends at "))?;
-    Some(next_stamp(&line[end..])?.1.at.year())
+    Some(next_timestamp(&line[end..])?.1.at.year())
 }
 
 /// Strips leading whitespace and the `>` markers of quoted email.
-pub(in crate::input::logs) fn unquoted(line: &[u8]) -> &[u8] {
+pub(in crate::input::logs) fn strip_quoting(line: &[u8]) -> &[u8] {
     let mut line = line.trim_ascii_start();
     while let Some(rest) = line.strip_prefix(b">") {
         line = rest.trim_ascii_start();
@@ -211,21 +221,21 @@ pub(in crate::input::logs) fn unquoted(line: &[u8]) -> &[u8] {
 }
 
 /// The first timestamp near the start of a line, and its offset.
-fn next_stamp(line: &[u8]) -> Option<(usize, Stamp)> {
-    stamp::unix(line).map(|stamp| (0, stamp)).or_else(|| stamps(line, MAX_FRONT_BYTES).next())
+fn next_timestamp(line: &[u8]) -> Option<(usize, LogTimestamp)> {
+    timestamp::parse_unix(line).map(|timestamp| (0, timestamp)).or_else(|| timestamps(line, MAX_PREAMBLE_BYTES).next())
 }
 
 /// The timestamps that start within `limit` bytes, and their offsets.
-fn stamps(line: &[u8], limit: usize) -> impl Iterator<Item = (usize, Stamp)> {
+fn timestamps(line: &[u8], limit: usize) -> impl Iterator<Item = (usize, LogTimestamp)> {
     // The first colon of a time follows `2026-11-23T03`, or a month's name and ` 23 03`.
     memchr_iter(b':', &line[..line.len().min(limit)]).filter_map(|colon| {
         if line.get(colon + 3) != Some(&b':') {
             return None;
         }
-        let read = |start: usize| Some((start, stamp::read(&line[start..])?));
+        let read = |start: usize| Some((start, timestamp::parse(&line[start..])?));
         colon.checked_sub(13).and_then(read).or_else(|| {
             let month_end = colon.checked_sub(6).filter(|end| line[*end] == b' ')?;
-            (month_end.saturating_sub(stamp::MAX_MONTH_BYTES)..month_end).find_map(read)
+            (month_end.saturating_sub(timestamp::MAX_MONTH_BYTES)..month_end).find_map(read)
         })
     })
 }
@@ -233,12 +243,12 @@ fn stamps(line: &[u8], limit: usize) -> impl Iterator<Item = (usize, Stamp)> {
 /// The level and the text that follow a thread ID; `None` if the text does not start with one.
 ///
 /// The ID, such as `7f99aaffd6c0`, had eight digits in 2011. Up to 0.45 there is no level.
-fn after_thread(rest: &[u8]) -> Option<(Option<i8>, &[u8])> {
+fn parse_after_thread(rest: &[u8]) -> Option<(Option<i8>, &[u8])> {
     // Checking the usual twelve digits without a branch for each is much faster.
-    let is_usual =
+    let has_usual_length =
         rest.first_chunk::<12>().is_some_and(|id| id.iter().fold(true, |all, it| all & it.is_ascii_hexdigit()));
-    let known = if is_usual { 12 } else { 0 };
-    let digits = known + rest[known..].iter().take_while(|byte| byte.is_ascii_hexdigit()).count();
+    let checked_len = if has_usual_length { 12 } else { 0 };
+    let digits = checked_len + rest[checked_len..].iter().take_while(|byte| byte.is_ascii_hexdigit()).count();
     let text = rest[digits..].strip_prefix(b" ").filter(|_| (8..=16).contains(&digits))?;
     Some(match text.trim_ascii_start() {
         [b'-', b'0'..=b'9', b' ', text @ ..] => (Some(-1), text),
@@ -251,23 +261,24 @@ fn after_thread(rest: &[u8]) -> Option<(Option<i8>, &[u8])> {
 }
 
 pub(super) fn journal_prefix(line: &[u8]) -> Option<JournalPrefix<'_>> {
-    let (head, rest) = line.split_at(memchr(b'[', &line[..line.len().min(MAX_FRONT_BYTES)])?);
+    let (head, rest) = line.split_at(memchr(b'[', &line[..line.len().min(MAX_PREAMBLE_BYTES)])?);
     let digits = rest[1..].iter().take_while(|byte| byte.is_ascii_digit()).count();
     let rest = rest[1 + digits..].strip_prefix(b"]:").filter(|_| digits > 0)?;
-    let mut words = head.rsplit(|byte| *byte == b' ').map(mentions::exact);
+    let mut words = head.rsplit(|byte| *byte == b' ').map(mentions::parse_name);
     let (program, host) = (words.next()??, words.next().flatten());
     Some(JournalPrefix { host: host.and_then(|host| host.split('.').next()), program, rest })
 }
 
 /// Finds a monitor's message in a line whose header is missing or has an unknown format.
 pub(super) fn find_body(line: &[u8]) -> Option<Body<'_>> {
-    const STARTS: [&[u8]; 5] = [b"mon.", b"paxos.", b"log_channel(", b"log [", b"ceph version "];
-    let starts = (0..line.len().min(MAX_FRONT_BYTES)).filter(|at| matches!(line[*at], b'm' | b'p' | b'l' | b'c'));
+    const PREFIXES: [&[u8]; 5] = [b"mon.", b"paxos.", b"log_channel(", b"log [", b"ceph version "];
+    let starts =
+        (0..line.len().min(MAX_PREAMBLE_BYTES)).filter(|offset| matches!(line[*offset], b'm' | b'p' | b'l' | b'c'));
     starts
-        .map(|at| &line[at..])
-        .filter(|text| STARTS.iter().any(|start| text.starts_with(start)))
+        .map(|offset| &line[offset..])
+        .filter(|text| PREFIXES.iter().any(|start| text.starts_with(start)))
         .filter_map(parse_native)
-        .find(|body| body.prefix.is_empty() || mentions::prefix(body.prefix).is_some())
+        .find(|body| body.prefix.is_empty() || mentions::parse_prefix(body.prefix).is_some())
 }
 
 /// A message in a monitor's own log.
@@ -321,9 +332,9 @@ fn parse_prefixed(text: &[u8]) -> Option<Body<'_>> {
 
 /// `mon.b (mon.1) 26519 : cluster [INF] …`, and its older forms.
 fn parse_cluster_log(line: &[u8]) -> Option<Body<'_>> {
-    let (front, text) = split_at_level(line)?;
-    let component = if front.ends_with(b"audit ") { Component::Audit } else { Component::Cluster };
-    let mut words = front.split(|byte| *byte == b' ').filter(|word| !word.is_empty());
+    let (preamble, text) = split_at_level(line)?;
+    let component = if preamble.ends_with(b"audit ") { Component::Audit } else { Component::Cluster };
+    let mut words = preamble.split(|byte| *byte == b' ').filter(|word| !word.is_empty());
     let first = words.next()?.strip_prefix(b"mon")?;
     let first = first.strip_prefix(b".").unwrap_or(first);
     let second = words.next().unwrap_or_default();
@@ -335,39 +346,39 @@ fn parse_cluster_log(line: &[u8]) -> Option<Body<'_>> {
         None if second.is_empty() && first.iter().all(u8::is_ascii_digit) => (&b""[..], first),
         None => (&b""[..], &b""[..]),
     };
-    Some(Body { seen: Seen::Copy, name, rank, ..Body::new(component, text) })
+    Some(Body { provenance: Provenance::Copy, name, rank, ..Body::new(component, text) })
 }
 
 /// Splits a line at its level: `[INF] `, or in Reef a number, as in `26519 : cluster 1 mon.b …`.
 fn split_at_level(line: &[u8]) -> Option<(&[u8], &[u8])> {
-    let front = &line[..line.len().min(MAX_FRONT_BYTES)];
+    let preamble = &line[..line.len().min(MAX_PREAMBLE_BYTES)];
     for channel in [&b" : cluster "[..], b" : audit "] {
-        if let Some(at) = memmem::find(front, channel).map(|at| at + channel.len())
-            && let [b'0'..=b'4', b' ', text @ ..] = &line[at..]
+        if let Some(offset) = memmem::find(preamble, channel).map(|offset| offset + channel.len())
+            && let [b'0'..=b'4', b' ', text @ ..] = &line[offset..]
         {
-            return Some((&line[..at], text));
+            return Some((&line[..offset], text));
         }
     }
     let levels = [&b"[INF] "[..], b"[WRN] ", b"[DBG] ", b"[ERR] ", b"[SEC] "];
-    let at = levels.iter().find_map(|level| memmem::find(front, level))?;
-    Some((&line[..at], &line[at + 6..]))
+    let offset = levels.iter().find_map(|level| memmem::find(preamble, level))?;
+    Some((&line[..offset], &line[offset + 6..]))
 }
 
 /// Parses `box7 ceph-mon[29621]: …`. Since Ceph 17, monitors write to the journal directly, without their own
 /// timestamp.
 fn parse_journal(line: &[u8]) -> Option<Body<'_>> {
-    let start = &line[..line.len().min(MAX_FRONT_BYTES)];
+    let start = &line[..line.len().min(MAX_PREAMBLE_BYTES)];
     for writer in [&b"systemd[1]: "[..], b" kernel: "] {
-        if let Some(at) = memmem::find(start, writer) {
-            return Some(Body::new(Component::Host, &line[at + writer.len()..]));
+        if let Some(offset) = memmem::find(start, writer) {
+            return Some(Body::new(Component::Host, &line[offset + writer.len()..]));
         }
     }
-    let (front, text) = split(line, b"]: ")?;
-    if memmem::find(front, b"ceph").is_none() && memmem::find(front, b"bash").is_none() {
+    let (preamble, text) = split(line, b"]: ")?;
+    if memmem::find(preamble, b"ceph").is_none() && memmem::find(preamble, b"bash").is_none() {
         return None;
     }
     let text = text.strip_prefix(b"debug ").unwrap_or(text);
-    let own = [
+    let native_prefixes = [
         &b"log_channel("[..],
         b"log [",
         b"paxos.",
@@ -380,16 +391,16 @@ fn parse_journal(line: &[u8]) -> Option<Body<'_>> {
     ];
     // `mon.a@0(leader) …` is from the monitor's own log, and `mon.a@0 won leader election …` from the cluster log.
     let has_state = || text.iter().take_while(|byte| **byte != b' ').any(|byte| *byte == b'(');
-    if own.iter().any(|start| text.starts_with(start)) || text.starts_with(b"mon.") && has_state() {
+    if native_prefixes.iter().any(|start| text.starts_with(start)) || text.starts_with(b"mon.") && has_state() {
         return parse_native(text);
     }
-    Some(Body { seen: Seen::Late, ..Body::new(Component::Cluster, text) })
+    Some(Body { provenance: Provenance::Late, ..Body::new(Component::Cluster, text) })
 }
 
-fn split<'a>(text: &'a [u8], at: &[u8]) -> Option<(&'a [u8], &'a [u8])> {
+fn split<'a>(text: &'a [u8], separator: &[u8]) -> Option<(&'a [u8], &'a [u8])> {
     // The separator is near, so setting up a substring search would take longer than this.
-    let found = memchr_iter(*at.first()?, text).find(|start| text[*start..].starts_with(at))?;
-    Some((&text[..found], &text[found + at.len()..]))
+    let offset = memchr_iter(*separator.first()?, text).find(|start| text[*start..].starts_with(separator))?;
+    Some((&text[..offset], &text[offset + separator.len()..]))
 }
 
 #[cfg(test)]
@@ -401,14 +412,20 @@ mod tests {
         let Some(entry) = parse(line.as_bytes()) else { return "no entry".to_owned() };
         let Some(body) = entry.body else { return "nothing".to_owned() };
         let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-        let who = format!("{}@{}", text(body.name), text(body.rank));
-        format!("{:?} {:?} {who} {} | {}", body.component, body.seen, entry.stamp.at.time_of_day(), text(body.text))
+        let writer = format!("{}@{}", text(body.name), text(body.rank));
+        format!(
+            "{:?} {:?} {writer} {} | {}",
+            body.component,
+            body.provenance,
+            entry.timestamp.at.time_of_day(),
+            text(body.text)
+        )
     }
 
     #[test]
     fn the_text_is_found_whatever_surrounds_it() {
-        let own = "Cluster Own @ 09:31:50 | mon.b calling monitor election";
-        for front in [
+        let expected = "Cluster Own @ 09:31:50 | mon.b calling monitor election";
+        for preamble in [
             "2022-04-14T09:31:50.041+0000 7f5994c52700  0 ",
             "debug 2022-04-14T09:31:50.041+0000 7f5994c52700  0 ",
             "> > 2022-04-14 09:31:50.041123 7f5994c52700  0 ",
@@ -421,15 +438,15 @@ mod tests {
             "Aug 05 09:31:50 host ceph-mon[64494]: ",
         ] {
             assert_eq!(
-                describe(&format!("{front}log_channel(cluster) log [INF] : mon.b calling monitor election")),
-                own
+                describe(&format!("{preamble}log_channel(cluster) log [INF] : mon.b calling monitor election")),
+                expected
             );
         }
     }
 
     #[test]
-    fn the_log_of_the_cluster_names_ranks_and_names() {
-        for (front, who) in [
+    fn cluster_log_headers_give_name_and_rank() {
+        for (preamble, writer) in [
             ("2017-10-04 01:44:43.144946 mon.1 10.1.41.57:6789/0 152076 : cluster", "Copy @1"),
             ("2013-10-04 01:44:43.144946 mon.1 10.1.41.57:6789/0 152076 :", "Copy @1"),
             ("2011-10-04 01:45:55.448460   log 2011-10-04 01:44:43.912896 mon1 10.25.6.16:6789/0 10 :", "Copy @1"),
@@ -439,15 +456,19 @@ mod tests {
             ("2023-10-04T01:44:43.144946+0000 mon.b (mon.1) 2 : cluster 1", "Copy b@1"),
             ("Oct 04 01:44:43 box7 ceph-mon[29621]:", "Late @"),
         ] {
-            let level = if who.starts_with("Late") || front.ends_with('1') { "" } else { "[INF] " };
-            let line = format!("{front} {level}mon.b calling monitor election");
-            assert_eq!(describe(&line), format!("Cluster {who} 01:44:43 | mon.b calling monitor election"), "{line}");
+            let level = if writer.starts_with("Late") || preamble.ends_with('1') { "" } else { "[INF] " };
+            let line = format!("{preamble} {level}mon.b calling monitor election");
+            assert_eq!(
+                describe(&line),
+                format!("Cluster {writer} 01:44:43 | mon.b calling monitor election"),
+                "{line}"
+            );
         }
     }
 
     #[test]
-    fn a_monitor_names_itself_in_front() {
-        for (text, found) in [
+    fn monitor_prefixes_are_parsed() {
+        for (text, expected) in [
             ("mon.a@0(leader) e3 start_election", "Monitor Own a@0 10:00:00 | start_election"),
             ("mon.a@0(electing).elector(57) init, x", "Elector Own a@0 10:00:00 | init, x"),
             ("paxos.1).electionLogic(8) init, x", "Elector Own @1 10:00:00 | init, x"),
@@ -456,7 +477,7 @@ mod tests {
             ("mon.a@1(peon).osd e7 x", "Monitor Own a@1 10:00:00 | "),
             ("-- 10.0.0.1:6789/0 --> mon.0 10.0.0.2:6789/0 -- x", "nothing"),
         ] {
-            assert_eq!(describe(&format!("2022-04-14 10:00:00.041123 7f5994c52700  1 {text}")), found);
+            assert_eq!(describe(&format!("2022-04-14 10:00:00.041123 7f5994c52700  1 {text}")), expected);
         }
         assert_eq!(describe("10.25.6.16:6789/0 10 : [INF] mon.store1 calling new monitor election"), "no entry");
     }

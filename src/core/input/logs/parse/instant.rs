@@ -6,7 +6,7 @@ use jiff::Timestamp;
 use jiff::civil::{Date, DateTime};
 use jiff::tz::Offset;
 
-use super::stamp;
+use super::timestamp;
 
 /// Microseconds since the Unix epoch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -46,12 +46,13 @@ impl Instant {
         let zone = match zone.trim_start() {
             "" => zone_minutes,
             "UTC" | "z" => 0,
-            hours if hours.len() == 3 => stamp::zone(format!("{hours}00").as_bytes())?.0,
-            offset => stamp::zone(offset.as_bytes()).filter(|(_, length)| *length == offset.len())?.0,
+            hours if hours.len() == 3 => timestamp::parse_zone(format!("{hours}00").as_bytes())?.0,
+            offset => timestamp::parse_zone(offset.as_bytes()).filter(|(_, length)| *length == offset.len())?.0,
         };
         let local = format!("{date}T{time}{}", if time.len() == 5 { ":00" } else { "" });
-        let stamp = stamp::read(local.as_bytes()).filter(|stamp| stamp.has_year && stamp.length == local.len())?;
-        Some(stamp.at.plus(zone.saturating_mul(-MINUTE)))
+        let timestamp = timestamp::parse(local.as_bytes())
+            .filter(|timestamp| timestamp.has_year && timestamp.length == local.len())?;
+        Some(timestamp.at.plus(zone.saturating_mul(-MINUTE)))
     }
 
     /// `2026-12-25 00:28:56 UTC`, or `2026-12-25 02:28:56 +02:00` for a zone 120 minutes east of UTC.

@@ -4,8 +4,8 @@ use std::sync::LazyLock;
 
 use aho_corasick::{AhoCorasick, AhoCorasickKind, MatchKind};
 
-use super::table::{HARMLESS, ROWS, Subject};
-use super::values::{self, About, Hit, Parsed};
+use super::table::{HARMLESS_ERRORS, ROWS, Subject};
+use super::values::{self, Attribution, Hit, ParsedMessage};
 use crate::input::detail;
 use crate::input::observation::{Fact, Message};
 
@@ -28,7 +28,7 @@ static SEARCHER: LazyLock<Searcher> = LazyLock::new(|| {
 
 pub(super) struct MessageMatch {
     pub fact: Fact,
-    pub about: About,
+    pub attribution: Attribution,
     pub offset: usize,
     /// Empty if no row matched.
     pub keywords: &'static str,
@@ -40,19 +40,19 @@ pub(super) fn find_messages(line: &str, is_logged: bool, is_error: bool) -> Vec<
     for hit in SEARCHER.automaton.find_iter(line).take(MAX_HITS_PER_LINE) {
         let (keywords, (message, subject)) = SEARCHER.rows[hit.pattern()];
         let parsed = match subject {
-            Subject::Writer => Some(values::plain(message, values::writer())),
-            Subject::Daemon => Some(values::plain(message, About::Daemon)),
+            Subject::Writer => Some(values::without_value(message, values::writer())),
+            Subject::Daemon => Some(values::without_value(message, Attribution::Daemon)),
             // A client's error often has a specific part, followed by a general one.
-            Subject::Client if matches.iter().any(|it| it.about == About::Client) => None,
-            Subject::Client => Some(values::plain(message, About::Client)),
+            Subject::Client if matches.iter().any(|it| it.attribution == Attribution::Client) => None,
+            Subject::Client => Some(values::without_value(message, Attribution::Client)),
             Subject::Parsed(parse) => {
                 parse(&Hit { line, before: &line[..hit.start()], after: &line[hit.end()..], is_logged }, message)
             }
         };
-        let Some(Parsed { fact, about }) = parsed else { continue };
+        let Some(ParsedMessage { fact, attribution }) = parsed else { continue };
         // The rest of the line quotes the check that has cleared.
         let is_last = matches!(fact, Fact::Message(Message::Cleared, Some(_)));
-        matches.push(MessageMatch { fact, about, offset: hit.start(), keywords });
+        matches.push(MessageMatch { fact, attribution, offset: hit.start(), keywords });
         if is_last {
             break;
         }
@@ -64,14 +64,14 @@ pub(super) fn find_messages(line: &str, is_logged: bool, is_error: bool) -> Vec<
 }
 
 fn find_general(line: &str, is_error: bool) -> Option<MessageMatch> {
-    let (message, about) = match detail::classify(line, is_error) {
-        Some(form) if form.is_monitors => (form.message, values::writer()),
-        Some(form) => (form.message, About::Daemon),
-        None if is_error => (Message::Unrecognized, About::Daemon),
+    let (message, attribution) = match detail::classify(line, is_error) {
+        Some(form) if form.is_from_monitor => (form.message, values::writer()),
+        Some(form) => (form.message, Attribution::Daemon),
+        None if is_error => (Message::Unrecognized, Attribution::Daemon),
         None => return None,
     };
-    let is_harmless = HARMLESS.iter().any(|words| line.contains(words));
-    (!is_harmless).then_some(MessageMatch { fact: Fact::Message(message, None), about, offset: 0, keywords: "" })
+    let is_harmless = HARMLESS_ERRORS.iter().any(|marker| line.contains(marker));
+    (!is_harmless).then_some(MessageMatch { fact: Fact::Message(message, None), attribution, offset: 0, keywords: "" })
 }
 
 /// Returns the meaning of a daemon's message when it appears in a client's output instead.

@@ -14,39 +14,39 @@ pub(super) struct Prefix<'a> {
     pub state: Option<State>,
 }
 
-pub(super) fn prefix(text: &[u8]) -> Option<Prefix<'_>> {
+pub(super) fn parse_prefix(text: &[u8]) -> Option<Prefix<'_>> {
     let (name, rest) = str::from_utf8(text).ok()?.strip_prefix("mon.")?.split_once('@')?;
     let (rank, state) = rest.strip_suffix(')')?.split_once('(')?;
     let state = State::ALL.into_iter().find(|known| known.name() == state && *known != State::Down);
-    Some(Prefix { name: exact(name.as_bytes())?, rank: rank.parse::<i8>().ok()?.try_into().ok(), state })
+    Some(Prefix { name: parse_name(name.as_bytes())?, rank: rank.parse::<i8>().ok()?.try_into().ok(), state })
 }
 
 /// The text, if all of it is a valid name.
-pub(in crate::input) fn exact(text: &[u8]) -> Option<&str> {
-    leading(str::from_utf8(text).ok()?).filter(|name| name.len() == text.len())
+pub(in crate::input) fn parse_name(text: &[u8]) -> Option<&str> {
+    leading_name(str::from_utf8(text).ok()?).filter(|name| name.len() == text.len())
 }
 
 /// The name at the start of `text`.
-fn leading(text: &str) -> Option<&str> {
+fn leading_name(text: &str) -> Option<&str> {
     let end = text.find(|c: char| !c.is_ascii_alphanumeric() && !"-_.".contains(c)).unwrap_or(text.len());
     let name = text[..end].trim_end_matches(['.', '-']);
     (name.len() <= MAX_NAME_BYTES && name.starts_with(|c: char| c.is_ascii_alphanumeric())).then_some(name)
 }
 
 /// The names in `a,b,c`.
-pub(super) fn list(text: &str) -> Vec<String> {
-    text.split(',').map_while(leading).map(str::to_owned).collect()
+pub(super) fn parse_list(text: &str) -> Vec<String> {
+    text.split(',').map_while(leading_name).map(str::to_owned).collect()
 }
 
 /// Every `mon.NAME` in a text.
-pub(super) fn prefixed(text: &str) -> Vec<String> {
+pub(super) fn prefixed_names(text: &str) -> Vec<String> {
     let words = text.split(|c: char| c.is_whitespace() || ",[\"'".contains(c));
-    words.filter_map(|word| leading(word.strip_prefix("mon.")?)).map(str::to_owned).collect()
+    words.filter_map(|word| leading_name(word.strip_prefix("mon.")?)).map(str::to_owned).collect()
 }
 
 /// The author of a line in the cluster log: `mon.a (mon.0) 41 : cluster [WRN] …`, or in old releases `mon.0 [INF] …`.
 pub(super) fn author(line: &str) -> Option<String> {
-    let name = leading(line.strip_prefix("mon.")?)?;
+    let name = leading_name(line.strip_prefix("mon.")?)?;
     let rest = &line[4 + name.len()..];
     let has_level = ["[INF]", "[WRN]", "[ERR]", "[DBG]", " : cluster "].iter().any(|level| rest.contains(level));
     let is_rank = name.parse::<u8>().is_ok() && !rest.starts_with(" (mon.") && !rest.starts_with(" mon.");
@@ -54,8 +54,8 @@ pub(super) fn author(line: &str) -> Option<String> {
 }
 
 /// The monitor that a unit, pod, path or command in this line belongs to.
-pub(super) fn in_line(line: &str) -> Option<&str> {
-    const BEFORE_NAME: &[&str] = &[
+pub(super) fn find_in_line(line: &str) -> Option<&str> {
+    const NAME_MARKERS: &[&str] = &[
         "ceph-mon@",
         "@mon.",
         "starting mon.",
@@ -70,7 +70,7 @@ pub(super) fn in_line(line: &str) -> Option<&str> {
     const SUFFIXES: [&str; 3] = [".service", ".asok", ".log"];
     // `contains` rejects a line much faster than `split_once` does.
     let line = Some(line).filter(|line| line.contains("mon"))?;
-    let after = |marker: &str| leading(line.contains(marker).then(|| line.split_once(marker))??.1);
+    let after = |marker: &str| leading_name(line.contains(marker).then(|| line.split_once(marker))??.1);
     let pod = || after("rook-ceph-mon-")?.split('-').next().filter(|name| *name != "endpoints");
     let store = || after("/mon.").filter(|_| line.contains("/store.db"));
     // The directory is `CLUSTER-NAME`.
@@ -78,20 +78,20 @@ pub(super) fn in_line(line: &str) -> Option<&str> {
         Some(after("/ceph/mon/").or_else(|| after("/mon/").filter(|it| it.starts_with("ceph-")))?.split_once('-')?.1)
             .filter(|name| !name.is_empty())
     };
-    let unlisted = || leading(line.split_once(" does not exist in monmap")?.0.rsplit_once("mon.")?.1);
+    let unlisted = || leading_name(line.split_once(" does not exist in monmap")?.0.rsplit_once("mon.")?.1);
     // Early releases of Rook named monitors like their pods: `rook-ceph-mon0`.
     let numbered_pod = || {
         let (before, after) = line.split_once("rook-ceph-mon")?;
         let rest = after.strip_prefix(char::is_numeric)?.trim_start_matches(char::is_numeric);
-        leading(&line[before.len()..line.len() - rest.len()])
+        leading_name(&line[before.len()..line.len() - rest.len()])
     };
     // cephadm's containers are `ceph-FSID-mon-NAME`.
     let container = || {
         let (before, name) = line.split_once("-mon-").or_else(|| line.split_once("-mon."))?;
-        leading(name).filter(|_| before.rsplit("ceph-").next().is_some_and(is_uuid))
+        leading_name(name).filter(|_| before.rsplit("ceph-").next().is_some_and(is_uuid))
     };
     let teuthology = || after("tasks.ceph.mon.")?.split('.').next();
-    let marked = BEFORE_NAME.iter().find_map(|marker| after(marker));
+    let marked = NAME_MARKERS.iter().find_map(|marker| after(marker));
     let name = marked.or_else(directory).or_else(pod).or_else(store).or_else(unlisted);
     let name = name.or_else(numbered_pod).or_else(container).or_else(teuthology)?;
     let name = SUFFIXES.iter().find_map(|suffix| name.split_once(suffix)).map_or(name, |(name, _)| name);
@@ -101,14 +101,16 @@ pub(super) fn in_line(line: &str) -> Option<&str> {
 
 /// Mailing list archives hide addresses by writing `@` as ` at ` or `(a)`, also in `mon.a@0` and `ceph-mon@a`.
 pub(in crate::input) fn restore_at_sign(line: &str) -> Option<String> {
-    [" at ", "(a)"].into_iter().flat_map(|disguise| line.match_indices(disguise)).find_map(|(at, disguise)| {
-        let (before, after) = (&line[..at], &line[at + disguise.len()..]);
-        let word = before.rsplit(' ').next()?;
-        let rest = after.trim_start_matches(|c: char| c == '-' || c.is_ascii_digit());
-        let is_rank = rest.len() < after.len() && (rest.starts_with('(') || rest.starts_with(" won"));
-        let is_unit = word.ends_with("ceph-mon") && leading(after).is_some_and(|it| it.ends_with(".service"));
-        (word.starts_with("mon.") && is_rank || is_unit).then(|| format!("{before}@{after}"))
-    })
+    [" at ", "(a)"].into_iter().flat_map(|substitute| line.match_indices(substitute)).find_map(
+        |(offset, substitute)| {
+            let (before, after) = (&line[..offset], &line[offset + substitute.len()..]);
+            let word = before.rsplit(' ').next()?;
+            let rest = after.trim_start_matches(|c: char| c == '-' || c.is_ascii_digit());
+            let is_rank = rest.len() < after.len() && (rest.starts_with('(') || rest.starts_with(" won"));
+            let is_unit = word.ends_with("ceph-mon") && leading_name(after).is_some_and(|it| it.ends_with(".service"));
+            (word.starts_with("mon.") && is_rank || is_unit).then(|| format!("{before}@{after}"))
+        },
+    )
 }
 
 #[cfg(test)]
@@ -116,7 +118,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_in_lines() {
+    fn names_are_found_in_units_paths_and_commands() {
         for (line, name) in [
             ("ceph-mon@hut3.service: Start request repeated too quickly.", Some("hut3")),
             ("ceph-2f1ae4f0@mon.node-1.lan.service: Failed", Some("node-1.lan")),
@@ -128,7 +130,7 @@ mod tests {
             ("mon.lab2 does not exist in monmap, will attempt to join", Some("lab2")),
             ("Reached target ceph-mon.target", None),
         ] {
-            assert_eq!(in_line(line), name, "{line}");
+            assert_eq!(find_in_line(line), name, "{line}");
         }
     }
 }

@@ -1,9 +1,9 @@
 //! Since Squid, the leader logs the monmap as one record for each line of `ceph mon dump`. This collects those records
 //! into the single line of earlier releases.
 
-use super::event::Seen;
+use super::event::Provenance;
 use super::header::Body;
-use super::names::number;
+use super::names::parse_number;
 
 const MAX_MEMBERS: usize = 64;
 const MAX_MEMBER_BYTES: usize = 400;
@@ -11,7 +11,7 @@ const MAX_MEMBER_BYTES: usize = 400;
 #[derive(Default)]
 pub(super) struct MonmapDump {
     /// The line number, the kind of log and the epoch of an unfinished dump.
-    start: Option<(u64, Seen, u32)>,
+    start: Option<(u64, Provenance, u32)>,
     /// `NAME=ADDRESSES`
     members: Vec<String>,
 }
@@ -21,10 +21,10 @@ impl MonmapDump {
     /// gives nothing, because it is not a smaller monmap.
     pub fn push(&mut self, line: u64, body: &Body<'_>) -> Option<(u64, String)> {
         if let Some(epoch) = body.text.strip_prefix(b"monmap epoch ") {
-            *self = Self { start: Some((line, body.seen, number(epoch))), members: Vec::new() };
+            *self = Self { start: Some((line, body.provenance, parse_number(epoch))), members: Vec::new() };
             return None;
         }
-        let (first_line, _, epoch) = self.start.filter(|(_, seen, _)| *seen == body.seen)?;
+        let (first_line, _, epoch) = self.start.filter(|(_, provenance, _)| *provenance == body.provenance)?;
         if body.text.first()?.is_ascii_digit() {
             match parse_member(body.text, self.members.len()).filter(|_| self.members.len() < MAX_MEMBERS) {
                 Some(member) => self.members.push(member),
@@ -41,6 +41,6 @@ impl MonmapDump {
 fn parse_member(text: &[u8], expected_rank: usize) -> Option<String> {
     let (rank, rest) = str::from_utf8(&text[..text.len().min(MAX_MEMBER_BYTES)]).ok()?.split_once(": ")?;
     let (addresses, rest) = rest.split_once(" mon.")?;
-    let name = super::mentions::exact(rest.split([';', ' ']).next()?.as_bytes())?;
+    let name = super::mentions::parse_name(rest.split([';', ' ']).next()?.as_bytes())?;
     (rank.parse() == Ok(expected_rank)).then(|| format!("{name}={addresses}"))
 }

@@ -5,19 +5,19 @@ use std::collections::BTreeMap;
 use crate::input::logs::parse::event::MonitorRef;
 
 /// Bounds memory for damaged logs, which can contain any number of names.
-const NAMES_MAX: usize = 1_000;
-const NAME_LENGTH_MAX: usize = 64;
-const LISTS_MAX: usize = 100_000;
+const MAX_NAMES: usize = 1_000;
+const MAX_NAME_BYTES: usize = 64;
+const MAX_LISTS: usize = 100_000;
 
 #[derive(Debug)]
 pub(in crate::input) struct Names {
     names: Vec<String>,
     lists: Vec<Vec<MonitorRef>>,
-    known: BTreeMap<Vec<u8>, u32>,
+    list_indexes: BTreeMap<Vec<u8>, u32>,
     /// The last known rank of each monitor.
     ranks: BTreeMap<MonitorRef, u8>,
     /// Whether ranks are in address order, as in old releases.
-    pub(in crate::input) are_ranks_old: bool,
+    pub(in crate::input) has_ranks_by_address: bool,
     /// The address of each monitor, from a logged monmap.
     pub(in crate::input) addresses: BTreeMap<MonitorRef, String>,
 }
@@ -27,9 +27,9 @@ impl Default for Names {
         Self {
             names: Vec::new(),
             lists: vec![Vec::new()],
-            known: BTreeMap::new(),
+            list_indexes: BTreeMap::new(),
             ranks: BTreeMap::new(),
-            are_ranks_old: false,
+            has_ranks_by_address: false,
             addresses: BTreeMap::new(),
         }
     }
@@ -38,57 +38,57 @@ impl Default for Names {
 impl Names {
     pub(in crate::input) fn name(&mut self, name: &[u8]) -> MonitorRef {
         let name = name.strip_prefix(b"mon.").unwrap_or(name);
-        let is_name = |byte: &u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-' | b'_');
-        if name.is_empty() || name.len() > NAME_LENGTH_MAX || !name.iter().all(is_name) {
-            return MonitorRef::Nobody;
+        let is_name_byte = |byte: &u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-' | b'_');
+        if name.is_empty() || name.len() > MAX_NAME_BYTES || !name.iter().all(is_name_byte) {
+            return MonitorRef::Unknown;
         }
-        if let Some(at) = self.names.iter().position(|known| known.as_bytes() == name) {
-            return MonitorRef::Name(at as u16);
+        if let Some(index) = self.names.iter().position(|known| known.as_bytes() == name) {
+            return MonitorRef::Name(index as u16);
         }
-        if self.names.len() >= NAMES_MAX {
-            return MonitorRef::Nobody;
+        if self.names.len() >= MAX_NAMES {
+            return MonitorRef::Unknown;
         }
         self.names.push(String::from_utf8_lossy(name).into_owned());
         MonitorRef::Name(self.names.len() as u16 - 1)
     }
 
     /// Records a monitor's rank, and returns whether it is new or has changed.
-    pub(in crate::input) fn is_new_rank(&mut self, who: MonitorRef, rank: u8) -> bool {
-        self.ranks.insert(who, rank) != Some(rank)
+    pub(in crate::input) fn update_rank(&mut self, mon: MonitorRef, rank: u8) -> bool {
+        self.ranks.insert(mon, rank) != Some(rank)
     }
 
     pub(in crate::input) fn has_rank(&self, rank: u8) -> bool {
         self.ranks.values().any(|known| *known == rank)
     }
 
-    pub(in crate::input) fn text(&self, place: u16) -> &str {
-        self.names.get(usize::from(place)).map_or("", String::as_str)
+    pub(in crate::input) fn text(&self, index: u16) -> &str {
+        self.names.get(usize::from(index)).map_or("", String::as_str)
     }
 
     /// Interns a list such as `a,b,c`, `0,1,2` or `mon.b, mon.c`. Returns its index, or 0 if it is empty or over the
     /// limit.
-    pub(in crate::input) fn list(&mut self, text: &[u8], are_ranks: bool) -> u32 {
+    pub(in crate::input) fn intern_list(&mut self, text: &[u8], are_ranks: bool) -> u32 {
         let key = [if are_ranks { b"#" } else { b"=" }, text].concat();
-        if let Some(known) = self.known.get(&key) {
-            return *known;
+        if let Some(index) = self.list_indexes.get(&key) {
+            return *index;
         }
         let words = text.split(|byte| matches!(byte, b',' | b' ')).filter(|word| !word.is_empty());
         let mut list: Vec<MonitorRef> = Vec::new();
         for word in words {
-            match if are_ranks { rank(word) } else { self.name(word) } {
+            match if are_ranks { parse_rank(word) } else { self.name(word) } {
                 // The list ends at the first word that is not a name or rank.
-                MonitorRef::Nobody => break,
-                who if list.contains(&who) => {}
-                who => list.push(who),
+                MonitorRef::Unknown => break,
+                mon if list.contains(&mon) => {}
+                mon => list.push(mon),
             }
         }
-        if list.is_empty() || self.lists.len() >= LISTS_MAX {
+        if list.is_empty() || self.lists.len() >= MAX_LISTS {
             return 0;
         }
         self.lists.push(list);
-        let place = self.lists.len() as u32 - 1;
-        self.known.insert(key, place);
-        place
+        let index = self.lists.len() as u32 - 1;
+        self.list_indexes.insert(key, index);
+        index
     }
 
     pub(in crate::input) fn members(&self, list: u32) -> &[MonitorRef] {
@@ -96,7 +96,7 @@ impl Names {
     }
 
     /// Interns the members of `{a=10.0.0.1:6789/0,b=[v2:10.0.0.2:3300/0,v1:10.0.0.2:6789/0]} removed_ranks: {}`.
-    pub(in crate::input) fn map(&mut self, text: &[u8]) -> u32 {
+    pub(in crate::input) fn intern_monmap(&mut self, text: &[u8]) -> u32 {
         let Some(text) = text.strip_prefix(b"{") else { return 0 };
         let text = String::from_utf8_lossy(text.split(|byte| *byte == b'}').next().unwrap_or_default());
         let mut rest = text.as_ref();
@@ -104,55 +104,55 @@ impl Names {
         while let Some((name, after)) = rest.split_once('=') {
             let address = &after[..address_length(after)];
             rest = after[address.len()..].trim_start_matches(',');
-            let who = self.name(name.as_bytes());
-            if who != MonitorRef::Nobody {
+            let mon = self.name(name.as_bytes());
+            if mon != MonitorRef::Unknown {
                 names.push(name);
-                self.addresses.insert(who, plain(address).to_owned());
+                self.addresses.insert(mon, primary_address(address).to_owned());
             }
         }
-        self.list(names.join(",").as_bytes(), false)
+        self.intern_list(names.join(",").as_bytes(), false)
     }
 }
 
 /// Returns the length of the leading address, which can have commas in brackets: `[v2:[::1]:3300/0,v1:[::1]:6789/0]`.
 fn address_length(text: &str) -> usize {
-    let mut open = 0_usize;
-    let mut is_end = |letter: char| {
-        match letter {
-            '[' => open += 1,
-            ']' => open = open.saturating_sub(1),
+    let mut depth = 0_usize;
+    let mut is_end = |c: char| {
+        match c {
+            '[' => depth += 1,
+            ']' => depth = depth.saturating_sub(1),
             _ => {}
         }
-        letter == ',' && open == 0
+        c == ',' && depth == 0
     };
     text.find(&mut is_end).unwrap_or(text.len())
 }
 
 /// Returns the v1 address, or else the first one, without its protocol and nonce.
-fn plain(address: &str) -> &str {
+fn primary_address(address: &str) -> &str {
     let address = if address.starts_with("[v") { address.trim_start_matches('[') } else { address };
-    let one = address.split(',').find_map(|one| one.strip_prefix("v1:"));
-    let one = one.unwrap_or_else(|| address.split(',').next().unwrap_or_default());
-    one.trim_start_matches("v2:").split('/').next().unwrap_or_default()
+    let entry = address.split(',').find_map(|entry| entry.strip_prefix("v1:"));
+    let entry = entry.unwrap_or_else(|| address.split(',').next().unwrap_or_default());
+    entry.trim_start_matches("v2:").split('/').next().unwrap_or_default()
 }
 
-pub(in crate::input) fn rank(text: &[u8]) -> MonitorRef {
+pub(in crate::input) fn parse_rank(text: &[u8]) -> MonitorRef {
     let digits = text.len();
     if !(1..=3).contains(&digits) || !text.iter().all(u8::is_ascii_digit) {
-        return MonitorRef::Nobody;
+        return MonitorRef::Unknown;
     }
     let number = text.iter().fold(0_u32, |number, digit| number * 10 + u32::from(digit - b'0'));
-    u8::try_from(number).map_or(MonitorRef::Nobody, MonitorRef::Rank)
+    u8::try_from(number).map_or(MonitorRef::Unknown, MonitorRef::Rank)
 }
 
 /// Parses the number at the start of `text`, or returns 0.
-pub(in crate::input) fn number(text: &[u8]) -> u32 {
+pub(in crate::input) fn parse_number(text: &[u8]) -> u32 {
     let digits = text.iter().take_while(|byte| byte.is_ascii_digit());
     digits.fold(0_u32, |number, digit| number.saturating_mul(10).saturating_add(u32::from(digit - b'0')))
 }
 
 /// Parses leading seconds, such as `0.341207`, into milliseconds.
-pub(in crate::input) fn millis(text: &[u8]) -> u32 {
+pub(in crate::input) fn parse_millis(text: &[u8]) -> u32 {
     let length = text.iter().take_while(|byte| matches!(byte, b'0'..=b'9' | b'.' | b'e' | b'+')).count();
     let seconds = str::from_utf8(&text[..length]).ok().and_then(|text| text.parse::<f64>().ok());
     (seconds.unwrap_or_default() * 1_000.0).round() as u32

@@ -47,40 +47,41 @@ const WRAPPERS: &str = "cat cephadm ceph-mon docker grep head journalctl kubectl
 /// A longer line is a paste that has lost its line breaks, so it has the output too.
 const MAX_HEADING_BYTES: usize = 400;
 
-fn is_in(list: &str, word: &str) -> bool {
+fn contains_word(list: &str, word: &str) -> bool {
     list.split(' ').any(|it| it == word)
 }
 
-fn contains_any(text: &str, words: &[&str]) -> bool {
-    words.iter().any(|words| text.contains(words))
+fn contains_any(text: &str, patterns: &[&str]) -> bool {
+    patterns.iter().any(|pattern| text.contains(pattern))
 }
 
-fn starts_with_any(text: &str, words: &[&str]) -> bool {
-    words.iter().any(|words| text.starts_with(words))
+fn starts_with_any(text: &str, patterns: &[&str]) -> bool {
+    patterns.iter().any(|pattern| text.starts_with(pattern))
 }
 
 /// The daemon that a unit, pod, container or path in a message belongs to.
-pub(super) fn of_mention(text: &str) -> Origin<'_> {
-    const MONITOR: [&str; 6] = ["ceph-mon@", "ceph-mon:", "/ceph-mon ", "microceph.mon", "/ceph/mon/", "/store.db"];
+pub(super) fn from_mention(text: &str) -> Origin<'_> {
+    const MONITOR_MARKERS: [&str; 6] =
+        ["ceph-mon@", "ceph-mon:", "/ceph-mon ", "microceph.mon", "/ceph/mon/", "/store.db"];
     let is_other = |daemon: &&str| {
-        text.match_indices(daemon).any(|(at, _)| {
-            let (before, after) = (&text[..at], &text[at + daemon.len()..]);
+        text.match_indices(daemon).any(|(offset, _)| {
+            let (before, after) = (&text[..offset], &text[offset + daemon.len()..]);
             ["ceph-", "ceph.", "/ceph/", "@"].iter().any(|end| before.ends_with(end))
                 || before.ends_with('-') && after.starts_with('-')
         })
     };
-    match mentions::in_line(text) {
+    match mentions::find_in_line(text) {
         Some(name) => Origin { source: Source::Monitor, monitor: Some(name) },
-        None if contains_any(text, &MONITOR) => Source::Monitor.into(),
+        None if contains_any(text, &MONITOR_MARKERS) => Source::Monitor.into(),
         None if OTHER_DAEMONS.iter().any(is_other) => Source::OtherDaemon.into(),
         None => Origin::default(),
     }
 }
 
 /// Like `from_mention`, for a command or the name of a container or program, where a word such as `mon1` is enough.
-pub(super) fn of_label(text: &str) -> Origin<'_> {
+pub(super) fn from_label(text: &str) -> Origin<'_> {
     let words = || text.split(|c: char| !c.is_ascii_alphabetic());
-    of_mention(text).or_else(|| {
+    from_mention(text).or_else(|| {
         match (words().any(|word| word == "mon"), words().any(|word| OTHER_DAEMONS.contains(&word))) {
             (true, false) => Source::Monitor.into(),
             (false, true) => Source::OtherDaemon.into(),
@@ -90,7 +91,7 @@ pub(super) fn of_label(text: &str) -> Origin<'_> {
 }
 
 /// The source of a journal line. `None` if the program has nothing to do with Ceph.
-pub(super) fn of_program(program: &str) -> Option<Source> {
+pub(super) fn from_program(program: &str) -> Option<Source> {
     match program {
         "ceph-mon" => Some(Source::Monitor),
         "systemd" | "dockerd" | "containerd" | "kubelet" => Some(Source::Host),
@@ -98,26 +99,26 @@ pub(super) fn of_program(program: &str) -> Option<Source> {
         // These pass on the output of a container.
         "bash" | "sh" | "podman" | "docker" | "conmon" => Some(Source::Unknown),
         _ if program.contains("crash") || !contains_any(program, &["ceph", "mon", "rados"]) => None,
-        _ => Some(of_label(program).source).filter(|it| *it != Source::Unknown || program.starts_with("ceph")),
+        _ => Some(from_label(program).source).filter(|it| *it != Source::Unknown || program.starts_with("ceph")),
     }
 }
 
 /// Infers the origin from the start of a message. `is_native` is true for a line in the format of Ceph's own logs.
-pub(super) fn of_content(text: &str, is_native: bool) -> Origin<'_> {
-    const CLIENT: [&str; 3] = ["monclient", "librados", "[errno "];
-    const OTHER: [&str; 8] = ["osd.", "mds.", "mgr ", "mgr.", "mgr[", "bluestore(", "bluefs ", "bdev("];
-    if starts_with_any(text, &CLIENT) {
+pub(super) fn from_content(text: &str, is_native: bool) -> Origin<'_> {
+    const CLIENT_MARKERS: [&str; 3] = ["monclient", "librados", "[errno "];
+    const OTHER_MARKERS: [&str; 8] = ["osd.", "mds.", "mgr ", "mgr.", "mgr[", "bluestore(", "bluefs ", "bdev("];
+    if starts_with_any(text, &CLIENT_MARKERS) {
         Source::Client.into()
-    } else if starts_with_any(text, &OTHER) {
+    } else if starts_with_any(text, &OTHER_MARKERS) {
         // Status output and the cluster log have such lines among those about monitors.
         if is_native { Source::OtherDaemon } else { Source::Host }.into()
     } else if text.starts_with("ceph-mon: ") {
-        of_mention(text)
+        from_mention(text)
     } else if let Some(name) = text.strip_prefix("\"entity_name\": \"mon.") {
         // `ceph crash info`
-        Origin { source: Source::Monitor, monitor: mentions::exact(name.trim_end_matches(['"', ',']).as_bytes()) }
+        Origin { source: Source::Monitor, monitor: mentions::parse_name(name.trim_end_matches(['"', ',']).as_bytes()) }
     } else if let Some((_, process)) = text.strip_prefix("ceph version ").and_then(|it| it.split_once(", process ")) {
-        of_label(process)
+        from_label(process)
     } else {
         Origin::default()
     }
@@ -125,7 +126,7 @@ pub(super) fn of_content(text: &str, is_native: bool) -> Origin<'_> {
 
 /// `cp: cannot stat …`. A container's entry point runs `chown` on the store, so its failure does concern the monitor.
 pub(super) fn is_utility_error(text: &str) -> bool {
-    text.split_once(": ").is_some_and(|(program, _)| program != "chown" && is_in(UTILITIES, program))
+    text.split_once(": ").is_some_and(|(program, _)| program != "chown" && contains_word(UTILITIES, program))
 }
 
 /// `I | op-mon: …`. Rook's operator quotes the output of the `ceph` commands that it runs.
@@ -134,15 +135,16 @@ pub(super) fn is_operator_line(text: &str) -> bool {
 }
 
 /// The daemon whose code a line of a crash report names.
-pub(super) fn of_crash(text: &str) -> Source {
-    const MONITOR: [&str; 6] = ["Monitor::", "Paxos::", "MonitorDBStore", "Elector::", ":ceph-mon", "ceph-mon("];
-    const OTHER: [&str; 8] =
+pub(super) fn from_crash(text: &str) -> Source {
+    const MONITOR_MARKERS: [&str; 6] =
+        ["Monitor::", "Paxos::", "MonitorDBStore", "Elector::", ":ceph-mon", "ceph-mon("];
+    const OTHER_MARKERS: [&str; 8] =
         ["(OSD::", "BlueStore::", "PG::", "MDSRank::", "(Mgr", ":ceph-osd", ":ceph-mgr", ":ceph-mds"];
     if !contains_any(text, &["::", "thread_name:", "+0x", "src/mon/"]) {
         Source::Unknown
-    } else if contains_any(text, &MONITOR) || text.contains("src/mon/") && !text.contains("MonClient") {
+    } else if contains_any(text, &MONITOR_MARKERS) || text.contains("src/mon/") && !text.contains("MonClient") {
         Source::Monitor
-    } else if contains_any(text, &OTHER) {
+    } else if contains_any(text, &OTHER_MARKERS) {
         Source::OtherDaemon
     } else if text.split_once("thread_name:").is_some_and(|(_, program)| CLIENTS.contains(&program)) {
         Source::Client
@@ -169,34 +171,34 @@ pub(super) fn split_tag(line: &[u8]) -> Option<(&str, &[u8])> {
 }
 
 /// The origin of the lines below, if this line is a command, a comment, or the title of a file, unit or pod.
-pub(super) fn of_heading(text: &str) -> Option<Origin<'_>> {
+pub(super) fn from_heading(text: &str) -> Option<Origin<'_>> {
     if text.len() > MAX_HEADING_BYTES {
         return None;
     }
     if is_comment(text.as_bytes()) || text.starts_with("==> ") {
-        return Some(of_mention(text));
+        return Some(from_mention(text));
     }
     if let Some(command) = strip_prompt(text) {
         let has_output = command.contains(" HEALTH_") && !command.contains("grep ");
-        return (!has_output).then(|| of_command(command));
+        return (!has_output).then(|| from_command(command));
     }
     // `kubectl describe` also prints the names of volumes.
     if let Some(pod) = text.strip_prefix("Name: ") {
-        return Some(of_mention(pod).or_else(|| Source::Host.into())).filter(|_| pod.contains(char::is_numeric));
+        return Some(from_mention(pod).or_else(|| Source::Host.into())).filter(|_| pod.contains(char::is_numeric));
     }
     let title = text.strip_prefix("x ").unwrap_or(text).trim_start_matches(['●', '○', '×', '*', ' ']);
     let (unit, description) = title.split_once(' ').unwrap_or((title, "-"));
     let is_unit = [".service", ".target", ".mount"].iter().any(|kind| unit.ends_with(kind));
     let is_title = is_unit && description.starts_with('-');
-    is_title.then(|| of_mention(unit).or_else(|| Source::Host.into()))
+    is_title.then(|| from_mention(unit).or_else(|| Source::Host.into()))
 }
 
 pub(in crate::input) fn monitor_in_heading(line: &str) -> Option<&str> {
-    of_heading(line.trim())?.monitor
+    from_heading(line.trim())?.monitor
 }
 
 pub(in crate::input) fn is_heading(line: &[u8]) -> bool {
-    of_heading(String::from_utf8_lossy(line).trim()).is_some()
+    from_heading(String::from_utf8_lossy(line).trim()).is_some()
 }
 
 /// `#` is also root's prompt, so a comment is such a line without a known command.
@@ -204,7 +206,7 @@ pub(in crate::input) fn is_comment(line: &[u8]) -> bool {
     let Some(text) = line.trim_ascii_start().strip_prefix(b"# ") else { return false };
     let text = String::from_utf8_lossy(text);
     let program = program(&text);
-    !CLIENTS.contains(&program) && ![UTILITIES, TOOLS, WRAPPERS].iter().any(|list| is_in(list, program))
+    !CLIENTS.contains(&program) && ![UTILITIES, TOOLS, WRAPPERS].iter().any(|list| contains_word(list, program))
 }
 
 fn program(command: &str) -> &str {
@@ -213,7 +215,7 @@ fn program(command: &str) -> &str {
 }
 
 fn strip_prompt(text: &str) -> Option<&str> {
-    const UNPROMPTED: [&str; 8] =
+    const BARE_COMMANDS: [&str; 8] =
         ["sudo ", "ceph daemon ", "ceph tell ", "ceph -s", "systemctl ", "kubectl ", "journalctl ", "docker logs "];
     let (first, rest) = text.split_once(' ').unwrap_or((text, ""));
     if first.ends_with(['#', '$', '❯']) {
@@ -223,30 +225,30 @@ fn strip_prompt(text: &str) -> Option<&str> {
     } else if contains_any(first, &[":~", ":/"]) {
         rest.strip_prefix("# ").or_else(|| rest.strip_prefix("$ "))
     } else {
-        starts_with_any(text, &UNPROMPTED).then_some(text)
+        starts_with_any(text, &BARE_COMMANDS).then_some(text)
     }
 }
 
-fn of_command(command: &str) -> Origin<'_> {
+fn from_command(command: &str) -> Origin<'_> {
     // The pattern of a filter does not say whose output it filters.
     let command = command.split('|').next().unwrap_or(command);
     let inner = command.rsplit(" -- ").next().unwrap_or(command);
     let is_prefix =
         |word: &&str| ["sudo", "timeout"].contains(word) || word.starts_with(|c: char| c == '-' || c.is_numeric());
     let program = program(inner.split_whitespace().find(|word| !is_prefix(word)).unwrap_or_default());
-    let target = of_label(command);
+    let target = from_label(command);
     if CLIENTS.contains(&program) {
         match (inner.contains("daemon "), target.source) {
             (true, Source::OtherDaemon) => target,
             (true, _) => Origin { source: Source::Client, ..target },
             (false, _) => Source::Client.into(),
         }
-    } else if is_in(TOOLS, program) && target.monitor.is_none() {
+    } else if contains_word(TOOLS, program) && target.monitor.is_none() {
         Source::Tool.into()
-    } else if is_in(UTILITIES, program) {
+    } else if contains_word(UTILITIES, program) {
         Source::Host.into()
     } else if ["ssh", "grep"].contains(&program) {
-        of_mention(command)
+        from_mention(command)
     } else {
         target
     }

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::mem;
 
 use super::blocks::{ANY_DAEMON, Blocks, UNNAMED};
-use super::event::{EventKind, Seen};
-use super::found::EventStore;
+use super::event::{EventKind, Provenance};
+use super::event_store::EventStore;
 use super::header::{self, Body, Component, Entry};
 use super::instant::{Instant, SECOND};
 use super::matches::{self, MessageMatch};
@@ -13,9 +13,9 @@ use super::monmap_dump::MonmapDump;
 use super::origin::{self, Origin, Source};
 use super::pattern::{self, EventMatch};
 use super::recorder::Recorder;
-use super::states::States;
+use super::states::StateTracker;
 use super::timebase::{FileClock, LineTime};
-use super::values::About;
+use super::values::Attribution;
 use super::{mentions, wrapping};
 use crate::input::detail::{Detail, SystemError};
 use crate::input::excerpt::excerpt_at;
@@ -27,7 +27,7 @@ use crate::input::observation::{self, Fact, Message, Observation, Period};
 /// The timestamps and prefixes of a record fit into this.
 const MAX_HEADER_BYTES: usize = 1_000;
 /// A larger backward step in time marks the start of another, concatenated log.
-const MIN_REWIND: i64 = 5 * SECOND;
+const MIN_REWIND_US: i64 = 5 * SECOND;
 /// In wrapped text, the lines without a timestamp are at most this far apart.
 const MAX_UNWRAPPED_LINES: u64 = 20;
 
@@ -55,9 +55,9 @@ impl<'a> Record<'a> {
 
     /// The writer's name according to its prefix or to the pattern. Empty if neither has it.
     fn writer(&self) -> &'a [u8] {
-        let Some(body) = self.body.filter(|body| body.seen == Seen::Own) else { return b"" };
+        let Some(body) = self.body.filter(|body| body.provenance == Provenance::Own) else { return b"" };
         let is_about_writer = matches!(body.component, Component::Process | Component::Host)
-            || matches!(self.kind(), Some(EventKind::Calls | EventKind::Wins));
+            || matches!(self.kind(), Some(EventKind::ElectionCall | EventKind::NewLeader));
         self.event.filter(|_| is_about_writer).map_or(body.name, |event| event.captures.mon)
     }
 }
@@ -78,17 +78,17 @@ pub(in crate::input) struct ParsedFile {
 pub(in crate::input::logs) struct FileParser {
     file: usize,
     named_by_file: Option<String>,
-    is_other_daemons: bool,
+    is_other_daemon_log: bool,
     clock: FileClock,
     blocks: Blocks,
     recorder: Recorder,
-    states: States,
+    states: StateTracker,
     monmap: MonmapDump,
     lines: u64,
     entries: u64,
     last_untimed_line: u64,
     /// The number and time of the line in `buffer`, which the next line may continue.
-    held: Option<(u64, Option<LineTime>)>,
+    pending: Option<(u64, Option<LineTime>)>,
     buffer: Vec<u8>,
     /// The times of the previous record, and of the previous one in Ceph's own format.
     previous: Option<Instant>,
@@ -100,21 +100,21 @@ pub(in crate::input::logs) struct FileParser {
 }
 
 impl FileParser {
-    pub fn new(file: usize, name: &str, assumed: Assumed, found: &mut EventStore) -> Self {
+    pub fn new(file: usize, name: &str, assumed: Assumed, store: &mut EventStore) -> Self {
         let file_name = file_names::parse(name).filter(|it| it.is_certain);
         Self {
             file,
             named_by_file: file_name.as_ref().map(|it| it.monitor.to_owned()),
-            is_other_daemons: file_names::is_other_daemons_log(name),
-            clock: FileClock::new(file, assumed, &found.timebase),
+            is_other_daemon_log: file_names::is_other_daemon_log(name),
+            clock: FileClock::new(file, assumed, &store.timebase),
             blocks: Blocks::default(),
-            recorder: Recorder::new(file, file_name.filter(|it| it.is_log).map(|it| it.monitor), found),
-            states: States::new(file),
+            recorder: Recorder::new(file, file_name.filter(|it| it.is_log).map(|it| it.monitor), store),
+            states: StateTracker::new(file),
             monmap: MonmapDump::default(),
             lines: 0,
             entries: 0,
             last_untimed_line: 0,
-            held: None,
+            pending: None,
             buffer: Vec::new(),
             previous: None,
             previous_native: None,
@@ -124,111 +124,117 @@ impl FileParser {
     }
 
     /// If several records ran together, the result has the time of the first and the rest of the line as its message.
-    pub fn line<'a>(&mut self, line: &'a [u8], found: &mut EventStore) -> Option<LogLine<'a>> {
+    pub fn line<'a>(&mut self, line: &'a [u8], store: &mut EventStore) -> Option<LogLine<'a>> {
         self.lines += 1;
         let (tag, line) = origin::split_tag(line).unwrap_or(("", line));
         if !tag.is_empty() {
-            self.release(found);
-            self.switch_to(tag, found);
+            self.flush(store);
+            self.switch_to(tag, store);
         }
         let Some(entry) = &header::parse(line) else {
             self.clock.end_year = header::year_of_journal(line).or(self.clock.end_year);
-            self.untimed_line(tag, line, found);
+            self.parse_untimed_line(tag, line, store);
             return None;
         };
         self.entries += 1;
         let is_ceph = entry.is_native || entry.body.is_some();
         let is_run_together = header::next_record(line, entry, line.len() - entry.message.len()).is_some();
         if !is_ceph && !is_run_together && !entry.starts_line() {
-            self.untimed_line(tag, line, found);
-            return Some(LogLine { at: entry.stamp.at, is_ceph, message: entry.message });
+            self.parse_untimed_line(tag, line, store);
+            return Some(LogLine { at: entry.timestamp.at, is_ceph, message: entry.message });
         }
-        let time = self.read_time(entry, found);
-        if !self.is_other_daemons {
-            self.release(found);
-            self.switch_to(tag, found);
+        let time = self.read_time(entry, store);
+        if !self.is_other_daemon_log {
+            self.flush(store);
+            self.switch_to(tag, store);
             let is_wrapped_text = self.lines - self.last_untimed_line <= MAX_UNWRAPPED_LINES;
             if is_run_together {
-                self.split_records(line, found);
+                self.split_records(line, store);
             } else if (is_wrapped_text || !entry.is_debug()) && wrapping::may_continue(line) {
-                self.hold(line, Some(time));
+                self.buffer_line(line, Some(time));
             } else {
-                self.record(self.lines, line, Some((entry, time)), found);
+                self.process_record(self.lines, line, Some((entry, time)), store);
             }
         }
         Some(LogLine { at: time.at, is_ceph, message: entry.message })
     }
 
-    fn read_time(&mut self, entry: &Entry<'_>, found: &mut EventStore) -> LineTime {
-        self.clock.read(&entry.stamp, entry.outer.as_ref(), self.lines, &mut found.timebase)
+    fn read_time(&mut self, entry: &Entry<'_>, store: &mut EventStore) -> LineTime {
+        self.clock.read(&entry.timestamp, entry.outer.as_ref(), self.lines, &mut store.timebase)
     }
 
-    fn untimed_line(&mut self, tag: &str, line: &[u8], found: &mut EventStore) {
-        if self.is_other_daemons {
+    fn parse_untimed_line(&mut self, tag: &str, line: &[u8], store: &mut EventStore) {
+        if self.is_other_daemon_log {
             return;
         }
         self.last_untimed_line = self.lines;
-        let text = String::from_utf8_lossy(header::unquoted(line).trim_ascii_end());
-        let heading = origin::of_heading(&text).filter(|_| tag.is_empty());
-        if self.held.is_some() && heading.is_none() && wrapping::join(&mut self.buffer, line) {
+        let text = String::from_utf8_lossy(header::strip_quoting(line).trim_ascii_end());
+        let heading = origin::from_heading(&text).filter(|_| tag.is_empty());
+        if self.pending.is_some() && heading.is_none() && wrapping::join(&mut self.buffer, line) {
             if !wrapping::may_continue(line) {
-                self.release(found);
+                self.flush(store);
             }
             return;
         }
-        self.release(found);
-        self.switch_to(tag, found);
+        self.flush(store);
+        self.switch_to(tag, store);
         match heading {
-            Some(origin) => self.begin_block(origin, found),
-            None if wrapping::is_unfinished(&text) => self.hold(line, None),
-            None => self.record(self.lines, line, None, found),
+            Some(origin) => self.begin_block(origin, store),
+            None if wrapping::is_unfinished(&text) => self.buffer_line(line, None),
+            None => self.process_record(self.lines, line, None, store),
         }
     }
 
-    fn hold(&mut self, line: &[u8], time: Option<LineTime>) {
-        self.held = Some((self.lines, time));
+    fn buffer_line(&mut self, line: &[u8], time: Option<LineTime>) {
+        self.pending = Some((self.lines, time));
         line.clone_into(&mut self.buffer);
     }
 
     #[inline]
-    fn release(&mut self, found: &mut EventStore) {
-        if let Some((number, time)) = self.held.take() {
+    fn flush(&mut self, store: &mut EventStore) {
+        if let Some((number, time)) = self.pending.take() {
             let line = mem::take(&mut self.buffer);
-            self.record(number, &line, header::parse(&line).as_ref().zip(time), found);
+            self.process_record(number, &line, header::parse(&line).as_ref().zip(time), store);
             self.buffer = line;
         }
     }
 
-    fn split_records(&mut self, mut rest: &[u8], found: &mut EventStore) {
+    fn split_records(&mut self, mut rest: &[u8], store: &mut EventStore) {
         while !rest.is_empty() {
             let head = &rest[..rest.len().min(MAX_HEADER_BYTES)];
             let next = header::parse(head).and_then(|it| header::next_record(rest, &it, head.len() - it.message.len()));
             let (line, after) = rest.split_at(next.filter(|next| *next > 0).unwrap_or(rest.len()));
             let line = line.strip_suffix(b"debug ").unwrap_or(line).trim_ascii_end();
             let entry = header::parse(line);
-            let header = entry.as_ref().map(|entry| (entry, self.read_time(entry, found)));
-            self.record(self.lines, line, header, found);
+            let header = entry.as_ref().map(|entry| (entry, self.read_time(entry, store)));
+            self.process_record(self.lines, line, header, store);
             rest = after;
         }
     }
 
-    fn begin_block(&mut self, origin: Origin<'_>, found: &mut EventStore) {
-        self.recorder.end_section(self.blocks.writer(), found);
+    fn begin_block(&mut self, origin: Origin<'_>, store: &mut EventStore) {
+        self.recorder.end_section(self.blocks.writer(), store);
         self.blocks.begin(origin);
         (self.previous_native, self.client_thread) = (None, None);
     }
 
     #[inline]
-    fn switch_to(&mut self, tag: &str, found: &mut EventStore) {
+    fn switch_to(&mut self, tag: &str, store: &mut EventStore) {
         let current = self.blocks.tag();
         if !(tag.is_empty() && current.is_empty()) && tag != current {
-            self.recorder.end_section(self.blocks.writer(), found);
+            self.recorder.end_section(self.blocks.writer(), store);
             self.blocks.switch_to(tag);
             self.previous_native = None;
         }
     }
 
-    fn record(&mut self, number: u64, line: &[u8], header: Option<(&Entry<'_>, LineTime)>, found: &mut EventStore) {
+    fn process_record(
+        &mut self,
+        number: u64,
+        line: &[u8],
+        header: Option<(&Entry<'_>, LineTime)>,
+        store: &mut EventStore,
+    ) {
         let embedded;
         let body = match header {
             Some((entry, _)) if entry.is_native || entry.body.is_some() => entry.body.as_ref(),
@@ -241,31 +247,36 @@ impl FileParser {
             && let Some((first_line, monmap)) = self.monmap.push(number, body)
         {
             let line = [&line[..line.len() - body.text.len()], monmap.as_bytes()].concat();
-            self.record(first_line, &line, header::parse(&line).as_ref().zip(header.map(|(_, time)| time)), found);
+            self.process_record(
+                first_line,
+                &line,
+                header::parse(&line).as_ref().zip(header.map(|(_, time)| time)),
+                store,
+            );
         }
         let event = body.and_then(pattern::find_event);
         let record = Record { number, line, header, body, event: event.as_ref() };
         if let Some((entry, time)) = header.filter(|(entry, _)| entry.is_native) {
-            let is_rewind = self.previous_native.is_some_and(|previous| previous.since(time.at) > MIN_REWIND);
+            let is_rewind = self.previous_native.is_some_and(|previous| previous.since(time.at) > MIN_REWIND_US);
             // A crash report repeats recent lines, numbered like `-9> `.
-            let is_next_log = is_rewind && !self.clock.is_reversed() && !entry.front.ends_with(b"> ");
+            let is_next_log = is_rewind && !self.clock.is_reversed() && !entry.preamble.ends_with(b"> ");
             if is_next_log && self.blocks.tag().is_empty() || self.blocks.source() == Source::Host {
-                self.begin_block(Origin::default(), found);
+                self.begin_block(Origin::default(), store);
             }
             self.previous_native = Some(time.at);
         }
         match header {
-            Some((entry, _)) if entry.is_debug() => self.debug_record(&record, entry, found),
-            _ => self.searched_record(&record, found),
+            Some((entry, _)) if entry.is_debug() => self.process_debug_record(&record, entry, store),
+            _ => self.search_record(&record, store),
         }
         self.previous = record.at().or(self.previous);
     }
 
     /// Debug lines are most of a large log. They report no faults, so they are not searched.
-    fn debug_record(&mut self, record: &Record<'_>, entry: &Entry<'_>, found: &mut EventStore) {
+    fn process_debug_record(&mut self, record: &Record<'_>, entry: &Entry<'_>, store: &mut EventStore) {
         let mut name = record.writer();
-        if name.is_empty() && record.event.is_some() && !entry.front.is_empty() {
-            name = origin_in_front(entry).monitor.unwrap_or_default().as_bytes();
+        if name.is_empty() && record.event.is_some() && !entry.preamble.is_empty() {
+            name = origin_from_preamble(entry).monitor.unwrap_or_default().as_bytes();
         }
         if name.is_empty() {
             if matches!(self.blocks.source(), Source::Client | Source::OtherDaemon) && record.event.is_none() {
@@ -273,30 +284,30 @@ impl FileParser {
             }
         } else if self.blocks.last_named().is_some_and(|last| last.as_bytes() == name) {
             self.blocks.resolve_pending(true);
-        } else if let Some(name) = mentions::exact(name) {
-            self.enter(Source::Monitor, found);
-            self.name_writer(name, record);
+        } else if let Some(name) = mentions::parse_name(name) {
+            self.enter_source(Source::Monitor, store);
+            self.set_writer(name, record);
         }
-        self.track(record, name, found);
+        self.track(record, name, store);
     }
 
-    fn searched_record(&mut self, record: &Record<'_>, found: &mut EventStore) {
+    fn search_record(&mut self, record: &Record<'_>, store: &mut EventStore) {
         let entry = record.header.map(|(entry, _)| entry);
-        let mut message = entry.map_or_else(|| header::unquoted(record.line), |entry| entry.message);
-        let is_plain = entry.is_some_and(|it| it.is_native && it.outer.is_none() && it.front.is_empty());
+        let mut message = entry.map_or_else(|| header::strip_quoting(record.line), |entry| entry.message);
+        let is_plain = entry.is_some_and(|it| it.is_native && it.outer.is_none() && it.preamble.is_empty());
         let journal = if is_plain { None } else { header::journal_prefix(record.line) };
         let outer = match &journal {
             Some(journal) => {
                 message = if journal.rest.len() < message.len() { journal.rest } else { message };
                 let Some(source) =
-                    origin::of_program(journal.program).or(record.is_native().then_some(Source::Unknown))
+                    origin::from_program(journal.program).or(record.is_native().then_some(Source::Unknown))
                 else {
                     return;
                 };
                 source.into()
             }
             None if record.body.is_some_and(|body| body.component == Component::Host) => Source::Host.into(),
-            None => entry.filter(|_| !is_plain).map(origin_in_front).unwrap_or_default(),
+            None => entry.filter(|_| !is_plain).map(origin_from_preamble).unwrap_or_default(),
         };
         let is_tool_output = self.blocks.source() == Source::Tool && journal.is_none();
         if (outer.source == Source::OtherDaemon || is_tool_output) && record.writer().is_empty() {
@@ -318,30 +329,30 @@ impl FileParser {
             }
         };
         let mut matches = matches::find_messages(&text, entry.is_some(), is_error);
-        for own in matches.iter_mut().filter(|it| is_monitor_process && it.about == About::Client) {
-            (own.fact, own.about) = (Fact::Message(Message::Unrecognized, None), About::Daemon);
+        for hit in matches.iter_mut().filter(|it| is_monitor_process && it.attribution == Attribution::Client) {
+            (hit.fact, hit.attribution) = (Fact::Message(Message::Unrecognized, None), Attribution::Daemon);
         }
-        let origin = self.find_origin(record, &text, outer, &matches, found);
-        if record.kind() == Some(EventKind::Starts) && origin.source != Source::OtherDaemon {
-            self.recorder.end_section(self.blocks.writer(), found);
+        let origin = self.find_origin(record, &text, outer, &matches, store);
+        if record.kind() == Some(EventKind::Started) && origin.source != Source::OtherDaemon {
+            self.recorder.end_section(self.blocks.writer(), store);
             self.blocks.start_process();
         }
         if let Some(name) = origin.monitor {
-            self.name_writer(name, record);
+            self.set_writer(name, record);
         }
         if let Some(journal) = journal.filter(|_| origin.source == Source::Monitor && self.hosts.len() < 2) {
             self.hosts.extend(journal.host.filter(|host| self.hosts != [*host]).map(str::to_owned));
         }
         let source = if origin.source == Source::Unknown { self.blocks.source() } else { origin.source };
         if !record.is_native() || !matches!(source, Source::Client | Source::OtherDaemon) {
-            self.track(record, origin.monitor.unwrap_or_default().as_bytes(), found);
+            self.track(record, origin.monitor.unwrap_or_default().as_bytes(), store);
         }
         // A client's log lines precede its result. Whatever follows was pasted without its command.
-        let is_result = entry.is_none() && !matches.iter().any(|it| it.about == About::Daemon);
+        let is_result = entry.is_none() && !matches.iter().any(|it| it.attribution == Attribution::Daemon);
         if is_result && self.blocks.source() == Source::Client {
             self.blocks.set_source(Source::Unknown);
         }
-        if record.at().is_none_or(|at| found.window.contains(at)) {
+        if record.at().is_none_or(|at| store.window.contains(at)) {
             matches.into_iter().for_each(|it| self.observe(it, record, &text, origin, source));
         }
     }
@@ -353,25 +364,25 @@ impl FileParser {
         text: &'a str,
         outer: Origin<'a>,
         matches: &[MessageMatch],
-        found: &mut EventStore,
+        store: &mut EventStore,
     ) -> Origin<'a> {
         let client_thread = self.client_thread.take();
-        if let Some(name) = mentions::exact(record.writer()) {
-            self.enter(Source::Monitor, found);
+        if let Some(name) = mentions::parse_name(record.writer()) {
+            self.enter_source(Source::Monitor, store);
             return Origin { source: Source::Monitor, monitor: Some(name) };
         }
-        let has = |is_wanted: fn(&About) -> bool| matches.iter().any(|it| is_wanted(&it.about));
+        let has_match = |is_wanted: fn(&Attribution) -> bool| matches.iter().any(|it| is_wanted(&it.attribution));
         let thread = || record.header.and_then(|(entry, _)| entry.thread(record.line));
-        let mut origin = origin::of_content(text, record.is_native());
-        if has(|about| *about == About::Client) {
+        let mut origin = origin::from_content(text, record.is_native());
+        if has_match(|attribution| *attribution == Attribution::Client) {
             origin = Source::Client.into();
-        } else if has(|about| !matches!(about, About::Monitors(_))) {
-            origin = origin.or_else(|| origin::of_mention(text));
+        } else if has_match(|attribution| !matches!(attribution, Attribution::Monitors(_))) {
+            origin = origin.or_else(|| origin::from_mention(text));
         }
-        let is_monitors = has(|about| matches!(about, About::Writer { .. }))
+        let is_from_monitor = has_match(|attribution| matches!(attribution, Attribution::Writer { .. }))
             || record.body.is_some_and(|body| body.component == Component::Elector)
-            || matches!(record.kind(), Some(EventKind::Launched));
-        if origin.source != Source::Client && (is_monitors || outer.source == Source::Monitor) {
+            || matches!(record.kind(), Some(EventKind::UnitStarted));
+        if origin.source != Source::Client && (is_from_monitor || outer.source == Source::Monitor) {
             origin = Origin { source: Source::Monitor, monitor: origin.monitor.or(outer.monitor) };
         }
         origin = origin.or_else(|| outer);
@@ -379,23 +390,25 @@ impl FileParser {
             origin = Source::Client.into();
         }
         if origin.source == Source::Unknown && origin::is_operator_line(text) {
-            origin = origin::of_mention(text.split(':').next().unwrap_or(text));
-            self.enter(origin.or_else(|| Source::Client.into()).source, found);
+            origin = origin::from_mention(text.split(':').next().unwrap_or(text));
+            self.enter_source(origin.or_else(|| Source::Client.into()).source, store);
         }
         // All programs share the code of the monmap, so it suggests a monitor only until the program is named.
-        let crash = if self.blocks.source() == Source::Client { Source::Unknown } else { origin::of_crash(text) };
+        let crash = if self.blocks.source() == Source::Client { Source::Unknown } else { origin::from_crash(text) };
         if !text.contains("src/mon/MonMap") {
             self.blocks.identify_crash(crash);
         }
         origin = origin.or_else(|| crash.into());
         match origin.source {
-            Source::Monitor => self.enter(Source::Monitor, found),
-            Source::OtherDaemon if record.is_native() || crash == origin.source => self.enter(origin.source, found),
+            Source::Monitor => self.enter_source(Source::Monitor, store),
+            Source::OtherDaemon if record.is_native() || crash == origin.source => {
+                self.enter_source(origin.source, store)
+            }
             // Every other daemon is a client of the monitors.
             Source::Client if record.is_native() && self.blocks.source() == Source::OtherDaemon => {
                 return Source::OtherDaemon.into();
             }
-            Source::Client if crash == Source::Client => self.enter(crash, found),
+            Source::Client if crash == Source::Client => self.enter_source(crash, store),
             Source::Client => self.client_thread = thread().map(<[u8]>::to_vec),
             _ => {}
         }
@@ -403,53 +416,53 @@ impl FileParser {
     }
 
     /// Sets the source of the current block, or begins a new block if the sources conflict.
-    fn enter(&mut self, source: Source, found: &mut EventStore) {
+    fn enter_source(&mut self, source: Source, store: &mut EventStore) {
         match self.blocks.source() {
             current if current == source => {}
             Source::Unknown | Source::Client if source == Source::Monitor => self.blocks.set_source(source),
-            _ => self.begin_block(source.into(), found),
+            _ => self.begin_block(source.into(), store),
         }
     }
 
-    fn name_writer(&mut self, name: &str, record: &Record<'_>) {
+    fn set_writer(&mut self, name: &str, record: &Record<'_>) {
         let is_rewind = record.at().map(|at| Some(at) < self.previous);
-        self.blocks.name_writer(name, record.body.is_some_and(Body::is_in_quorum), is_rewind);
+        self.blocks.set_writer(name, record.body.is_some_and(Body::is_in_quorum), is_rewind);
     }
 
     /// Passes a record to the timeline and to the monitors' states. `writer` is empty if the line names none.
     #[inline]
-    fn track(&mut self, record: &Record<'_>, writer: &[u8], found: &mut EventStore) {
+    fn track(&mut self, record: &Record<'_>, writer: &[u8], store: &mut EventStore) {
         self.recorder.is_interleaved = self.blocks.is_interleaved();
         self.recorder.is_reversed = self.clock.is_reversed();
-        self.recorder.record(record, writer, found);
-        if record.at().is_none_or(|at| found.window.contains(at)) {
+        self.recorder.record(record, writer, store);
+        if record.at().is_none_or(|at| store.window.contains(at)) {
             self.states.record(record, &self.blocks);
         }
     }
 
     /// Records a match as an observation. `origin` comes from the line alone; `source` falls back on its block.
-    fn observe(&mut self, found: MessageMatch, record: &Record<'_>, text: &str, origin: Origin<'_>, source: Source) {
-        let MessageMatch { mut fact, about, offset, keywords } = found;
-        let (placeholder, others) = match (about, source) {
-            (About::Monitors(monitors), _) => (None, monitors),
-            (_, Source::OtherDaemon) | (About::Daemon, Source::Host) => return,
-            (About::Client, _) => (None, Vec::new()),
-            (About::Subject, _) if fact == Fact::NoAnswer && !self.blocks.is_client_command() => return,
-            (About::Subject, _) if self.blocks.has_subject() => (Some(UNNAMED), Vec::new()),
-            (About::Subject, _) if fact == Fact::NoAnswer => {
+    fn observe(&mut self, hit: MessageMatch, record: &Record<'_>, text: &str, origin: Origin<'_>, source: Source) {
+        let MessageMatch { mut fact, attribution, offset, keywords } = hit;
+        let (placeholder, others) = match (attribution, source) {
+            (Attribution::Monitors(monitors), _) => (None, monitors),
+            (_, Source::OtherDaemon) | (Attribution::Daemon, Source::Host) => return,
+            (Attribution::Client, _) => (None, Vec::new()),
+            (Attribution::Subject, _) if fact == Fact::NoAnswer && !self.blocks.is_client_command() => return,
+            (Attribution::Subject, _) if self.blocks.has_subject() => (Some(UNNAMED), Vec::new()),
+            (Attribution::Subject, _) if fact == Fact::NoAnswer => {
                 fact = Fact::Message(Message::ClientTimeout, None);
                 (None, Vec::new())
             }
-            (About::Subject, _) => return,
-            (About::Target, _) => (Some(UNNAMED), Vec::new()),
+            (Attribution::Subject, _) => return,
+            (Attribution::Target, _) => (Some(UNNAMED), Vec::new()),
             (_, Source::Client) => {
                 let Some(message) = matches::for_client(&fact) else { return };
                 fact = Fact::Message(message, None);
                 (None, Vec::new())
             }
-            (About::Writer { peers }, _) => (Some(UNNAMED), peers),
-            (About::Daemon, _) if origin.source == Source::Monitor => (Some(UNNAMED), Vec::new()),
-            (About::Daemon, _) => (Some(ANY_DAEMON), Vec::new()),
+            (Attribution::Writer { peers }, _) => (Some(UNNAMED), peers),
+            (Attribution::Daemon, _) if origin.source == Source::Monitor => (Some(UNNAMED), Vec::new()),
+            (Attribution::Daemon, _) => (Some(ANY_DAEMON), Vec::new()),
         };
         let writer = placeholder.map(|placeholder| origin.monitor.unwrap_or(placeholder).to_owned());
         let quote = observation::Source {
@@ -469,15 +482,15 @@ impl FileParser {
         }
     }
 
-    pub fn finish(mut self, file: &mut File, found: &mut EventStore) -> ParsedFile {
-        self.release(found);
-        self.recorder.end_section(self.blocks.writer(), found);
-        self.clock.finish(&mut found.timebase);
+    pub fn finish(mut self, file: &mut File, store: &mut EventStore) -> ParsedFile {
+        self.flush(store);
+        self.recorder.end_section(self.blocks.writer(), store);
+        self.clock.finish(&mut store.timebase);
         if self.blocks.is_interleaved() {
-            self.recorder.forget_inferred_writers(found);
+            self.recorder.forget_inferred_writers(store);
         }
         (file.lines, file.entries) = (self.lines, self.entries);
-        (file.level, file.since) = (self.recorder.level, self.recorder.since);
+        (file.level, file.since) = (self.recorder.level, self.recorder.min_release);
         let owner = self.blocks.finish(self.named_by_file.as_deref());
         let mut observations: Vec<Observation> = self.blocks.attributed.drain().collect();
         ParsedFile {
@@ -491,11 +504,11 @@ impl FileParser {
 }
 
 /// `grep` and log collectors put the name of the file or pod before the timestamp.
-fn origin_in_front<'a>(entry: &Entry<'a>) -> Origin<'a> {
-    let front = str::from_utf8(entry.front).unwrap_or_default();
-    match front.strip_suffix(':').and_then(file_names::parse).filter(|it| it.is_certain) {
+fn origin_from_preamble<'a>(entry: &Entry<'a>) -> Origin<'a> {
+    let preamble = str::from_utf8(entry.preamble).unwrap_or_default();
+    match preamble.strip_suffix(':').and_then(file_names::parse).filter(|it| it.is_certain) {
         Some(file) => Origin { source: Source::Monitor, monitor: Some(file.monitor) },
-        None if ["", "cluster ", "audit ", "debug "].contains(&front) => Origin::default(),
-        None => origin::of_mention(front),
+        None if ["", "cluster ", "audit ", "debug "].contains(&preamble) => Origin::default(),
+        None => origin::from_mention(preamble),
     }
 }

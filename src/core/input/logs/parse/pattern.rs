@@ -15,7 +15,7 @@ pub(super) struct Captures<'a> {
     pub peer: &'a [u8],
     /// The ranks of `mon` and `peer`.
     pub rank: &'a [u8],
-    pub from: &'a [u8],
+    pub peer_rank: &'a [u8],
     /// `{n}`: an epoch, or another number.
     pub number: &'a [u8],
     /// Lists of names, of ranks, and of names with addresses.
@@ -73,7 +73,7 @@ impl Pattern {
                 "mon" => &mut captures.mon,
                 "peer" => &mut captures.peer,
                 "rank" => &mut captures.rank,
-                "from" => &mut captures.from,
+                "from" => &mut captures.peer_rank,
                 "n" => &mut captures.number,
                 "mons" => &mut captures.mons,
                 "ranks" => &mut captures.ranks,

@@ -5,9 +5,9 @@
 
 use super::event::EventKind;
 use super::instant::Instant;
-use super::names::number;
+use super::names::parse_number;
 use super::{header, mentions, pattern};
-use crate::input::logs::analysis::victories::round_of;
+use crate::input::logs::analysis::victories::round_epoch;
 use crate::mon::{Rank, State};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,28 +25,28 @@ pub fn logged_roles(log: &[u8]) -> Vec<(Instant, LoggedRole)> {
     let (mut changes, mut role, mut own_rank) = (Vec::new(), NOT_STARTED, None);
     // A crash report repeats earlier lines, indented.
     let lines = log.split(|byte| *byte == b'\n').filter(|line| line.first().is_some_and(u8::is_ascii_digit));
-    for (at, body) in lines.filter_map(header::parse).filter_map(|entry| Some((entry.stamp.at, entry.body?))) {
+    for (at, body) in lines.filter_map(header::parse).filter_map(|entry| Some((entry.timestamp.at, entry.body?))) {
         let previous = role;
-        if let Some(prefix) = mentions::prefix(body.prefix) {
+        if let Some(prefix) = mentions::parse_prefix(body.prefix) {
             role.state = prefix.state.unwrap_or(role.state);
             own_rank = prefix.rank.map(Rank);
         }
         // A new epoch ends the quorum, but the election's own lines do not have the state.
-        if number(body.epoch) > role.epoch && role.state.in_quorum() {
+        if parse_number(body.epoch) > role.epoch && role.state.in_quorum() {
             role.state = State::Electing;
         }
-        if number(body.epoch) > role.epoch || role.state == State::Probing {
-            (role.epoch, role.supports) = (role.epoch.max(number(body.epoch)), None);
+        if parse_number(body.epoch) > role.epoch || role.state == State::Probing {
+            (role.epoch, role.supports) = (role.epoch.max(parse_number(body.epoch)), None);
         }
         if let Some(event) = pattern::find_event(&body) {
-            let epoch = number(event.captures.number);
-            let peer = u8::try_from(number(event.captures.from)).ok().map(Rank);
-            role = match (event.spec.kind, round_of(event.spec.kind, epoch)) {
+            let epoch = parse_number(event.captures.number);
+            let peer = u8::try_from(parse_number(event.captures.peer_rank)).ok().map(Rank);
+            role = match (event.spec.kind, round_epoch(event.spec.kind, epoch)) {
                 (_, Some(epoch)) => LoggedRole { state: State::Electing, epoch, supports: own_rank },
-                (EventKind::Defers, _) => LoggedRole { supports: peer, ..role },
-                (EventKind::WinsEpoch, _) => LoggedRole { state: State::Leader, epoch, supports: own_rank },
-                (EventKind::Follows, _) => LoggedRole { state: State::Peon, epoch, supports: peer },
-                (EventKind::Starts, _) => NOT_STARTED,
+                (EventKind::Deferred, _) => LoggedRole { supports: peer, ..role },
+                (EventKind::WinElection, _) => LoggedRole { state: State::Leader, epoch, supports: own_rank },
+                (EventKind::LoseElection, _) => LoggedRole { state: State::Peon, epoch, supports: peer },
+                (EventKind::Started, _) => NOT_STARTED,
                 _ => role,
             };
         }

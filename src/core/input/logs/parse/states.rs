@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use super::blocks::Blocks;
-use super::event::{EventKind, Seen};
+use super::event::{EventKind, Provenance};
 use super::mentions;
-use super::names::number;
+use super::names::parse_number;
 use super::parser::Record;
 use super::tally::Tally;
 use crate::input::excerpt::excerpt;
@@ -25,7 +25,7 @@ struct Position {
 }
 
 #[derive(Default)]
-pub(super) struct States {
+pub(super) struct StateTracker {
     file: usize,
     current: BTreeMap<String, Observation>,
     past: Tally,
@@ -40,7 +40,7 @@ pub(super) struct States {
     repetition: Option<Position>,
 }
 
-impl States {
+impl StateTracker {
     pub fn new(file: usize) -> Self {
         Self { file, ..Self::default() }
     }
@@ -79,12 +79,12 @@ impl States {
     }
 
     fn note_prefix(&mut self, position: Position, text: &[u8], is_leaving: bool) {
-        let Some(prefix) = mentions::prefix(text) else { return };
+        let Some(prefix) = mentions::parse_prefix(text) else { return };
         self.note_monitor(prefix.name, prefix.rank, position.at);
         match prefix.state {
             Some(_) if is_leaving => {}
             Some(state) => self.note_state(position, prefix.name, state, text),
-            None => self.interrupt(prefix.name),
+            None => self.end_state(prefix.name),
         }
     }
 
@@ -92,27 +92,27 @@ impl States {
     fn note_event(&mut self, position: Position, record: &Record<'_>, writer: Option<&str>) {
         let (Some(body), Some(event)) = (record.body, record.event) else { return };
         let text = record.header.map_or(record.line, |(entry, _)| entry.message);
-        let named = mentions::exact(event.captures.mon).or_else(|| mentions::exact(body.name));
-        match (event.spec.kind, body.seen, named.or(writer)) {
+        let named = mentions::parse_name(event.captures.mon).or_else(|| mentions::parse_name(body.name));
+        match (event.spec.kind, body.provenance, named.or(writer)) {
             (kind, _, Some(name)) if kind.is_timeout() => self.note_state(position, name, State::Probing, text),
             (EventKind::Round | EventKind::RoundBumped, _, Some(name)) => {
                 // An even epoch means that the previous election had a winner.
-                if number(event.captures.number).is_multiple_of(2) {
-                    self.interrupt(name);
+                if parse_number(event.captures.number).is_multiple_of(2) {
+                    self.end_state(name);
                 }
                 self.note_state(position, name, State::Electing, text);
             }
-            (kind @ (EventKind::Calls | EventKind::Wins), Seen::Own, Some(name)) => {
+            (kind @ (EventKind::ElectionCall | EventKind::NewLeader), Provenance::Own, Some(name)) => {
                 self.note_monitor(name, None, position.at);
                 self.note_state(
                     position,
                     name,
-                    if kind == EventKind::Wins { State::Leader } else { State::Electing },
+                    if kind == EventKind::NewLeader { State::Leader } else { State::Electing },
                     text,
                 );
             }
             // Only the leader logs map updates.
-            (EventKind::Commits, Seen::Copy, _) if !event.captures.number.is_empty() => {
+            (EventKind::Commit, Provenance::Copy, _) if !event.captures.number.is_empty() => {
                 if let Some(author) = mentions::author(&String::from_utf8_lossy(text)) {
                     self.note_state(position, &author, State::Leader, text);
                 }
@@ -162,7 +162,7 @@ impl States {
     }
 
     /// Ends the monitor's current state, so that the next one starts a new period even if it is the same state.
-    fn interrupt(&mut self, name: &str) {
+    fn end_state(&mut self, name: &str) {
         self.current.remove(name).into_iter().for_each(|ended| self.past.add(ended));
     }
 

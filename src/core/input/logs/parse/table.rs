@@ -10,7 +10,7 @@
 
 use super::event::EventKind as E;
 use super::header::Component::{self, *};
-use super::values::{self, Hit, Parsed};
+use super::values::{self, Hit, ParsedMessage};
 use crate::input::observation::Message::{self, *};
 use Subject::{Client, Daemon, Parsed as By, Writer};
 
@@ -39,7 +39,7 @@ pub(super) enum Subject {
     /// No monitor: it is a client's error.
     Client,
     /// The function decides, and may reject the line.
-    Parsed(fn(&Hit<'_>, Message) -> Option<Parsed>),
+    Parsed(fn(&Hit<'_>, Message) -> Option<ParsedMessage>),
 }
 
 const fn event(component: Component, level: i8, releases: &'static str, text: &'static str, kind: E) -> Row {
@@ -73,51 +73,51 @@ impl EventSpec {
 
 pub(super) static ROWS: &[Row] = &[
     // The cluster log.
-    event(Cluster, 0, "..12.2.2", "mon.{mon} calling new monitor election", E::Calls),
-    event(Cluster, 0, "12.2.3..", "mon.{mon} calling monitor election", E::Calls),
-    event(Cluster, 0, "..12.2.2", "mon.{mon}@{rank} won leader election with quorum {ranks}", E::Wins),
-    event(Cluster, 0, "12.2.3..", "mon.{mon} is new leader, mons {mons} in quorum (ranks {ranks})", E::Wins),
-    event(Cluster, 0, "0.48..", "monmap e{n}: {text} mons at {map}", E::Map),
+    event(Cluster, 0, "..12.2.2", "mon.{mon} calling new monitor election", E::ElectionCall),
+    event(Cluster, 0, "12.2.3..", "mon.{mon} calling monitor election", E::ElectionCall),
+    event(Cluster, 0, "..12.2.2", "mon.{mon}@{rank} won leader election with quorum {ranks}", E::NewLeader),
+    event(Cluster, 0, "12.2.3..", "mon.{mon} is new leader, mons {mons} in quorum (ranks {ranks})", E::NewLeader),
+    event(Cluster, 0, "0.48..", "monmap e{n}: {text} mons at {map}", E::Monmap),
     event(
         Cluster,
         0,
         "12.2..",
         "`Health check cleared: `MON_DOWN (was: {text}/{n} mons down, quorum {mons})",
-        E::Lacked,
+        E::MonDownCleared,
     )
     .reports(Cleared, By(values::cleared)),
-    event(Cluster, 0, "12.2..", "Health check failed: {text}/{n}` mons down, quorum `{mons} (MON_DOWN)", E::Lacks)
+    event(Cluster, 0, "12.2..", "Health check failed: {text}/{n}` mons down, quorum `{mons} (MON_DOWN)", E::MonDown)
         .reports(OutOfQuorum, By(values::monitors_down)),
-    event(Cluster, 0, "14.2..", "mon.{mon} (rank {rank}) addr {text}` is down (out of quorum)`", E::Ranked)
+    event(Cluster, 0, "14.2..", "mon.{mon} (rank {rank}) addr {text}` is down (out of quorum)`", E::RankAssigned)
         .reports(OutOfQuorum, By(values::named_before)),
-    event(Cluster, 0, "..12.1", "HEALTH_WARN; {text} mons down, quorum {ranks} {mons}", E::Ranked),
-    event(Cluster, 0, "12.2..", "Health check failed: `clock skew detected on `{mons} (MON_CLOCK_SKEW)", E::Skewed)
+    event(Cluster, 0, "..12.1", "HEALTH_WARN; {text} mons down, quorum {ranks} {mons}", E::RankAssigned),
+    event(Cluster, 0, "12.2..", "Health check failed: `clock skew detected on `{mons} (MON_CLOCK_SKEW)", E::ClockSkew)
         .reports(ClockSkew, By(values::listed_after)),
-    event(Cluster, 0, "..", "mon.{peer} {text} clock skew {n} > max ", E::Skewed),
+    event(Cluster, 0, "..", "mon.{peer} {text} clock skew {n} > max ", E::ClockSkew),
     event(
         Cluster,
         0,
         "..",
         "`message from mon.`{from} was stamped {n}s in the future, clocks not synchronized",
-        E::Future,
+        E::FutureMessage,
     )
     .reports(FutureStamp, By(values::future_stamp)),
-    event(Cluster, 0, "14.2..", "mon.{peer} clock skew {n}s > max ", E::Skewed),
-    event(Cluster, 0, "14.2..", "[WRN] MON_CLOCK_SKEW: clock skew detected on {mons}", E::Skewed),
-    event(Cluster, 0, "12.2..", "overall HEALTH_WARN clock skew detected on {mons}", E::Skewed),
-    event(Cluster, 0, "14.2..", "Health detail: HEALTH_WARN clock skew detected on {mons}", E::Skewed),
-    event(Cluster, 0, "..12.1", "HEALTH_WARN; clock skew detected on {mons}", E::Skewed),
-    event(Cluster, 0, "..", "osdmap e{n}: ", E::Commits),
-    event(Cluster, 0, "..12.1", "pgmap v{n}: ", E::Commits),
-    event(Cluster, 0, "12.2..", "overall HEALTH_", E::Commits),
-    event(Cluster, 0, "14..", "{from} clock skew {n}s > max ", E::Skewed),
+    event(Cluster, 0, "14.2..", "mon.{peer} clock skew {n}s > max ", E::ClockSkew),
+    event(Cluster, 0, "14.2..", "[WRN] MON_CLOCK_SKEW: clock skew detected on {mons}", E::ClockSkew),
+    event(Cluster, 0, "12.2..", "overall HEALTH_WARN clock skew detected on {mons}", E::ClockSkew),
+    event(Cluster, 0, "14.2..", "Health detail: HEALTH_WARN clock skew detected on {mons}", E::ClockSkew),
+    event(Cluster, 0, "..12.1", "HEALTH_WARN; clock skew detected on {mons}", E::ClockSkew),
+    event(Cluster, 0, "..", "osdmap e{n}: ", E::Commit),
+    event(Cluster, 0, "..12.1", "pgmap v{n}: ", E::Commit),
+    event(Cluster, 0, "12.2..", "overall HEALTH_", E::Commit),
+    event(Cluster, 0, "14..", "{from} clock skew {n}s > max ", E::ClockSkew),
     // The audit log.
     event(
         Audit,
         0,
         "..",
         "from='admin socket' `entity='admin socket' cmd=`'quorum exit' args={text}: dispatch",
-        E::Exits,
+        E::QuorumExit,
     )
     .reports(QuorumExit, By(values::socket_command)),
     event(
@@ -125,9 +125,9 @@ pub(super) static ROWS: &[Row] = &[
         0,
         "..",
         "from='admin socket' entity='admin socket' cmd='quorum enter' args={text}: dispatch",
-        E::Enters,
+        E::QuorumEnter,
     ),
-    event(Audit, 0, "..", "from='{peer}cmd={text}: dispatch", E::Commands),
+    event(Audit, 0, "..", "from='{peer}cmd={text}: dispatch", E::Command),
     // The monitor.
     event(Monitor, 0, "0.40..", "`removed from monmap, suicide`.", E::Removed).reports(Removed, Writer),
     event(
@@ -138,8 +138,8 @@ pub(super) static ROWS: &[Row] = &[
         E::NotInMap,
     )
     .reports(Removed, Writer),
-    event(Monitor, 0, "..", "adding/updating {mon} at {text} to monitor cluster", E::Joins),
-    event(Monitor, 0, "..", "handle_command mon_command({text} v ", E::Commands),
+    event(Monitor, 0, "..", "adding/updating {mon} at {text} to monitor cluster", E::Joined),
+    event(Monitor, 0, "..", "handle_command mon_command({text} v ", E::Command),
     event(Monitor, -1, "..", "`*** Got Signal Terminated` ***", E::Terminated).reports(Terminated, Daemon),
     event(Monitor, -1, "..", "`*** Got Signal Interrupt` ***", E::Terminated).reports(Terminated, Daemon),
     event(
@@ -150,20 +150,27 @@ pub(super) static ROWS: &[Row] = &[
         E::DiskFull,
     )
     .reports(DiskFull, Writer),
-    event(Monitor, -1, "12.2..", "`get_health_metrics reporting` {n} slow ops, oldest is {text}", E::Runs)
+    event(Monitor, -1, "12.2..", "`get_health_metrics reporting` {n} slow ops, oldest is {text}", E::Alive)
         .reports(SlowOps, By(values::own_slow_ops)),
-    event(Monitor, 1, "14..", "handle_auth_request failed to assign global_id", E::Runs),
-    event(Monitor, 0, "..", "`handle_probe ignoring fsid` {text}", E::Foreign).reports(ForeignFsid, Writer),
-    event(Monitor, 4, "..", "probe_timeout ", E::Runs),
-    event(Monitor, 1, "..", "win_standalone_election", E::Runs),
-    event(Monitor, 10, "..", "win_election epoch {n} quorum {ranks} features", E::WinsEpoch),
-    event(Monitor, 10, "..", "lose_election, epoch {n} leader is mon{from} quorum is {ranks} features", E::Follows),
-    event(Monitor, 10, "..", "monmap is e{n}: {text} mons at {map}", E::Map),
-    event(Monitor, 10, "..", "handle_probe_reply mon.{from} {text} name {peer} quorum {ranks} ", E::Probed),
-    event(Monitor, 10, "..", "outside_quorum now {mons}, need {n}", E::Outside),
+    event(Monitor, 1, "14..", "handle_auth_request failed to assign global_id", E::Alive),
+    event(Monitor, 0, "..", "`handle_probe ignoring fsid` {text}", E::ForeignFsid).reports(ForeignFsid, Writer),
+    event(Monitor, 4, "..", "probe_timeout ", E::Alive),
+    event(Monitor, 1, "..", "win_standalone_election", E::Alive),
+    event(Monitor, 10, "..", "win_election epoch {n} quorum {ranks} features", E::WinElection),
+    event(
+        Monitor,
+        10,
+        "..",
+        "lose_election, epoch {n} leader is mon{from} quorum is {ranks} features",
+        E::LoseElection,
+    ),
+    event(Monitor, 10, "..", "monmap is e{n}: {text} mons at {map}", E::Monmap),
+    event(Monitor, 10, "..", "handle_probe_reply mon.{from} {text} name {peer} quorum {ranks} ", E::ProbeReply),
+    event(Monitor, 10, "..", "outside_quorum now {mons}, need {n}", E::OutsideQuorum),
     event(Monitor, 0, "14..", "`monmap addrs for rank` {text}respawning", E::Terminated).reports(CatchingUp, Writer),
     // Elections.
-    event(Elector, 0, "..", "not starting new election -- not participating", E::Absent).reports(QuorumExit, Writer),
+    event(Elector, 0, "..", "not starting new election -- not participating", E::NotParticipating)
+        .reports(QuorumExit, Writer),
     event(Elector, 1, "12.1.4..", "init, last seen epoch {n}, mid-election, bumping", E::RoundBumped),
     event(Elector, 1, "..", "init, last seen epoch {n}", E::Round),
     event(Elector, 1, "..", "init, first boot, initializing epoch at {n} ", E::FirstBoot),
@@ -176,7 +183,7 @@ pub(super) static ROWS: &[Row] = &[
         E::OldProposal,
     ),
     event(Elector, 5, "15..", "got propose from old epoch, {from} must have just started", E::OldProposal),
-    event(Elector, 5, "..", "defer to {from}", E::Defers),
+    event(Elector, 5, "..", "defer to {from}", E::Deferred),
     event(Elector, 5, "..", "handle_ack from mon.{from}", E::Acked),
     event(Elector, 5, "..", "handle_victory from mon.{from} quorum_features", E::Victory),
     event(Elector, 5, "..", "handle_victory from mon.{from}", E::Victory),
@@ -188,9 +195,10 @@ pub(super) static ROWS: &[Row] = &[
     event(Paxos, -1, "..", "`lease_expire from mon.`{from} {text} is {n} seconds in the past; ", E::LateLease)
         .reports(LeaseExpired, By(values::lease_expired)),
     // Start and exit.
-    event(Process, 0, "..", "ceph version {text}, `process ceph-mon, pid` {n}", E::Starts).reports(Started, Writer),
-    event(Process, 0, "12..13", "ceph version {text}, process (unknown), pid {n}", E::Starts),
-    event(Process, 0, "..", "`starting mon.`{mon} rank {rank} at ", E::Ranked).reports(Started, By(values::starting)),
+    event(Process, 0, "..", "ceph version {text}, `process ceph-mon, pid` {n}", E::Started).reports(Started, Writer),
+    event(Process, 0, "12..13", "ceph version {text}, process (unknown), pid {n}", E::Started),
+    event(Process, 0, "..", "`starting mon.`{mon} rank {rank} at ", E::RankAssigned)
+        .reports(Started, By(values::startup_address)),
     event(Process, -1, "..", "rocksdb: {text}`No space left on device`{text}/ceph-{mon}/store.db", E::DiskFull)
         .reports(DiskFull, Daemon),
     event(
@@ -205,22 +213,22 @@ pub(super) static ROWS: &[Row] = &[
     event(Process, -1, "..", "received  signal: Interrupt", E::Terminated),
     event(Process, -1, "..", "`*** Caught signal (`{text})", E::Crashed).reports(Crashed, Daemon),
     // systemd and the kernel.
-    event(Host, 0, "..", "`Started Ceph mon.`{mon} for ", E::Launched).reports(ServiceStarted, By(values::unit)),
-    event(Host, 0, "..", "Started Ceph cluster monitor daemon", E::Launched).reports(ServiceStarted, Writer),
-    event(Host, 0, "..", "`Started ceph-`mon@{mon}.service", E::Launched).reports(ServiceStarted, By(values::unit)),
-    event(Host, 0, "..", "Started ceph-{text}@mon.{mon}.service", E::Launched),
+    event(Host, 0, "..", "`Started Ceph mon.`{mon} for ", E::UnitStarted).reports(ServiceStarted, By(values::unit)),
+    event(Host, 0, "..", "Started Ceph cluster monitor daemon", E::UnitStarted).reports(ServiceStarted, Writer),
+    event(Host, 0, "..", "`Started ceph-`mon@{mon}.service", E::UnitStarted).reports(ServiceStarted, By(values::unit)),
+    event(Host, 0, "..", "Started ceph-{text}@mon.{mon}.service", E::UnitStarted),
     event(Host, 0, "..", "Stopping Ceph mon.{mon} for ", E::Terminated),
     event(Host, 0, "..", "Stopping Ceph cluster monitor daemon", E::Terminated),
     event(Host, 0, "..", "Stopping ceph-mon@{mon}.service", E::Terminated),
     event(Host, 0, "..", "Stopping ceph-{text}@mon.{mon}.service", E::Terminated),
-    event(Host, 0, "..", "ceph-mon@{mon}.service: Main process exited, ", E::Ended),
-    event(Host, 0, "..", "ceph-{text}@mon.{mon}.service: Main process exited, ", E::Ended),
-    event(Host, 0, "..", "Started snap.microceph.mon.service", E::Launched).reports(ServiceStarted, Writer),
-    event(Host, 0, "..", "Started Service for snap application microceph.mon", E::Launched)
+    event(Host, 0, "..", "ceph-mon@{mon}.service: Main process exited, ", E::Exited),
+    event(Host, 0, "..", "ceph-{text}@mon.{mon}.service: Main process exited, ", E::Exited),
+    event(Host, 0, "..", "Started snap.microceph.mon.service", E::UnitStarted).reports(ServiceStarted, Writer),
+    event(Host, 0, "..", "Started Service for snap application microceph.mon", E::UnitStarted)
         .reports(ServiceStarted, Writer),
     event(Host, 0, "..", "Stopping snap.microceph.mon.service", E::Terminated),
     event(Host, 0, "..", "Stopping Service for snap application microceph.mon", E::Terminated),
-    event(Host, 0, "..", "snap.microceph.mon.service: Main process exited, ", E::Ended),
+    event(Host, 0, "..", "snap.microceph.mon.service: Main process exited, ", E::Exited),
     event(Host, 0, "..", "{text}Killed process {n} `(ceph-mon)`", E::OutOfMemory)
         .reports(OutOfMemory, By(values::oom_kill)),
     event(Host, 0, "..", "{text}Kill process {n} (ceph-mon)", E::OutOfMemory),
@@ -393,7 +401,7 @@ pub(super) static ROWS: &[Row] = &[
 ];
 
 /// Error-level lines that need no explanation: routine ones, and those that only follow a message in [`ROWS`].
-pub(super) const HARMLESS: &[&str] = &[
+pub(super) const HARMLESS_ERRORS: &[&str] = &[
     "received  signal",
     "*** Got Signal",
     "bind was unable to bind",

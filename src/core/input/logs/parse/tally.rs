@@ -17,7 +17,7 @@ struct Key {
 }
 
 impl Key {
-    fn of(observation: &Observation) -> Self {
+    fn new(observation: &Observation) -> Self {
         let (kind, message, detail) = match &observation.fact {
             Fact::Message(message @ (Message::Cleared | Message::OtherCheck), code) => {
                 ("", Some(*message), code.clone().unwrap_or_default())
@@ -46,7 +46,7 @@ pub(super) struct Tally(BTreeMap<Key, Observation>);
 
 impl Tally {
     pub fn add(&mut self, mut new: Observation) {
-        let key = Key::of(&new);
+        let key = Key::new(&new);
         let is_full = self.0.len() >= MAX_ENTRIES;
         let Some(old) = self.0.get_mut(&key) else {
             if !is_full {
@@ -61,7 +61,7 @@ impl Tally {
             let is_unique = [Message::Crashed, Message::Started, Message::Terminated].iter().any(|kind| new.is(*kind));
             let is_copy = is_unique && old.period.zip(new.period).is_some_and(|(old, new)| old.union(new) == old);
             new.count = if is_copy { old.count.max(new.count) } else { old.count.saturating_add(new.count) };
-            new.period = old.period.into_iter().chain(new.period).reduce(|one, other| one.union(other));
+            new.period = old.period.into_iter().chain(new.period).reduce(|a, b| a.union(b));
             (old.count, old.period) = (new.count, new.period);
         }
         if is_newer {

@@ -6,15 +6,15 @@
 use jiff::civil::Weekday;
 
 use super::instant::{DAY, HOUR, Instant, MINUTE};
-use super::stamp::Stamp;
+use super::timestamp::LogTimestamp;
 use crate::input::logs::reader::Assumed;
 
 /// Bounds memory for input whose timestamp format changes on every line.
 const MAX_SEGMENTS: usize = 100_000;
 /// A date without a year that goes back further than this belongs to the next year.
-const MAX_BACKWARD_STEP: i64 = 60 * DAY;
+const MAX_BACKWARD_STEP_US: i64 = 60 * DAY;
 /// Lines that are merely out of order go back less than this.
-const MIN_CLOCK_CHANGE: i64 = 5 * MINUTE;
+const MIN_CLOCK_CHANGE_US: i64 = 5 * MINUTE;
 
 /// A provisional time, and the index of the segment that corrects it.
 #[derive(Clone, Copy, Debug)]
@@ -32,7 +32,7 @@ pub(in crate::input) struct Segment {
     pub lacks_year: bool,
     pub lacks_zone: bool,
     /// Whether a time in the repeated hour is from before the clocks went back, if this file shows it.
-    is_summer: Option<bool>,
+    is_dst: Option<bool>,
     /// The correction. `years` is `None` until a year has been chosen.
     years: Option<i64>,
     micros: i64,
@@ -44,7 +44,7 @@ pub(in crate::input) struct Timebase {
     /// The start of the hour that occurs twice when daylight saving time ends.
     repeated_hour: Option<Instant>,
     /// The parts of that hour that have lines from before and after the change.
-    passes: [Option<(Instant, Instant)>; 2],
+    repeated_ranges: [Option<(Instant, Instant)>; 2],
 }
 
 /// The state for the file that is being read.
@@ -84,24 +84,30 @@ impl FileClock {
 
     /// Returns a line's provisional time. `outer` is the timestamp that a tool such as the journal put before
     /// `timestamp`.
-    pub fn read(&mut self, stamp: &Stamp, outer: Option<&Stamp>, line: u64, timebase: &mut Timebase) -> LineTime {
-        if let Some(zone) = outer.and_then(|outer| zone_between(outer, stamp))
+    pub fn read(
+        &mut self,
+        timestamp: &LogTimestamp,
+        outer: Option<&LogTimestamp>,
+        line: u64,
+        timebase: &mut Timebase,
+    ) -> LineTime {
+        if let Some(zone) = outer.and_then(|outer| zone_between(outer, timestamp))
             && self.zone.replace(zone).is_none()
         {
             for segment in timebase.segments[self.first_segment..].iter_mut().filter(|segment| segment.lacks_zone) {
                 (segment.micros, segment.lacks_zone) = ((self.assumed.zone - zone) * MINUTE, false);
             }
         }
-        let offset = if stamp.has_zone { 0 } else { self.zone.unwrap_or(self.assumed.zone).saturating_mul(MINUTE) };
-        let at = if stamp.has_year { stamp.at } else { self.with_year(stamp.at, timebase) }.plus(-offset);
-        if stamp.has_year && !std::mem::replace(&mut self.has_year, true) {
+        let offset = if timestamp.has_zone { 0 } else { self.zone.unwrap_or(self.assumed.zone).saturating_mul(MINUTE) };
+        let at = if timestamp.has_year { timestamp.at } else { self.with_year(timestamp.at, timebase) }.plus(-offset);
+        if timestamp.has_year && !std::mem::replace(&mut self.has_year, true) {
             let earlier = &mut timebase.segments[self.first_segment..];
             let years = self.previous.map(|previous| years_towards(previous, (at, at)));
             earlier.iter_mut().for_each(|segment| (segment.years, segment.lacks_year) = (years, false));
         }
 
-        let (lacks_year, lacks_zone) = (!self.has_year, !stamp.has_zone && self.zone.is_none());
-        let is_clock_change = lacks_zone && self.is_end_of_summer(at, offset);
+        let (lacks_year, lacks_zone) = (!self.has_year, !timestamp.has_zone && self.zone.is_none());
+        let is_clock_change = lacks_zone && self.is_dst_end(at, offset);
         if let Some(previous) = self.previous.replace(at) {
             self.forward_steps += u64::from(at > previous);
             self.backward_steps += u64::from(at < previous);
@@ -118,7 +124,7 @@ impl FileClock {
             }
             current => {
                 if let Some(before) = current.filter(|_| is_clock_change) {
-                    before.is_summer.get_or_insert(true);
+                    before.is_dst.get_or_insert(true);
                     timebase.repeated_hour = Some(at.plus(-at.plus(offset).0.rem_euclid(HOUR)));
                 }
                 timebase.segments.push(Segment {
@@ -127,7 +133,7 @@ impl FileClock {
                     range: (at, at),
                     lacks_year,
                     lacks_zone,
-                    is_summer: is_clock_change.then_some(false),
+                    is_dst: is_clock_change.then_some(false),
                     years: (!lacks_year).then_some(0),
                     micros: 0,
                 });
@@ -146,7 +152,7 @@ impl FileClock {
     /// Chooses the year that continues this file, or else the one closest to the files before it.
     fn with_year(&self, date: Instant, timebase: &Timebase) -> Instant {
         if let Some(previous) = self.previous {
-            let earliest = previous.plus(-MAX_BACKWARD_STEP);
+            let earliest = previous.plus(-MAX_BACKWARD_STEP_US);
             let at = date.in_year(earliest.year());
             return if at >= earliest { at } else { date.in_year(earliest.year() + 1) };
         }
@@ -156,8 +162,8 @@ impl FileClock {
     }
 
     /// Whether time steps back within an hour in which Europe, North America or Australia sets its clocks back.
-    fn is_end_of_summer(&self, at: Instant, offset: i64) -> bool {
-        let Some(previous) = self.previous.filter(|previous| previous.since(at) >= MIN_CLOCK_CHANGE) else {
+    fn is_dst_end(&self, at: Instant, offset: i64) -> bool {
+        let Some(previous) = self.previous.filter(|previous| previous.since(at) >= MIN_CLOCK_CHANGE_US) else {
             return false;
         };
         let (before, now) = (previous.plus(offset).civil(), at.plus(offset).civil());
@@ -177,22 +183,22 @@ impl Timebase {
             let years = dated.map_or(assumed.year.saturating_sub(end.year()), |dated| years_towards(end, dated));
             self.segments.iter_mut().for_each(|segment| _ = segment.years.get_or_insert(years));
         }
-        self.passes = [true, false].map(|is_summer| {
-            let segments = self.segments.iter().filter(|segment| segment.is_summer == Some(is_summer));
+        self.repeated_ranges = [true, false].map(|is_dst| {
+            let segments = self.segments.iter().filter(|segment| segment.is_dst == Some(is_dst));
             extent(segments.map(|segment| segment.range))
         });
     }
 
     /// When daylight saving time ended, if local times showed it.
-    pub const fn end_of_summer(&self) -> Option<Instant> {
+    pub const fn dst_end(&self) -> Option<Instant> {
         self.repeated_hour
     }
 
     pub fn corrected(&self, LineTime { at, segment }: LineTime) -> Instant {
         let Some(segment) = self.segments.get(segment as usize) else { return at };
         // The assumed zone is taken to be the one in force at the end.
-        let is_summer = segment.lacks_zone && self.is_summer(at, segment);
-        segment.corrected(at).plus(if is_summer { -HOUR } else { 0 })
+        let is_dst = segment.lacks_zone && self.is_dst(at, segment);
+        segment.corrected(at).plus(if is_dst { -HOUR } else { 0 })
     }
 
     /// The index of the segment that contains a line.
@@ -201,12 +207,14 @@ impl Timebase {
         (self.segments[index].file == file).then_some(index as u32)
     }
 
-    fn is_summer(&self, at: Instant, segment: &Segment) -> bool {
-        let (Some(hour), [Some(summer), Some(winter)]) = (self.repeated_hour, self.passes) else { return false };
+    fn is_dst(&self, at: Instant, segment: &Segment) -> bool {
+        let (Some(hour), [Some(summer), Some(winter)]) = (self.repeated_hour, self.repeated_ranges) else {
+            return false;
+        };
         match at.since(hour) {
             ..0 => true,
             // If this file shows no clock change, use the nearest lines of the files that do.
-            0..HOUR => segment.is_summer.unwrap_or_else(|| distance(at, summer) < distance(at, winter)),
+            0..HOUR => segment.is_dst.unwrap_or_else(|| distance(at, summer) < distance(at, winter)),
             _ => false,
         }
     }
@@ -236,12 +244,13 @@ fn years_towards(at: Instant, range: (Instant, Instant)) -> i64 {
 }
 
 /// The zone of `outer` in minutes east of UTC, given the same instant with a zone. Zones are quarters of an hour apart.
-fn zone_between(outer: &Stamp, own: &Stamp) -> Option<i64> {
-    const QUARTER: i64 = 15 * MINUTE;
-    if outer.has_zone || !own.has_zone {
+fn zone_between(outer: &LogTimestamp, inner: &LogTimestamp) -> Option<i64> {
+    const QUARTER_HOUR: i64 = 15 * MINUTE;
+    if outer.has_zone || !inner.has_zone {
         return None;
     }
-    let years = if outer.has_year { 0 } else { years_towards(outer.at, (own.at, own.at)) };
-    let quarters = (outer.at.in_year(outer.at.year() + years).since(own.at) + QUARTER / 2).div_euclid(QUARTER);
+    let years = if outer.has_year { 0 } else { years_towards(outer.at, (inner.at, inner.at)) };
+    let quarters =
+        (outer.at.in_year(outer.at.year() + years).since(inner.at) + QUARTER_HOUR / 2).div_euclid(QUARTER_HOUR);
     (-48..=56).contains(&quarters).then_some(quarters * 15)
 }

@@ -15,13 +15,13 @@ pub(super) struct Hit<'a> {
     pub is_logged: bool,
 }
 
-pub(super) struct Parsed {
+pub(super) struct ParsedMessage {
     pub fact: Fact,
-    pub about: About,
+    pub attribution: Attribution,
 }
 
 #[derive(PartialEq, Eq)]
-pub(super) enum About {
+pub(super) enum Attribution {
     /// The monitor that wrote the line. It is followed by the `peers` that the line names.
     Writer {
         peers: Vec<String>,
@@ -39,16 +39,16 @@ pub(super) enum About {
 /// Monitors below this percentage of free space do not start (`mon_data_avail_crit`).
 const CRITICAL_FREE_PERCENT: u32 = 5;
 
-pub(super) fn plain(message: Message, about: About) -> Parsed {
-    Parsed { fact: Fact::Message(message, None), about }
+pub(super) fn without_value(message: Message, attribution: Attribution) -> ParsedMessage {
+    ParsedMessage { fact: Fact::Message(message, None), attribution }
 }
 
-fn valued(message: Message, value: &str, about: About) -> Parsed {
-    Parsed { fact: Fact::Message(message, Some(value.to_owned())), about }
+fn with_value(message: Message, value: &str, attribution: Attribution) -> ParsedMessage {
+    ParsedMessage { fact: Fact::Message(message, Some(value.to_owned())), attribution }
 }
 
-pub(super) const fn writer() -> About {
-    About::Writer { peers: Vec::new() }
+pub(super) const fn writer() -> Attribution {
+    Attribution::Writer { peers: Vec::new() }
 }
 
 fn first_word(text: &str) -> &str {
@@ -66,96 +66,105 @@ fn number(text: &str) -> Option<&str> {
     Some(&text[..end]).filter(|number| number.parse::<f64>().is_ok_and(f64::is_finite))
 }
 
-pub(super) fn cluster(_: &Hit<'_>, message: Message) -> Option<Parsed> {
-    Some(plain(message, About::Monitors(Vec::new())))
+pub(super) fn cluster(_: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+    Some(without_value(message, Attribution::Monitors(Vec::new())))
 }
 
-pub(super) fn next_word(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
-    Some(valued(message, first_word(hit.after), writer()))
+pub(super) fn next_word(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+    Some(with_value(message, first_word(hit.after), writer()))
 }
 
 /// `starting mon.a rank -1 at public addrs [v2:127.0.0.1:3300/0,…]`. With a rank, the address is the monmap's.
-pub(super) fn starting(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+pub(super) fn startup_address(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let address = hit.after.split_once(" rank ")?.1.split(" at bind").next()?;
     let is_loopback = address.starts_with("-1") && [":127.", " 127.", "[::1]"].iter().any(|ip| address.contains(ip));
-    Some(plain(if is_loopback { Message::Loopback } else { message }, writer()))
+    Some(without_value(if is_loopback { Message::Loopback } else { message }, writer()))
 }
 
 /// `Out of memory: Killed process 2342 (ceph-mon)`
-pub(super) fn oom_kill(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
-    ["Killed process", "Kill process"].iter().any(|words| hit.before.contains(words)).then(|| plain(message, writer()))
+pub(super) fn oom_kill(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+    ["Killed process", "Kill process"]
+        .iter()
+        .any(|marker| hit.before.contains(marker))
+        .then(|| without_value(message, writer()))
 }
 
 /// A line about a systemd unit or a pod, which counts only if that is a monitor's.
-pub(super) fn unit(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
-    (origin::of_mention(hit.line).source == Source::Monitor).then(|| plain(message, writer()))
+pub(super) fn unit(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+    (origin::from_mention(hit.line).source == Source::Monitor).then(|| without_value(message, writer()))
 }
 
 /// A row of `docker ps`, which ends with the container's name.
-pub(super) fn docker_row(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
-    (origin::of_label(hit.after).source == Source::Monitor).then(|| plain(message, writer()))
+pub(super) fn docker_row(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+    (origin::from_label(hit.after).source == Source::Monitor).then(|| without_value(message, writer()))
 }
 
 /// A state or error of a container. A row of `kubectl get` names its pod; other lines concern that of their block.
-pub(super) fn container(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+pub(super) fn container(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     // Units remove the old container before each start, and `exec` does not start one.
-    const ROUTINE: [&str; 4] = ["o such container", "is not running", "exec failed", "-canary"];
+    const ROUTINE_ERRORS: [&str; 4] = ["o such container", "is not running", "exec failed", "-canary"];
     let is_column = |word: &str| word.split_once('/').is_some_and(|(kind, _)| kind == "pod" || number(kind).is_some());
-    if ROUTINE.iter().any(|words| hit.line.contains(words)) {
+    if ROUTINE_ERRORS.iter().any(|marker| hit.line.contains(marker)) {
         None
     } else if hit.line.split_whitespace().take(5).any(is_column) {
         unit(hit, message)
     } else {
-        Some(plain(message, About::Daemon))
+        Some(without_value(message, Attribution::Daemon))
     }
 }
 
 /// `unable to find container "ceph-FSID-mon-a"`, from `cephadm enter`.
-pub(super) fn missing_container(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
-    hit.after.contains("-mon").then_some(Parsed { fact: Fact::Process { is_running: false }, about: About::Target })
+pub(super) fn missing_container(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
+    hit.after
+        .contains("-mon")
+        .then_some(ParsedMessage { fact: Fact::Process { is_running: false }, attribution: Attribution::Target })
 }
 
 /// `kubectl` found no pod or container.
-pub(super) fn missing_pod(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
-    (!hit.is_logged).then_some(Parsed { fact: Fact::Process { is_running: false }, about: About::Subject })
+pub(super) fn missing_pod(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
+    (!hit.is_logged)
+        .then_some(ParsedMessage { fact: Fact::Process { is_running: false }, attribution: Attribution::Subject })
 }
 
 /// The collection script prints this status if `timeout` ended a command.
-pub(super) fn command_timeout(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
-    hit.before.is_empty().then_some(Parsed { fact: Fact::NoAnswer, about: About::Subject })
+pub(super) fn command_timeout(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
+    hit.before.is_empty().then_some(ParsedMessage { fact: Fact::NoAnswer, attribution: Attribution::Subject })
 }
 
 /// `daemon mon.c on host3 is in error state`, a detail of cephadm's health check.
-pub(super) fn failed_daemon(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
+pub(super) fn failed_daemon(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
     // In a log, nothing shows when this stops being true.
-    let about = last_named(hit.before).filter(|_| !hit.is_logged)?;
-    Some(Parsed { fact: Fact::Process { is_running: false }, about })
+    let attribution = last_named(hit.before).filter(|_| !hit.is_logged)?;
+    Some(ParsedMessage { fact: Fact::Process { is_running: false }, attribution })
 }
 
 /// `microceph.mon  enabled  inactive  -`, from `snap services`. The service is disabled on a host without a monitor.
-pub(super) fn snap_service(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
+pub(super) fn snap_service(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
     let mut columns = hit.after.split_whitespace();
     let is_running = match (columns.next()?, columns.next()?) {
         ("enabled" | "disabled", "active") => true,
         ("enabled", "inactive") => false,
         _ => return None,
     };
-    Some(Parsed { fact: Fact::Process { is_running }, about: writer() })
+    Some(ParsedMessage { fact: Fact::Process { is_running }, attribution: writer() })
 }
 
 /// `unable to find a keyring on /etc/ceph/ceph.client.admin.keyring`. Daemons log the same about their own keyrings.
-pub(super) fn client_keyring(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
-    let is_daemons = hit.after.contains("mon.") || origin::of_mention(hit.after).source != Source::Unknown;
-    (hit.after.contains("client.") || !is_daemons).then(|| plain(message, About::Client))
+pub(super) fn client_keyring(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+    let is_daemon_keyring = hit.after.contains("mon.") || origin::from_mention(hit.after).source != Source::Unknown;
+    (hit.after.contains("client.") || !is_daemon_keyring).then(|| without_value(message, Attribution::Client))
 }
 
 /// `ExecStart=/usr/bin/ceph-mon … (code=exited, status=28)` or `Main PID: …` in the output of `systemctl status`.
-pub(super) fn main_process(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
-    ["ExecStart=", "Main PID:"].iter().any(|field| hit.before.contains(field)).then(|| plain(message, About::Daemon))
+pub(super) fn main_process(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+    ["ExecStart=", "Main PID:"]
+        .iter()
+        .any(|field| hit.before.contains(field))
+        .then(|| without_value(message, Attribution::Daemon))
 }
 
 /// `Main process exited, code=killed, status=6/ABRT`. Containers report a signal as 128 plus its number.
-pub(super) fn exit_status(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+pub(super) fn exit_status(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let status = hit.after.split_once("status=").map_or("", |(_, status)| status.split('/').next().unwrap_or(status));
     let is_signal = !hit.after.starts_with("exited");
     let message = match (is_signal, status) {
@@ -167,96 +176,97 @@ pub(super) fn exit_status(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
 }
 
 /// `Active: failed (Result: exit-code) since …` in the output of `systemctl status`.
-pub(super) fn unit_state(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
+pub(super) fn unit_state(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
     let is_running = match first_word(hit.after) {
         "active" if hit.after.contains("(running)") => true,
         "failed" | "inactive" => false,
         "activating" if hit.after.contains("auto-restart") => false,
         _ => return None,
     };
-    Some(Parsed { fact: Fact::Process { is_running }, about: About::Daemon })
+    Some(ParsedMessage { fact: Fact::Process { is_running }, attribution: Attribution::Daemon })
 }
 
 /// A killed monitor leaves its socket behind, and one that exits removes it.
-pub(super) fn socket_error(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
+pub(super) fn socket_error(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
     let message = match hit.after.split_once("Errno ")?.1.split(']').next()? {
         "111" => Message::SocketRefused,
         "2" => Message::SocketMissing,
         _ => return None,
     };
-    Some(plain(message, About::Target))
+    Some(without_value(message, Attribution::Target))
 }
 
 /// `monitor data directory at '…' does not exist: have you run 'mkfs'?`, or `is empty`.
-pub(super) fn data_directory(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
-    let is_missing = ["does not exist", "is empty"].iter().any(|words| hit.after.contains(words));
-    is_missing.then(|| plain(message, writer()))
+pub(super) fn data_directory(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+    let is_missing = ["does not exist", "is empty"].iter().any(|marker| hit.after.contains(marker));
+    is_missing.then(|| without_value(message, writer()))
 }
 
-pub(super) fn store_error(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+pub(super) fn store_error(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let message = if hit.after.contains("Permission den") { Message::StoreForbidden } else { message };
-    Some(plain(message, writer()))
+    Some(without_value(message, writer()))
 }
 
 /// `error accessing '/var/lib/ceph/mon/ceph-a': (13) Permission denied`
-pub(super) fn access_error(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+pub(super) fn access_error(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     unit(hit, message).and(store_error(hit, message))
 }
 
 /// `peer ADDRESS release pacific < …`, or `discarding election message: ADDRESS not in my monmap`.
-pub(super) fn ignored_peer(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+pub(super) fn ignored_peer(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let peer = hit.before.rsplit_once(" peer ").map_or(hit.after, |(_, rest)| rest);
     let address = Some(status::plain_address(first_word(peer))).filter(|it| it.parse::<std::net::SocketAddr>().is_ok());
     // `require release` means that the writer is too old, not the peer.
     (!hit.before.contains("require release"))
-        .then_some(Parsed { fact: Fact::Message(message, address), about: writer() })
+        .then_some(ParsedMessage { fact: Fact::Message(message, address), attribution: writer() })
 }
 
 /// An OSD's database has relative paths, such as `db/000123.sst`.
-pub(super) fn database_error(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
-    (!hit.line.contains(" db/")).then(|| plain(message, About::Daemon))
+pub(super) fn database_error(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+    (!hit.line.contains(" db/")).then(|| without_value(message, Attribution::Daemon))
 }
 
 /// An error of RocksDB or LevelDB about a file in `store.db`, which only monitors have.
-pub(super) fn store_path(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
-    let says = |words: &[&str]| words.iter().any(|words| hit.line.contains(words));
-    let message = if hit.after.starts_with("/LOCK") && says(&["temporarily unavailable", "already held", "lock hold"]) {
-        Message::StoreLocked
-    } else if says(&["Permission den"]) {
-        Message::StoreForbidden
-    } else if says(&["Input/output error", "Read-only file system"]) {
-        Message::StoreUnreadable
-    } else if says(&["No such file or directory"]) && says(&["IO error", "NotFound"]) {
-        if says(&["MANIFEST", ".sst", ".ldb"]) { Message::StoreCorrupt } else { Message::StoreMissing }
-    } else {
-        return None;
-    };
-    Some(plain(message, writer()))
+pub(super) fn store_path(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
+    let contains_any = |words: &[&str]| words.iter().any(|words| hit.line.contains(words));
+    let message =
+        if hit.after.starts_with("/LOCK") && contains_any(&["temporarily unavailable", "already held", "lock hold"]) {
+            Message::StoreLocked
+        } else if contains_any(&["Permission den"]) {
+            Message::StoreForbidden
+        } else if contains_any(&["Input/output error", "Read-only file system"]) {
+            Message::StoreUnreadable
+        } else if contains_any(&["No such file or directory"]) && contains_any(&["IO error", "NotFound"]) {
+            if contains_any(&["MANIFEST", ".sst", ".ldb"]) { Message::StoreCorrupt } else { Message::StoreMissing }
+        } else {
+            return None;
+        };
+    Some(without_value(message, writer()))
 }
 
 /// Accepts `scrub mismatch` only in a log or on a line of its own. Elsewhere it may be prose.
-pub(super) fn scrub_mismatch(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+pub(super) fn scrub_mismatch(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let is_alone = hit.before.trim().is_empty() && hit.after.trim().is_empty();
     cluster(hit, message).filter(|_| hit.is_logged || is_alone || hit.before.contains("[ERR]"))
 }
 
 /// `mon.2 ScrubResult(keys {…} crc {…})`, which follows `scrub mismatch` once for the leader's rank and once for the
 /// peon's. `scrub ok on 0,1,2: ScrubResult(…)` names no monitor.
-pub(super) fn scrub_result(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+pub(super) fn scrub_result(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let rank: u8 = last_word(hit.before).strip_prefix("mon.")?.parse().ok()?;
-    Some(plain(message, About::Monitors(vec![unnamed(rank)])))
+    Some(without_value(message, Attribution::Monitors(vec![unnamed(rank)])))
 }
 
 /// `d attempted to join from d ADDRESSES; but lacks a crush_location for stretch mode`, which the leader logs.
-pub(super) fn rejected_join(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+pub(super) fn rejected_join(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let name = last_word(hit.before);
     let is_rejection = name == first_word(hit.after) || hit.after.contains("lacks a crush_location");
-    let monitors = mentions::list(name);
-    (is_rejection && monitors.len() == 1).then(|| plain(message, About::Monitors(monitors)))
+    let monitors = mentions::parse_list(name);
+    (is_rejection && monitors.len() == 1).then(|| without_value(message, Attribution::Monitors(monitors)))
 }
 
 /// `unable to bind to v2:10.0.0.3:3300/0: (99) Cannot assign requested address`
-pub(super) fn bind_error(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+pub(super) fn bind_error(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let message = match hit.after {
         text if text.contains("(99)") || text.contains("Cannot assign") => Message::AddressMissing,
         text if text.contains("(98)") || text.contains("already in use") => Message::AddressInUse,
@@ -264,208 +274,219 @@ pub(super) fn bind_error(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
     };
     let address = status::plain_address(first_word(hit.after).trim_end_matches(':'));
     let is_monitor_port = address.ends_with(":3300") || address.ends_with(":6789");
-    Some(valued(message, &address, if is_monitor_port { writer() } else { About::Daemon }))
+    Some(with_value(message, &address, if is_monitor_port { writer() } else { Attribution::Daemon }))
 }
 
 /// A client logs the same function name when the monitors reject its key.
-pub(super) fn auth_rejected(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+pub(super) fn auth_rejected(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let is_client = hit.before.contains("monclient");
-    Some(if is_client { plain(Message::ClientDenied, About::Client) } else { plain(message, About::Daemon) })
+    Some(if is_client {
+        without_value(Message::ClientDenied, Attribution::Client)
+    } else {
+        without_value(message, Attribution::Daemon)
+    })
 }
 
 /// The audit entry for a command on the admin socket. Every monitor logs it, so only the local copy counts.
-pub(super) fn socket_command(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
+pub(super) fn socket_command(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
     let command = hit.after.trim_start_matches('\'').strip_prefix("quorum")?.split(": ").next()?;
     let message = match (command.contains("exit"), command.contains("enter")) {
         (true, false) => Message::QuorumExit,
         (false, true) => Message::QuorumEnter,
         _ => return None,
     };
-    (hit.before.contains("log_channel(") && hit.after.contains("dispatch")).then(|| plain(message, writer()))
+    (hit.before.contains("log_channel(") && hit.after.contains("dispatch")).then(|| without_value(message, writer()))
 }
 
 /// `get_health_metrics reporting 2 slow ops, oldest is log(1 entries from seq 9 at 2024-04-06T22:09:51.22+0000)`
-pub(super) fn own_slow_ops(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+pub(super) fn own_slow_ops(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let since = hit.after.split_once("oldest is log(").and_then(|(_, rest)| rest.split_once(" at ")?.1.split_once(')'));
     let fact = Fact::Message(message, since.map(|(since, _)| since.to_owned()));
-    hit.before.contains("mon.").then_some(Parsed { fact, about: writer() })
+    hit.before.contains("mon.").then_some(ParsedMessage { fact, attribution: writer() })
 }
 
 /// `… blocked for 30 sec, mon.a has slow ops`, or `daemons [osd.1,mon.a] have slow ops`.
-pub(super) fn slow_daemons(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
-    let monitors = mentions::prefixed(hit.after.split(" slow ops").next()?);
-    (!monitors.is_empty()).then(|| plain(message, About::Monitors(monitors)))
+pub(super) fn slow_daemons(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+    let monitors = mentions::prefixed_names(hit.after.split(" slow ops").next()?);
+    (!monitors.is_empty()).then(|| without_value(message, Attribution::Monitors(monitors)))
 }
 
 /// `… due to mon delay (slow election?) of 64.5 seconds`
-pub(super) fn stall(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+pub(super) fn stall(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let seconds = hit.after.split_once(" of ").and_then(|(_, rest)| number(rest));
-    Some(Parsed { fact: Fact::Message(message, seconds.map(str::to_owned)), about: writer() })
+    Some(ParsedMessage { fact: Fact::Message(message, seconds.map(str::to_owned)), attribution: writer() })
 }
 
-fn with_peer(hit: &Hit<'_>, message: Message, before_number: &str) -> Option<Parsed> {
+fn with_peer(hit: &Hit<'_>, message: Message, before_number: &str) -> Option<ParsedMessage> {
     let rank: u8 = first_word(hit.after).parse().ok()?;
     let seconds = number(hit.after.split_once(before_number)?.1)?;
-    Some(valued(message, seconds, About::Writer { peers: vec![unnamed(rank)] }))
+    Some(with_value(message, seconds, Attribution::Writer { peers: vec![unnamed(rank)] }))
 }
 
 /// `lease_expire from mon.0 ADDRESS is 3.004s seconds in the past`
-pub(super) fn lease_expired(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+pub(super) fn lease_expired(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     with_peer(hit, message, " is ")
 }
 
 /// `message from mon.2 was stamped 7.98s in the future`
-pub(super) fn future_stamp(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
-    let Parsed { fact, about: About::Writer { peers } } = with_peer(hit, message, " was stamped ")? else {
+pub(super) fn future_stamp(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+    let ParsedMessage { fact, attribution: Attribution::Writer { peers } } = with_peer(hit, message, " was stamped ")?
+    else {
         return None;
     };
     // The cluster log names its author, who need not be the monitor that wrote the file.
-    let about = match mentions::author(hit.line) {
-        Some(author) => About::Monitors([vec![author], peers].concat()),
-        None if hit.before.contains("log_channel(") || hit.before.starts_with("log ") => About::Writer { peers },
-        None => About::Monitors([vec![String::new()], peers].concat()),
+    let attribution = match mentions::author(hit.line) {
+        Some(author) => Attribution::Monitors([vec![author], peers].concat()),
+        None if hit.before.contains("log_channel(") || hit.before.starts_with("log ") => Attribution::Writer { peers },
+        None => Attribution::Monitors([vec![String::new()], peers].concat()),
     };
-    Some(Parsed { fact, about })
+    Some(ParsedMessage { fact, attribution })
 }
 
 /// `clock skew detected on mon.b, mon.c`
-pub(super) fn listed_after(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+pub(super) fn listed_after(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let words = hit.after.split(';').next()?.split_whitespace();
     let list: Vec<&str> = words.take_while(|word| word.starts_with("mon.") || *word == "and").collect();
-    Some(plain(message, About::Monitors(mentions::prefixed(&list.join(" ")))))
+    Some(without_value(message, Attribution::Monitors(mentions::prefixed_names(&list.join(" ")))))
 }
 
 /// `mon c is low on …`, `mons a,b are low on …`
-pub(super) fn listed_before(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+pub(super) fn listed_before(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let mut words = hit.before.split_whitespace().rev().skip(1);
     let (list, noun) = (words.next()?, words.next()?);
-    (noun.ends_with("mon") || noun.ends_with("mons")).then(|| plain(message, About::Monitors(mentions::list(list))))
+    (noun.ends_with("mon") || noun.ends_with("mons"))
+        .then(|| without_value(message, Attribution::Monitors(mentions::parse_list(list))))
 }
 
-fn last_named(text: &str) -> Option<About> {
-    Some(About::Monitors(vec![mentions::prefixed(text.rsplit(';').next()?).pop()?]))
+fn last_named(text: &str) -> Option<Attribution> {
+    Some(Attribution::Monitors(vec![mentions::prefixed_names(text.rsplit(';').next()?).pop()?]))
 }
 
 /// `mon.c (rank 2) addr … is down (out of quorum)`
-pub(super) fn named_before(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
-    Some(plain(message, last_named(hit.before)?))
+pub(super) fn named_before(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+    Some(without_value(message, last_named(hit.before)?))
 }
 
 /// `mon.c has 3% avail`
-pub(super) fn free_space(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+pub(super) fn free_space(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let (subject, percent) = hit.before.rsplit_once(" has ")?;
     let is_critical = percent.parse::<u32>().ok()? <= CRITICAL_FREE_PERCENT;
-    Some(valued(if is_critical { Message::DiskCritical } else { message }, percent, last_named(subject)?))
+    Some(with_value(if is_critical { Message::DiskCritical } else { message }, percent, last_named(subject)?))
 }
 
 /// `mon.c clock skew 0.2s > max 0.05s`. Logs give a rank instead: `2 clock skew …`, `mon.2 ADDRESS clock skew …`.
-pub(super) fn measured_skew(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+pub(super) fn measured_skew(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let seconds = number(hit.after).filter(|_| hit.after.contains("> max"))?;
     let subject = hit.before.rsplit([']', ';']).next()?;
     let subject = if hit.before.contains("addr ") { hit.before } else { subject };
-    let monitor = match (mentions::prefixed(subject).pop(), subject.split_whitespace().last()) {
+    let monitor = match (mentions::prefixed_names(subject).pop(), subject.split_whitespace().last()) {
         (_, Some(word)) if word.parse::<u8>().is_ok() => unnamed(word),
         (Some(name), _) if name.parse::<u8>().is_ok() && !subject.contains("addr ") => unnamed(name),
         (name, _) => name?,
     };
-    Some(valued(message, seconds, About::Monitors(vec![monitor])))
+    Some(with_value(message, seconds, Attribution::Monitors(vec![monitor])))
 }
 
 /// `1/3 mons down, quorum a,b`; before luminous, `1 mons down, quorum 0,1 a,b`.
-pub(super) fn monitors_down(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
+pub(super) fn monitors_down(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
     let counts = hit.before.rsplit(|c: char| !c.is_ascii_digit() && c != '/').next()?;
     let (down, size) = counts.split_once('/').map_or((counts, None), |(down, size)| (down, size.parse().ok()));
-    let members = mentions::list(hit.after.split_whitespace().nth(usize::from(size.is_none()))?);
-    let counted = down.parse::<usize>().ok()?.checked_add(members.len())?;
+    let members = mentions::parse_list(hit.after.split_whitespace().nth(usize::from(size.is_none()))?);
+    let total = down.parse::<usize>().ok()?.checked_add(members.len())?;
     let ranks = first_word(hit.after).split(',').count();
     // A truncated list is not a smaller quorum.
-    let is_whole = size.map_or(ranks == members.len(), |size: usize| size == counted);
-    let quorum = Quorum { size: Some(counted), is_from_health: true, ..Quorum::default() };
-    is_whole.then_some(Parsed { fact: Fact::Quorum(quorum), about: About::Monitors(members) })
+    let is_complete = size.map_or(ranks == members.len(), |size: usize| size == total);
+    let quorum = Quorum { size: Some(total), is_from_health: true, ..Quorum::default() };
+    is_complete.then_some(ParsedMessage { fact: Fact::Quorum(quorum), attribution: Attribution::Monitors(members) })
 }
 
 fn code(text: &str) -> String {
     text.chars().take_while(|c| c.is_ascii_uppercase() || c.is_ascii_digit() || *c == '_').take(40).collect()
 }
 
-pub(super) fn check(_: &Hit<'_>, code: &str) -> Option<Parsed> {
-    Some(valued(Message::OtherCheck, code, About::Monitors(Vec::new())))
+pub(super) fn check(_: &Hit<'_>, code: &str) -> Option<ParsedMessage> {
+    Some(with_value(Message::OtherCheck, code, Attribution::Monitors(Vec::new())))
 }
 
 /// `1 network partition detected`, which is all that `ceph status` prints of the check.
-pub(super) fn netsplit_summary(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
+pub(super) fn netsplit_summary(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
     check(hit, "MON_NETSPLIT").filter(|_| hit.after.trim_start_matches('s').starts_with(" detected"))
 }
 
 /// The code of a health check that has no row of its own.
-pub(super) fn check_code(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
-    const KNOWN: [&str; 5] = ["DOWN", "CLOCK_SKEW", "DISK_LOW", "DISK_CRIT", "DISK_BIG"];
+pub(super) fn check_code(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
+    const KNOWN_CODES: [&str; 5] = ["DOWN", "CLOCK_SKEW", "DISK_LOW", "DISK_CRIT", "DISK_BIG"];
     let code = code(hit.after);
     let is_check = hit.before.ends_with("] ") && hit.after[code.len()..].starts_with(':')
         || hit.before.contains("Health check") && hit.before.ends_with('(')
         || code == "NETSPLIT" && hit.before.contains("(muted: ");
-    check(hit, &format!("MON_{code}")).filter(|_| is_check && !KNOWN.contains(&code.as_str()))
+    check(hit, &format!("MON_{code}")).filter(|_| is_check && !KNOWN_CODES.contains(&code.as_str()))
 }
 
 /// `Health check failed: 1 osds down (OSD_DOWN)`
-pub(super) fn cluster_check(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+pub(super) fn cluster_check(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     Check::from_log(hit.line).and(cluster(hit, message))
 }
 
-pub(super) fn unknown_location(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
+pub(super) fn unknown_location(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
     check(hit, "NONEXISTENT_MON_CRUSH_LOC_STRETCH_MODE")
 }
 
-pub(super) fn cleared(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
-    Some(valued(message, &code(hit.after), About::Monitors(Vec::new())))
+pub(super) fn cleared(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+    Some(with_value(message, &code(hit.after), Attribution::Monitors(Vec::new())))
 }
 
 /// Only a quorum can answer `ceph health`. In a log, `HEALTH_OK` ends all earlier checks.
-pub(super) fn health_status(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+pub(super) fn health_status(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let status = code(hit.after);
     let label = hit.before.trim_matches(|c: char| c.is_whitespace() || "\"':`".contains(c));
     if !hit.is_logged && ["", "health", "status"].contains(&label) && ["OK", "WARN", "ERR"].contains(&status.as_str()) {
         let quorum = Quorum { is_from_health: true, ..Quorum::default() };
-        return Some(Parsed { fact: Fact::Quorum(quorum), about: About::Monitors(Vec::new()) });
+        return Some(ParsedMessage { fact: Fact::Quorum(quorum), attribution: Attribution::Monitors(Vec::new()) });
     }
     cluster(hit, message).filter(|_| hit.is_logged && status == "OK")
 }
 
 /// `monmap e3: 3 mons at {…}`, which the leader logs after each election.
-pub(super) fn logged_monmap(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
+pub(super) fn logged_monmap(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
     let monmap = status::logged_monmap(hit.line).filter(|_| hit.is_logged)?;
-    Some(Parsed { fact: Fact::Monmap(monmap), about: About::Monitors(Vec::new()) })
+    Some(ParsedMessage { fact: Fact::Monmap(monmap), attribution: Attribution::Monitors(Vec::new()) })
 }
 
 /// `marking mon "h" out of quorum`, or `back in quorum`.
-pub(super) fn rook_mark(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+pub(super) fn rook_mark(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let message = match hit.after {
         text if text.contains("back in quorum") => Message::BackInQuorum,
         text if text.contains("out of quorum") => message,
         _ => return None,
     };
-    Some(valued(message, "", About::Monitors(mentions::list(first_word(hit.after).trim_matches(['"', '\\'])))))
+    Some(with_value(
+        message,
+        "",
+        Attribution::Monitors(mentions::parse_list(first_word(hit.after).trim_matches(['"', '\\']))),
+    ))
 }
 
 /// `mon "h" not found in quorum`
-pub(super) fn rook_missing(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+pub(super) fn rook_missing(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let name = hit.before.rsplit_once(" mon ").filter(|(_, name)| !name.contains(' '))?.1.trim_matches(['"', '\\']);
-    Some(plain(message, About::Monitors(mentions::list(name.trim_start_matches("rook-ceph-mon-")))))
+    Some(without_value(message, Attribution::Monitors(mentions::parse_list(name.trim_start_matches("rook-ceph-mon-")))))
 }
 
 /// `op-mon: removed monitor h`, or since Rook 1.19 `op-mon: [NAMESPACE] removed monitor h`.
-pub(super) fn rook_removed(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
-    let monitors = mentions::list(first_word(hit.after).trim_matches(['"', '\\']));
-    (hit.before.contains("op-mon:") && !monitors.is_empty()).then(|| plain(message, About::Monitors(monitors)))
+pub(super) fn rook_removed(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+    let monitors = mentions::parse_list(first_word(hit.after).trim_matches(['"', '\\']));
+    (hit.before.contains("op-mon:") && !monitors.is_empty())
+        .then(|| without_value(message, Attribution::Monitors(monitors)))
 }
 
 /// `command 'ceph -s' failed: got timeout`
-pub(super) fn proxmox_timeout(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
-    hit.before.contains("command 'ceph ").then(|| plain(message, About::Client))
+pub(super) fn proxmox_timeout(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+    hit.before.contains("command 'ceph ").then(|| without_value(message, Attribution::Client))
 }
 
-pub(super) fn client_timeout(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+pub(super) fn client_timeout(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let is_alone = !hit.is_logged && hit.before.trim().is_empty() && hit.after.trim().is_empty();
     let is_client = ["authenticate ", "RADOS "].iter().any(|word| hit.before.ends_with(word));
-    (is_alone || is_client).then(|| plain(message, About::Client))
+    (is_alone || is_client).then(|| without_value(message, Attribution::Client))
 }

@@ -36,12 +36,12 @@ pub(super) fn is_unfinished(text: &str) -> bool {
 
 /// Appends `line` to `record`, unless it begins something else. Returns whether it did.
 pub(super) fn join(record: &mut Vec<u8>, line: &[u8]) -> bool {
-    let text = header::unquoted(line);
+    let text = header::strip_quoting(line);
     let digits = text.iter().take_while(|byte| byte.is_ascii_digit()).count();
     let is_frame = (1..=2).contains(&digits) && text[digits..].starts_with(b": ");
     let is_assertion = [": FAILED ", ": ceph_abort", ": In function '"]
         .iter()
-        .any(|words| memmem::find(text, words.as_bytes()).is_some());
+        .any(|marker| memmem::find(text, marker.as_bytes()).is_some());
     let is_start = is_frame || is_assertion || LINE_STARTS.iter().any(|start| text.starts_with(start.as_bytes()));
     if text.is_empty() || is_start || record.len() > MAX_JOINED_BYTES {
         return false;

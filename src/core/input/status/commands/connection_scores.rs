@@ -1,20 +1,20 @@
 //! `connection scores dump`: each monitor's report of which peers answer its pings.
 
-use super::super::facts::observed;
-use super::{Found, Parsed, whole_of};
+use super::super::facts::new_observation;
+use super::{ParseResult, Parsed, integer_field};
 use crate::input::observation::{Fact, Observation, unnamed};
 use crate::scenario::syntax::{Node, Value};
 
-pub(super) fn json(node: &Node<'_>) -> Option<Found> {
-    let own_rank = whole_of(node, "rank");
+pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
+    let own_rank = integer_field(node, "rank");
     let mut facts = Vec::new();
     for report in entries(node.get("reports")?.value) {
         let report = Node::root(report);
-        let (Some(rank), Some(peers)) = (whole_of(&report, "rank"), report.get("peer_scores")) else { continue };
+        let (Some(rank), Some(peers)) = (integer_field(&report, "rank"), report.get("peer_scores")) else { continue };
         for peer in entries(peers.value).map(Node::root) {
             let is_alive = peer.get("peer_alive")?.bool().ok()?;
             let fact = Fact::Ping { is_alive, is_firsthand: own_rank == Some(rank) };
-            let ping = observed(fact, vec![unnamed(whole_of(&peer, "peer_rank")?)]);
+            let ping = new_observation(fact, vec![unnamed(integer_field(&peer, "peer_rank")?)]);
             facts.push(Observation { reporter: Some(unnamed(rank)), ..ping });
         }
     }

@@ -1,8 +1,8 @@
 //! Parses Rook's monitor pods, deployments and services from `kubectl get`.
 
-use super::super::facts::observed;
-use super::super::named::{Mon, Named};
-use super::{Found, Lines, Parsed, text_of};
+use super::super::facts::new_observation;
+use super::super::summary::{Mon, Summary};
+use super::{Lines, ParseResult, Parsed, text_field};
 use crate::input::observation::{Fact, Message};
 use crate::scenario::syntax::Node;
 
@@ -13,71 +13,72 @@ const COMMAND: &str = "kubectl get";
 /// - `rook-ceph-mon-a-6f5c7d8b9-x2x4z  2/2  Running  0  5d`
 /// - `rook-ceph-mon-a  1/1  1  1  5d`
 /// - `rook-ceph-mon-a  ClusterIP  10.96.11.231  <none>  6789/TCP,3300/TCP  5d`
-pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
-    let mons = lines.rows(row)?;
-    Named { command: COMMAND, mons, is_quorum_assumed: true, ..Named::default() }.finish()
+pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
+    let mons = lines.rows(parse_row)?;
+    Summary { command: COMMAND, mons, is_quorum_assumed: true, ..Summary::default() }.finish()
 }
 
-fn row(line: &str) -> Option<Mon> {
+fn parse_row(line: &str) -> Option<Mon> {
     let words: Vec<&str> = line.split_whitespace().collect();
-    let place = words.iter().position(|word| word.contains("rook-ceph-mon-"))?;
-    let name = words[place].rsplit_once("rook-ceph-mon-")?.1;
-    let rest = &words[place + 1..];
+    let index = words.iter().position(|word| word.contains("rook-ceph-mon-"))?;
+    let name = words[index].rsplit_once("rook-ceph-mon-")?.1;
+    let rest = &words[index + 1..];
     let kind = rest.first()?;
-    if let Some((ready, all)) = kind.split_once('/') {
+    if let Some((ready, total)) = kind.split_once('/') {
         if rest.get(1)?.parse::<u8>().is_ok() {
-            let runs = ready == all && all != "0";
-            let is_running = (runs || all == "0").then_some(runs);
-            return (!name.contains('-')).then(|| Mon { is_running, ..Mon::new(name, Some(runs)) });
+            let is_up = ready == total && total != "0";
+            let is_running = (is_up || total == "0").then_some(is_up);
+            return (!name.contains('-')).then(|| Mon { is_running, ..Mon::new(name, Some(is_up)) });
         }
-        let runs = ready == all && rest.get(1) == Some(&"Running");
+        let is_up = ready == total && rest.get(1) == Some(&"Running");
         let is_addr = |word: &&&str| word.split('.').count() == 4 && word.parse::<std::net::Ipv4Addr>().is_ok();
         let addr = rest.iter().find(is_addr).copied().unwrap_or_default();
         // A pod can be running but not ready, and the container that fails may be a sidecar.
-        let is_running = (runs || rest.get(1) != Some(&"Running")).then_some(runs);
-        return Some(Mon { is_running, ..Mon::new(of_pod(name)?, Some(runs)).at(addr) });
+        let is_running = (is_up || rest.get(1) != Some(&"Running")).then_some(is_up);
+        return Some(Mon { is_running, ..Mon::new(mon_name_from_pod(name)?, Some(is_up)).with_addr(addr) });
     }
     let port = rest.get(3)?.split(['/', ':', ',']).next()?;
     let addr = rest.get(1).filter(|_| kind.ends_with("IP"))?;
-    Some(Mon::new(name, None).at(&format!("{addr}:{port}")))
+    Some(Mon::new(name, None).with_addr(&format!("{addr}:{port}")))
 }
 
 /// Strips the two generated suffixes from a pod's name. Returns `None` for a canary pod.
-fn of_pod(name: &str) -> Option<&str> {
+fn mon_name_from_pod(name: &str) -> Option<&str> {
     let name = name.rsplitn(3, '-').nth(2)?;
     (!name.ends_with("-canary")).then_some(name)
 }
 
 /// Parses a pod or service, or a list of them, from JSON or YAML.
-pub(super) fn json(node: &Node<'_>) -> Option<Found> {
-    let mut named = Named { command: COMMAND, is_quorum_assumed: true, ..Named::default() };
+pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
+    let mut summary = Summary { command: COMMAND, is_quorum_assumed: true, ..Summary::default() };
     let mut faults = Vec::new();
     let items = node.get("items");
     for item in items.as_ref().unwrap_or(node).items_or_one() {
         let meta = item.get("metadata")?;
-        let name = text_of(&meta, "name").unwrap_or_default();
+        let name = text_field(&meta, "name").unwrap_or_default();
         let Some(name) = name.strip_prefix("rook-ceph-mon-") else { continue };
         let (spec, status) = (item.get("spec"), item.get("status"));
-        if let Some(addr) = spec.as_ref().and_then(|spec| text_of(spec, "clusterIP")) {
-            named.mons.push(Mon::new(name, None).at(&addr));
-        } else if let (Some(name), Some(status)) = (of_pod(name), status) {
+        if let Some(addr) = spec.as_ref().and_then(|spec| text_field(spec, "clusterIP")) {
+            summary.mons.push(Mon::new(name, None).with_addr(&addr));
+        } else if let (Some(name), Some(status)) = (mon_name_from_pod(name), status) {
             let (is_running, fault) = container_state(&status);
-            let runs = is_running.unwrap_or_else(|| text_of(&status, "phase").as_deref() == Some("Running"));
-            let mon = Mon::new(name, Some(runs)).at(&text_of(&status, "podIP").unwrap_or_default());
-            named.mons.push(Mon { is_running, ..mon });
-            faults.extend(fault.map(|fault| observed(Fact::Message(fault, None), vec![name.to_owned()])));
+            let is_up = is_running.unwrap_or_else(|| text_field(&status, "phase").as_deref() == Some("Running"));
+            let mon = Mon::new(name, Some(is_up)).with_addr(&text_field(&status, "podIP").unwrap_or_default());
+            summary.mons.push(Mon { is_running, ..mon });
+            faults.extend(fault.map(|fault| new_observation(Fact::Message(fault, None), vec![name.to_owned()])));
         }
     }
-    Some(named.finish()?.map(|parsed| Parsed { facts: [parsed.facts, faults].concat(), ..parsed }))
+    Some(summary.finish()?.map(|parsed| Parsed { facts: [parsed.facts, faults].concat(), ..parsed }))
 }
 
 /// Returns whether the `mon` container is running, and its fault. The pod's phase stays `Running` in a crash loop.
 fn container_state(status: &Node<'_>) -> (Option<bool>, Option<Message>) {
     let Some(containers) = status.get("containerStatuses") else { return (None, None) };
-    let Some(mon) = containers.items_or_one().find(|it| text_of(it, "name").as_deref() == Some("mon")) else {
+    let Some(mon) = containers.items_or_one().find(|container| text_field(container, "name").as_deref() == Some("mon"))
+    else {
         return (None, None);
     };
-    let reason = |state: &str, kind: &str| text_of(&mon.get(state)?.get(kind)?, "reason");
+    let reason = |state: &str, kind: &str| text_field(&mon.get(state)?.get(kind)?, "reason");
     let fault = if reason("lastState", "terminated").as_deref() == Some("OOMKilled") {
         Some(Message::OutOfMemory)
     } else {

@@ -1,119 +1,121 @@
 //! Parses the monmap from `ceph mon dump` and `monmaptool --print`.
 
-use super::{Found, Lines, Parsed, map_of};
-use crate::input::status::import::one_dump;
-use crate::scenario::format::keywords::MAPS;
+use super::{Lines, ParseResult, Parsed, parse_monmap};
+use crate::input::status::import::parse_dump;
+use crate::scenario::format::keywords::STORED_MAP_COMMANDS;
 use crate::scenario::syntax::{Data, DocError, Field, Node, Place};
 use crate::text::Phrase;
 
 /// Enough lines for the header and every monitor, even if pasting added blank lines.
-const LENGTH: usize = 80;
+const MAX_LINES: usize = 80;
 
-pub(super) fn json(node: &Node<'_>) -> Option<Found> {
+pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     // Health output also has a `mons` list, with disk and clock data.
     const FIELDS: [&str; 4] = ["rank", "addr", "public_addr", "public_addrs"];
     let is_member = |mon: Node<'_>| FIELDS.iter().any(|name| mon.get(name).is_some());
     if !node.get("mons")?.items_or_one().next().is_none_or(is_member) {
         return None;
     }
-    Some(map_of(node))
+    Some(parse_monmap(node))
 }
 
 /// Parses a bare list of monitors, as printed by `jq .monmap.mons`.
-pub(super) fn list(node: &Node<'_>) -> Option<Found> {
+pub(super) fn parse_list(node: &Node<'_>) -> Option<ParseResult> {
     let map = Data::Object(vec![Field::new("mons", node.is_list().then(|| node.value.clone())?)]).into();
-    Some(map_of(&Node::root(&map)))
+    Some(parse_monmap(&Node::root(&map)))
 }
 
-pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
-    if !begins(lines.this()) || lines.above(8).any(|line| line.contains("monmaptool: monmap file")) {
+pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
+    if !is_epoch_line(lines.current()) || lines.above(8).any(|line| line.contains("monmaptool: monmap file")) {
         return None;
     }
-    map(lines, 0)
+    parse_at(lines, 0)
 }
 
 /// Parses `monmaptool --print`, which prints the file name before the monmap.
-pub(super) fn tool(lines: &Lines<'_>) -> Option<Found> {
-    let first = lines.on(8).iter().position(|line| begins(line))?;
-    let mut found = map(lines, first)?;
-    if let Ok(Parsed { listing: Some(listing), .. }) = &mut found {
-        listing.command = MAPS[0];
+pub(super) fn parse_monmaptool(lines: &Lines<'_>) -> Option<ParseResult> {
+    let offset = lines.ahead(8).iter().position(|line| is_epoch_line(line))?;
+    let mut result = parse_at(lines, offset)?;
+    if let Ok(Parsed { listing: Some(listing), .. }) = &mut result {
+        listing.command = STORED_MAP_COMMANDS[0];
     }
-    Some(found)
+    Some(result)
 }
 
 /// Parses monitor lines whose header is missing.
-pub(super) fn headless(lines: &Lines<'_>) -> Option<Found> {
-    (is_first(lines.this()) && !lines.above(LENGTH).any(begins)).then(|| map(lines, 0)).flatten()
+pub(super) fn parse_headerless(lines: &Lines<'_>) -> Option<ParseResult> {
+    (is_rank_zero_line(lines.current()) && !lines.above(MAX_LINES).any(is_epoch_line))
+        .then(|| parse_at(lines, 0))
+        .flatten()
 }
 
 /// Parses a dump on a single line, because some web pages remove line breaks.
-pub(super) fn joined(lines: &Lines<'_>) -> Option<Found> {
+pub(super) fn parse_single_line(lines: &Lines<'_>) -> Option<ParseResult> {
     let mut out = String::new();
-    let mut words = lines.this().split_whitespace().peekable();
+    let mut words = lines.current().split_whitespace().peekable();
     while let Some(word) = words.next() {
         let is_addr = |next: &&str| next.contains(':');
-        let begins = is_rank(word) && words.peek().is_some_and(is_addr) || NAMES.contains(&word);
-        out.push(if begins && !out.ends_with("monmap") { '\n' } else { ' ' });
+        let starts_line = is_rank(word) && words.peek().is_some_and(is_addr) || HEADER_KEYS.contains(&word);
+        out.push(if starts_line && !out.ends_with("monmap") { '\n' } else { ' ' });
         out.push_str(word);
     }
-    let all: Vec<&str> = out.lines().collect();
-    let at = all.iter().position(|line| begins(line))?;
-    Some(map(&Lines { all: &all, at }, 0)?.map_err(|error| error.at(lines.place())))
+    let split_lines: Vec<&str> = out.lines().collect();
+    let index = split_lines.iter().position(|line| is_epoch_line(line))?;
+    Some(parse_at(&Lines { lines: &split_lines, index }, 0)?.map_err(|error| error.at(lines.position())))
 }
 
-fn is_first(line: &str) -> bool {
+fn is_rank_zero_line(line: &str) -> bool {
     line.trim_start().starts_with("0: ")
 }
 
-fn begins(line: &str) -> bool {
+fn is_epoch_line(line: &str) -> bool {
     let mut words = line.split_whitespace().rev();
     let epoch = words.next().is_some_and(|epoch| epoch.parse::<u64>().is_ok());
     epoch && words.next() == Some("epoch") && words.next() != Some("monmap")
 }
 
 /// Parses the monmap that begins `offset` lines after the current one.
-fn map(lines: &Lines<'_>, first: usize) -> Option<Found> {
-    let rest = &lines.on(first + LENGTH)[first..];
-    let is_headless = is_first(rest[0]);
+fn parse_at(lines: &Lines<'_>, offset: usize) -> Option<ParseResult> {
+    let rest = &lines.ahead(offset + MAX_LINES)[offset..];
+    let is_headerless = is_rank_zero_line(rest[0]);
     let end = rest
         .iter()
         .skip(1)
-        .position(|line| begins(line) || is_headless && is_first(line))
+        .position(|line| is_epoch_line(line) || is_headerless && is_rank_zero_line(line))
         .map_or(rest.len(), |end| end + 1);
-    let mut plain: Vec<String> = Vec::new();
+    let mut cleaned: Vec<String> = Vec::new();
     for line in &rest[..end] {
         let words: Vec<&str> = line.split_whitespace().collect();
         // After a long address, the name may wrap to the next line.
-        let is_rest = words.first().is_some_and(|word| word.starts_with("mon."));
-        match plain.iter_mut().rfind(|line| !line.is_empty()) {
-            Some(before) if is_rest && !before.contains(" mon.") && before.contains(": ") => {
-                before.extend([" ", &words.join(" ")]);
-                plain.push(String::new());
+        let is_continuation = words.first().is_some_and(|word| word.starts_with("mon."));
+        match cleaned.iter_mut().rfind(|line| !line.is_empty()) {
+            Some(previous) if is_continuation && !previous.contains(" mon.") && previous.contains(": ") => {
+                previous.extend([" ", &words.join(" ")]);
+                cleaned.push(String::new());
             }
-            _ => plain.push(words[said(&words)..].join(" ")),
+            _ => cleaned.push(words[content_start(&words)..].join(" ")),
         }
     }
-    let line = plain.iter().position(|line| rank_of(line).is_some())?;
-    let place = Place { line: (lines.at + first + line) as u32 + 1, column: 1 };
+    let line = cleaned.iter().position(|line| parse_rank(line).is_some())?;
+    let position = Place { line: (lines.index + offset + line) as u32 + 1, column: 1 };
     // Pasted lines may be sorted by name or duplicated.
-    plain.sort_by_key(|line| rank_of(line));
-    plain.dedup();
-    let ranks = plain.iter().filter_map(|line| rank_of(line));
-    if ranks.enumerate().any(|(place, rank)| place != rank) {
-        return Some(Err(DocError::new(place, Phrase::PrintedCutOff)));
+    cleaned.sort_by_key(|line| parse_rank(line));
+    cleaned.dedup();
+    let ranks = cleaned.iter().filter_map(|line| parse_rank(line));
+    if ranks.enumerate().any(|(index, rank)| index != rank) {
+        return Some(Err(DocError::new(position, Phrase::PrintedCutOff)));
     }
-    let state = one_dump(&plain.join("\n"))?.map_err(|said| DocError::new(place, said));
-    Some(state.and_then(|state| Parsed::of(state, |error| error.at(place))))
+    let listing = parse_dump(&cleaned.join("\n"))?.map_err(|message| DocError::new(position, message));
+    Some(listing.and_then(|listing| Parsed::from_listing(listing, |error| error.at(position))))
 }
 
-fn rank_of(line: &str) -> Option<usize> {
+fn parse_rank(line: &str) -> Option<usize> {
     let (rank, rest) = line.split_once(": ")?;
     rank.parse().ok().filter(|_| rest.contains(" mon."))
 }
 
 /// The keys that begin the header lines of a dump.
-const NAMES: [&str; 9] = [
+const HEADER_KEYS: [&str; 9] = [
     "fsid",
     "epoch",
     "last_changed",
@@ -130,9 +132,9 @@ fn is_rank(word: &str) -> bool {
 }
 
 /// Returns the index of the first word of the dump itself, after any log or table prefix.
-fn said(words: &[&str]) -> usize {
+fn content_start(words: &[&str]) -> usize {
     let is_addr =
         |word: &str| word.starts_with(|c: char| c == '[' || c == 'v' || c.is_ascii_digit()) && word.contains(':');
-    let monitor = words.windows(2).position(|pair| is_rank(pair[0]) && is_addr(pair[1]));
-    monitor.or_else(|| words.iter().position(|word| NAMES.contains(word))).unwrap_or_default()
+    let rank_index = words.windows(2).position(|pair| is_rank(pair[0]) && is_addr(pair[1]));
+    rank_index.or_else(|| words.iter().position(|word| HEADER_KEYS.contains(word))).unwrap_or_default()
 }

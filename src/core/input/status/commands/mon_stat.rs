@@ -1,39 +1,45 @@
 //! Parses `ceph mon stat`. Older releases also print its line in `ceph status`.
 
-use super::super::named::{Mon, Named};
-use super::{Found, Lines, Parsed, text_of, whole_of};
-use crate::input::status::import::{hint, stat};
+use super::super::summary::{Mon, Summary};
+use super::{Lines, ParseResult, Parsed, integer_field, text_field};
+use crate::input::status::import::{hint, parse_mon_stat};
 use crate::scenario::syntax::{DocError, Node};
 use crate::text::Phrase;
 
-pub(super) fn in_status(lines: &Lines<'_>) -> Option<Found> {
-    text(lines).filter(|found| matches!(found, Ok(Parsed { listing: Some(it), .. }) if it.command == "ceph status"))
+pub(super) fn parse_in_status(lines: &Lines<'_>) -> Option<ParseResult> {
+    parse_text(lines).filter(
+        |result| matches!(result, Ok(Parsed { listing: Some(listing), .. }) if listing.command == "ceph status"),
+    )
 }
 
-pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
+pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
     const HEADER_LINES: usize = 32;
     const UUID_LENGTH: usize = 36;
-    Some(stat(lines.all, lines.at)?.map_err(|said| DocError::new(lines.place(), said)).and_then(|mut listing| {
-        // `ceph status` prints the fsid above.
-        let fsid = lines.above(HEADER_LINES).find_map(|line| line.trim_start().strip_prefix("cluster "));
-        listing.fsid = fsid.map(|fsid| fsid.trim().to_owned()).filter(|fsid| fsid.len() == UUID_LENGTH);
-        Parsed::of(listing, |error| error.at(lines.place()))
-    }))
+    Some(
+        parse_mon_stat(lines.lines, lines.index)?.map_err(|message| DocError::new(lines.position(), message)).and_then(
+            |mut listing| {
+                // `ceph status` prints the fsid above.
+                let fsid = lines.above(HEADER_LINES).find_map(|line| line.trim_start().strip_prefix("cluster "));
+                listing.fsid = fsid.map(|fsid| fsid.trim().to_owned()).filter(|fsid| fsid.len() == UUID_LENGTH);
+                Parsed::from_listing(listing, |error| error.at(lines.position()))
+            },
+        ),
+    )
 }
 
 /// Parses the JSON format, which names only the quorum members.
-pub(super) fn json(node: &Node<'_>) -> Option<Found> {
-    let mut named = Named { command: "ceph mon stat", is_modern: true, ..Named::default() };
+pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
+    let mut summary = Summary { command: "ceph mon stat", is_modern: true, ..Summary::default() };
     for mon in node.get("quorum")?.items().ok()? {
-        let rank = whole_of(&mon, "rank").map(|rank| rank as usize);
-        named.mons.push(Mon { rank, ..Mon::new(&text_of(&mon, "name")?, Some(true)) });
+        let rank = integer_field(&mon, "rank").map(|rank| rank as usize);
+        summary.mons.push(Mon { rank, ..Mon::new(&text_field(&mon, "name")?, Some(true)) });
     }
-    named.monmap_epoch = whole_of(node, "epoch");
-    named.leader = text_of(node, "leader").unwrap_or_default();
-    let size = whole_of(node, "num_mons")? as usize;
-    if size != named.mons.len() {
-        let obstacle = node.error(hint::instead(Phrase::PrintedMonStat.into()));
-        return Some(Ok(Parsed::without_listing(vec![named.partial_quorum(size)], obstacle)));
+    summary.monmap_epoch = integer_field(node, "epoch");
+    summary.leader = text_field(node, "leader").unwrap_or_default();
+    let size = integer_field(node, "num_mons")? as usize;
+    if size != summary.mons.len() {
+        let error = node.error(hint::with_advice(Phrase::PrintedMonStat.into()));
+        return Some(Ok(Parsed::without_listing(vec![summary.partial_quorum(size)], error)));
     }
-    named.finish()
+    summary.finish()
 }

@@ -1,19 +1,19 @@
 //! `ceph node ls`: which daemons run on which host.
 
-use super::super::named::{Mon, Named};
-use super::Found;
+use super::super::summary::{Mon, Summary};
+use super::ParseResult;
 use crate::scenario::syntax::Node;
 
-pub(super) fn json(node: &Node<'_>) -> Option<Found> {
-    let mut named = Named { command: "ceph node ls", ..Named::default() };
+pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
+    let mut summary = Summary { command: "ceph node ls", ..Summary::default() };
     for host in node.get("mon")?.fields().ok()? {
         // `ceph versions` has the same keys, but with counts instead of lists of names.
-        let names: Option<Vec<Mon>> = host.value.items().iter().map(|name| mon(&Node::root(name))).collect();
-        named.mons.extend(names?);
+        let names: Option<Vec<Mon>> = host.value.items().iter().map(|name| parse_mon(&Node::root(name))).collect();
+        summary.mons.extend(names?);
     }
-    named.finish()
+    summary.finish()
 }
 
-fn mon(node: &Node<'_>) -> Option<Mon> {
+fn parse_mon(node: &Node<'_>) -> Option<Mon> {
     Some(Mon::new(node.as_text()?, None))
 }

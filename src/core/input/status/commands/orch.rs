@@ -1,21 +1,21 @@
 //! Parses `ceph orch ps`, which lists cephadm's daemons, and `ceph orch ls`, which counts them. If the latter lists
 //! placement hosts, the monitors are named after those hosts.
 
-use super::super::named::{Mon, Named};
-use super::super::refusal::then_run;
-use super::{Found, Lines, text_of};
+use super::super::refusal::with_next_step;
+use super::super::summary::{Mon, Summary};
+use super::{Lines, ParseResult, text_field};
 use crate::scenario::syntax::{DocError, Node};
 use crate::text::Phrase;
 
-const PS: &str = "ceph orch ps";
+const PS_COMMAND: &str = "ceph orch ps";
 
 /// Parses rows such as `mon.host1  host1  running (5d)  3m ago  5d  500M  2048M  17.2.5  cc65afd6173a`.
-pub(super) fn ps_text(lines: &Lines<'_>) -> Option<Found> {
-    let mons = lines.rows(daemon)?;
-    Named { command: PS, mons, is_modern: true, is_quorum_assumed: true, ..Named::default() }.finish()
+pub(super) fn parse_ps_text(lines: &Lines<'_>) -> Option<ParseResult> {
+    let mons = lines.rows(parse_daemon)?;
+    Summary { command: PS_COMMAND, mons, is_modern: true, is_quorum_assumed: true, ..Summary::default() }.finish()
 }
 
-fn daemon(line: &str) -> Option<Mon> {
+fn parse_daemon(line: &str) -> Option<Mon> {
     let mut words = line.trim_start().strip_prefix("mon.")?.split_whitespace();
     let (name, _host) = (words.next()?, words.next()?);
     // Some releases print ports before the status.
@@ -36,37 +36,40 @@ fn is_running(status: &str) -> Option<bool> {
     }
 }
 
-pub(super) fn ps_json(node: &Node<'_>) -> Option<Found> {
+pub(super) fn parse_ps_json(node: &Node<'_>) -> Option<ParseResult> {
     let mut mons = Vec::new();
-    for daemon in node.items_or_one().filter(|daemon| text_of(daemon, "daemon_type").as_deref() == Some("mon")) {
-        let state = text_of(&daemon, "status_desc");
+    for daemon in node.items_or_one().filter(|daemon| text_field(daemon, "daemon_type").as_deref() == Some("mon")) {
+        let state = text_field(&daemon, "status_desc");
         let is_running = state.as_deref().and_then(is_running);
         mons.push(Mon {
             is_running,
-            ..Mon::new(&text_of(&daemon, "daemon_id")?, state.map(|state| state == "running"))
+            ..Mon::new(&text_field(&daemon, "daemon_id")?, state.map(|state| state == "running"))
         });
     }
     if mons.is_empty() {
-        return Some(Err(node.error(then_run(Phrase::GivenNoMons.with("command", PS)))));
+        return Some(Err(node.error(with_next_step(Phrase::GivenNoMons.with("command", PS_COMMAND)))));
     }
-    Named { command: PS, mons, is_modern: true, is_quorum_assumed: true, ..Named::default() }.finish()
+    Summary { command: PS_COMMAND, mons, is_modern: true, is_quorum_assumed: true, ..Summary::default() }.finish()
 }
 
 /// Parses a row such as `mon    3/5  2m ago  4w  host1;host2;host3`.
-pub(super) fn ls_text(lines: &Lines<'_>) -> Option<Found> {
-    let words: Vec<&str> = lines.this().split_whitespace().collect();
+pub(super) fn parse_ls_text(lines: &Lines<'_>) -> Option<ParseResult> {
+    let words: Vec<&str> = lines.current().split_whitespace().collect();
     let is_count = |word: &&str| {
-        word.split_once('/').is_some_and(|(up, all)| up.parse::<u8>().is_ok() && all.parse::<u8>().is_ok())
+        word.split_once('/').is_some_and(|(up, total)| up.parse::<u8>().is_ok() && total.parse::<u8>().is_ok())
     };
     if words.first() != Some(&"mon") || !words.get(1).is_some_and(is_count) {
         return None;
     }
     let hosts: Vec<&str> = words.last()?.split(';').filter(|host| !host.contains(':')).collect();
-    Some(hosts_of(&hosts).unwrap_or_else(|| Err(DocError::new(lines.place(), then_run(Phrase::GivenCounted)))))
+    Some(
+        from_hosts(&hosts)
+            .unwrap_or_else(|| Err(DocError::new(lines.position(), with_next_step(Phrase::GivenCounted)))),
+    )
 }
 
-pub(super) fn ls_json(node: &Node<'_>) -> Option<Found> {
-    let is_mon = |service: &Node<'_>| text_of(service, "service_type").as_deref() == Some("mon");
+pub(super) fn parse_ls_json(node: &Node<'_>) -> Option<ParseResult> {
+    let is_mon = |service: &Node<'_>| text_field(service, "service_type").as_deref() == Some("mon");
     let service = node.items_or_one().find(is_mon)?;
     let hosts = service.get("placement").and_then(|placement| {
         let hosts = placement.get("hosts")?;
@@ -74,13 +77,13 @@ pub(super) fn ls_json(node: &Node<'_>) -> Option<Found> {
     });
     let hosts = hosts.unwrap_or_default();
     let hosts: Vec<&str> = hosts.iter().map(String::as_str).collect();
-    Some(hosts_of(&hosts).unwrap_or_else(|| Err(node.error(then_run(Phrase::GivenCounted)))))
+    Some(from_hosts(&hosts).unwrap_or_else(|| Err(node.error(with_next_step(Phrase::GivenCounted)))))
 }
 
-fn hosts_of(hosts: &[&str]) -> Option<Found> {
+fn from_hosts(hosts: &[&str]) -> Option<ParseResult> {
     if hosts.len() < 2 {
         return None;
     }
     let mons = hosts.iter().map(|host| Mon::new(host, None)).collect();
-    Named { command: PS, mons, is_modern: true, is_quorum_assumed: true, ..Named::default() }.finish()
+    Summary { command: PS_COMMAND, mons, is_modern: true, is_quorum_assumed: true, ..Summary::default() }.finish()
 }

@@ -1,34 +1,34 @@
 //! Parses the monitors and their quorum status from Ceph's Prometheus metrics.
 
-use super::super::named::{Mon, Named};
-use super::{Found, Lines};
+use super::super::summary::{Mon, Summary};
+use super::{Lines, ParseResult};
 
-const METADATA: &str = "ceph_mon_metadata{";
+const METADATA_METRIC: &str = "ceph_mon_metadata{";
 
 /// Parses `ceph_mon_metadata{ceph_daemon="mon.a",hostname="a",public_addr="10.0.0.1",rank="0",…} 1.0` and
 /// `ceph_mon_quorum_status{ceph_daemon="mon.a"} 1.0`.
-pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
-    const LENGTH: usize = 200;
-    if lines.above(LENGTH).any(|line| line.contains(METADATA)) {
+pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
+    const MAX_LINES: usize = 200;
+    if lines.above(MAX_LINES).any(|line| line.contains(METADATA_METRIC)) {
         return None;
     }
-    let mut named = Named { command: "ceph_mon_metadata", is_modern: true, ..Named::default() };
-    let quorum: Vec<(String, bool)> = lines.near(LENGTH).filter_map(is_in).collect();
-    for line in lines.on(LENGTH).iter().filter(|line| line.contains(METADATA)) {
-        let name = name_of(line)?;
+    let mut summary = Summary { command: "ceph_mon_metadata", is_modern: true, ..Summary::default() };
+    let quorum: Vec<(String, bool)> = lines.around(MAX_LINES).filter_map(parse_quorum_status).collect();
+    for line in lines.ahead(MAX_LINES).iter().filter(|line| line.contains(METADATA_METRIC)) {
+        let name = mon_name(line)?;
         let is_up = quorum.iter().find(|(other, _)| *other == name).map(|(_, is_up)| *is_up);
-        let mon = Mon::new(&name, is_up).at(label(line, "public_addr").unwrap_or_default());
-        named.mons.push(Mon { rank: label(line, "rank").and_then(|rank| rank.parse().ok()), ..mon });
+        let mon = Mon::new(&name, is_up).with_addr(label(line, "public_addr").unwrap_or_default());
+        summary.mons.push(Mon { rank: label(line, "rank").and_then(|rank| rank.parse().ok()), ..mon });
     }
-    named.finish()
+    summary.finish()
 }
 
-fn is_in(line: &str) -> Option<(String, bool)> {
+fn parse_quorum_status(line: &str) -> Option<(String, bool)> {
     let (_, value) = line.split_once("ceph_mon_quorum_status{")?.1.rsplit_once('}')?;
-    Some((name_of(line)?, value.trim().starts_with('1')))
+    Some((mon_name(line)?, value.trim().starts_with('1')))
 }
 
-fn name_of(line: &str) -> Option<String> {
+fn mon_name(line: &str) -> Option<String> {
     Some(label(line, "ceph_daemon")?.trim_start_matches("mon.").to_owned())
 }
 

@@ -1,9 +1,9 @@
 //! Parses `ceph quorum_status`, and `ceph report`, which includes the same fields.
 
-use super::{Found, map_of};
+use super::{ParseResult, parse_monmap};
 use crate::scenario::syntax::Node;
 
-pub(super) fn json(node: &Node<'_>) -> Option<Found> {
+pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     node.get("monmap")?.get("mons")?;
-    Some(map_of(node))
+    Some(parse_monmap(node))
 }

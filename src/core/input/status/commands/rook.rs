@@ -1,48 +1,50 @@
 //! Parses monitors from the Rook operator's log and from the `rook-ceph-mon-endpoints` ConfigMap.
 
-use super::super::named::{Mon, Named};
-use super::{Found, Lines};
+use super::super::summary::{Mon, Summary};
+use super::{Lines, ParseResult};
 
 /// Parses a logged Go struct: `{Quorum:[0 2] MonMap:{Mons:[{Name:a Rank:0 Address:10.0.0.1:6790/0} …]}}`.
-pub(super) fn go(lines: &Lines<'_>) -> Option<Found> {
-    let line = lines.this();
+pub(super) fn parse_go_struct(lines: &Lines<'_>) -> Option<ParseResult> {
+    let line = lines.current();
     let quorum = line.split_once("Quorum:[").and_then(|(_, rest)| rest.split(']').next())?;
     let quorum: Vec<usize> = quorum.split(' ').filter_map(|rank| rank.parse().ok()).collect();
-    let mut named = Named { command: "rook-ceph-operator", ..Named::default() };
+    let mut summary = Summary { command: "rook-ceph-operator", ..Summary::default() };
     for entry in line.split("{Name:").skip(1) {
         let (name, rest) = entry.split_once(" Rank:")?;
         let (rank, rest) = rest.split_once(" Address:")?;
         let rank: usize = rank.parse().ok()?;
-        let mon = Mon::new(name, Some(quorum.contains(&rank))).at(rest.split(['}', ' ']).next()?);
-        named.mons.push(Mon { rank: Some(rank), ..mon });
+        let mon = Mon::new(name, Some(quorum.contains(&rank))).with_addr(rest.split(['}', ' ']).next()?);
+        summary.mons.push(Mon { rank: Some(rank), ..mon });
     }
-    named.finish()
+    summary.finish()
 }
 
 /// Parses an endpoint list such as `d=10.96.11.203:6789,a=10.96.11.231:6789`.
-pub(super) fn endpoints(lines: &Lines<'_>) -> Option<Found> {
-    let line = lines.this();
+pub(super) fn parse_endpoints(lines: &Lines<'_>) -> Option<ParseResult> {
+    let line = lines.current();
     let member = |entry: &str| {
         let (name, addr) = entry.split_once('=')?;
         let (host, port) = addr.rsplit_once(':')?;
         let is_host = host.contains(['.', ':']) && host.chars().all(|c| c.is_ascii_hexdigit() || ".:[]xX*".contains(c));
-        (is_host && port.parse::<u16>().is_ok() && !name.is_empty()).then(|| Mon::new(name, None).at(addr))
+        (is_host && port.parse::<u16>().is_ok() && !name.is_empty()).then(|| Mon::new(name, None).with_addr(addr))
     };
     // A single `name=address` pair is ambiguous, unless it is in the `data:` field.
-    let least = if line.contains("data:") { 1 } else { 2 };
+    let min_count = if line.contains("data:") { 1 } else { 2 };
     let mons = line.split([' ', '"', '\'']).find_map(|word| {
         let list = word.strip_prefix("map[data:").or_else(|| word.strip_prefix("data:")).unwrap_or(word);
         let mons: Option<Vec<Mon>> = list.split(',').map(member).collect();
-        mons.filter(|mons| mons.len() >= least)
+        mons.filter(|mons| mons.len() >= min_count)
     });
     let mut mons = mons?;
     // Later log lines name the missing monitors: `op-mon: mon "c" not found in quorum`.
-    const LENGTH: usize = 400;
-    let later = lines.on(LENGTH).iter().filter(|line| line.to_ascii_lowercase().contains("not found in quorum"));
-    let missed: Vec<&str> =
-        later.filter_map(|line| line.split_once(" mon ")?.1.split([' ', '"']).find(|name| !name.is_empty())).collect();
-    if !missed.is_empty() {
-        mons.iter_mut().for_each(|mon| mon.is_up = Some(!missed.contains(&mon.name.as_str())));
+    const MAX_LINES: usize = 400;
+    let warnings =
+        lines.ahead(MAX_LINES).iter().filter(|line| line.to_ascii_lowercase().contains("not found in quorum"));
+    let missing: Vec<&str> = warnings
+        .filter_map(|line| line.split_once(" mon ")?.1.split([' ', '"']).find(|name| !name.is_empty()))
+        .collect();
+    if !missing.is_empty() {
+        mons.iter_mut().for_each(|mon| mon.is_up = Some(!missing.contains(&mon.name.as_str())));
     }
-    Named { command: "rook-ceph-mon-endpoints", mons, is_quorum_assumed: true, ..Named::default() }.finish()
+    Summary { command: "rook-ceph-mon-endpoints", mons, is_quorum_assumed: true, ..Summary::default() }.finish()
 }

@@ -1,28 +1,28 @@
 //! `ceph time-sync-status`: the skew of each monitor's clock against the leader's.
 
-use super::super::facts::observed;
-use super::{Found, Parsed, text_of};
+use super::super::facts::new_observation;
+use super::{ParseResult, Parsed, text_field};
 use crate::input::observation::{Fact, Message, Quorum};
 use crate::scenario::syntax::Node;
 
-pub(super) fn json(node: &Node<'_>) -> Option<Found> {
+pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     let mut facts = Vec::new();
     let mut members = Vec::new();
     for field in node.get("time_skew_status")?.fields().ok()? {
         let monitor = Node::root(&field.value);
         members.push(field.name.clone());
         // For example, `clock skew 0.2s > max 0.05s`.
-        let details = text_of(&monitor, "details").unwrap_or_default();
-        if text_of(&monitor, "health").is_some_and(|health| health != "HEALTH_OK") {
+        let details = text_field(&monitor, "details").unwrap_or_default();
+        if text_field(&monitor, "health").is_some_and(|health| health != "HEALTH_OK") {
             let seconds = details.strip_prefix("clock skew ").and_then(|rest| rest.split('s').next());
             let seconds = seconds.filter(|seconds| seconds.parse::<f64>().is_ok_and(f64::is_finite));
-            facts.push(observed(
+            facts.push(new_observation(
                 Fact::Message(Message::ClockSkew, seconds.map(str::to_owned)),
                 vec![field.name.clone()],
             ));
         }
     }
     // The leader measures every member of its quorum, including itself.
-    facts.push(observed(Fact::Quorum(Quorum { is_from_health: true, ..Quorum::default() }), members));
+    facts.push(new_observation(Fact::Quorum(Quorum { is_from_health: true, ..Quorum::default() }), members));
     Some(Ok(Parsed { facts, ..Parsed::default() }))
 }

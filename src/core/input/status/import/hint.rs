@@ -3,57 +3,57 @@
 use crate::scenario::syntax::{Node, quoted};
 use crate::text::{Phrase, Said};
 
-pub(crate) fn instead(said: Said) -> Said {
-    said.with("instead", Phrase::PrintedInstead)
+pub(crate) fn with_advice(message: Said) -> Said {
+    message.with("instead", Phrase::PrintedInstead)
 }
 
 /// Returns a message that identifies JSON output without monitors, and suggests another command.
-pub(crate) fn of_json(doc: &Node<'_>) -> Said {
-    let has = |name: &str| doc.get(name).is_some();
-    if has("num_mons") {
-        return instead(Phrase::PrintedMonStat.into());
+pub(crate) fn for_json(doc: &Node<'_>) -> Said {
+    let has_field = |name: &str| doc.get(name).is_some();
+    if has_field("num_mons") {
+        return with_advice(Phrase::PrintedMonStat.into());
     }
-    let what = if has("monmap") || has("pgmap") || has("servicemap") {
+    let description = if has_field("monmap") || has_field("pgmap") || has_field("servicemap") {
         Phrase::PrintedStatusJson.into()
-    } else if has("checks") && has("status") {
+    } else if has_field("checks") && has_field("status") {
         quoted("ceph health -f json")
-    } else if has("nodes") || has("osds") || has("pools") {
+    } else if has_field("nodes") || has_field("osds") || has_field("pools") {
         Phrase::PrintedOsds.into()
-    } else if has("half_life") || has("reports") {
+    } else if has_field("half_life") || has_field("reports") {
         quoted("connection scores dump")
     } else {
-        return instead(Phrase::PrintedNeither.into());
+        return with_advice(Phrase::PrintedNeither.into());
     };
-    no_monitors(what)
+    no_monitors(description)
 }
 
 /// Returns whether `text` is monitor JSON that is cut off, or has parts replaced by an ellipsis.
-pub(crate) fn is_cut_off(text: &str) -> bool {
+pub(crate) fn is_truncated(text: &str) -> bool {
     let has_field = ["\"monmap\"", "\"election_epoch\"", "\"mons\""].iter().any(|field| text.contains(field));
-    let count = |sign: char| text.matches(sign).count();
+    let count = |c: char| text.matches(c).count();
     has_field && (count('{') > count('}') || text.lines().any(|line| matches!(line.trim(), "..." | "…" | "[...]")))
 }
 
 /// Returns a hint for text output without usable monitors, or `None` if it does not look like Ceph output.
-pub(crate) fn of_text(text: &str) -> Option<Said> {
-    let has = |part: &str| text.contains(part);
-    if has("\"monmap\"") || has("\"mons\"") {
+pub(crate) fn for_text(text: &str) -> Option<Said> {
+    let contains = |part: &str| text.contains(part);
+    if contains("\"monmap\"") || contains("\"mons\"") {
         return Some(Phrase::PrintedBetween.into());
     }
-    let what = if has("cluster:") && has("health:") || has("services:") && has("mon:") {
+    let description = if contains("cluster:") && contains("health:") || contains("services:") && contains("mon:") {
         Phrase::PrintedStatus.into()
-    } else if has("HEALTH_OK") || has("HEALTH_WARN") || has("HEALTH_ERR") {
+    } else if contains("HEALTH_OK") || contains("HEALTH_WARN") || contains("HEALTH_ERR") {
         quoted("ceph health")
-    } else if has("WEIGHT") && has("TYPE NAME") || has("osdmap e") || has("osds: ") {
+    } else if contains("WEIGHT") && contains("TYPE NAME") || contains("osdmap e") || contains("osds: ") {
         Phrase::PrintedOsds.into()
-    } else if has("ceph version ") {
+    } else if contains("ceph version ") {
         quoted("ceph version")
     } else {
         return None;
     };
-    Some(no_monitors(what))
+    Some(no_monitors(description))
 }
 
-fn no_monitors(what: Said) -> Said {
-    instead(Phrase::PrintedNoMons.with("what", what))
+fn no_monitors(description: Said) -> Said {
+    with_advice(Phrase::PrintedNoMons.with("what", description))
 }

@@ -2,15 +2,15 @@
 
 pub(crate) mod hint;
 mod json;
+mod location;
 mod mon_stat;
-mod place;
 mod placeholders;
 mod text;
 
-pub(crate) use json::{Kind, recognise, refusal, state};
-pub(crate) use mon_stat::stat;
-use place::Location;
-pub(crate) use text::one_dump;
+pub(crate) use json::{Kind, classify, no_monitors_error, read_listing};
+use location::Location;
+pub(crate) use mon_stat::parse_mon_stat;
+pub(crate) use text::parse_dump;
 
 use crate::mon::{Rank, RankSet, Release};
 use crate::scenario::format::read::check_name;
@@ -28,7 +28,7 @@ pub(crate) struct Listing {
     pub strategy: Strategy,
     pub disallowed: String,
     pub tiebreaker: String,
-    pub stretch: bool,
+    pub is_stretch_mode: bool,
     pub marked_down: String,
     /// The `min_mon_release` number, or 0 if it is not printed.
     pub min_release: u64,
@@ -45,7 +45,7 @@ pub(crate) struct Listing {
     /// The command, if it does not print every address.
     pub omits_addresses: Option<&'static str>,
     /// The reason that the output cannot be simulated, even though it is valid.
-    pub obstacle: Option<Said>,
+    pub import_error: Option<Said>,
     pub mons: Vec<Member>,
     pub remarks: Vec<Said>,
 }
@@ -54,7 +54,7 @@ impl Listing {
     /// Returns the monitors to start in a simulation of this output alone.
     pub fn running(&self) -> Vec<&str> {
         let ranks = self.quorum.filter(|ranks| !ranks.is_empty() && self.as_now != Some(false));
-        let running = (0..).zip(&self.mons).filter(|(rank, _)| ranks.is_none_or(|it| it.contains(Rank(*rank))));
+        let running = (0..).zip(&self.mons).filter(|(rank, _)| ranks.is_none_or(|ranks| ranks.contains(Rank(*rank))));
         running.map(|(_, mon)| mon.name.as_str()).collect()
     }
 
@@ -75,23 +75,23 @@ impl Listing {
         Ok(())
     }
 
-    pub fn unread(&mut self, name: &str) {
+    pub fn warn_unparsed(&mut self, name: &str) {
         self.remarks.push(Phrase::PrintedUnread.with("name", name));
     }
 
     /// Adds a remark if the field could not be parsed.
-    fn if_read<T>(&mut self, name: &str, read: Option<T>) -> Option<T> {
-        if read.is_none() {
-            self.unread(name);
+    fn warn_if_none<T>(&mut self, name: &str, parsed: Option<T>) -> Option<T> {
+        if parsed.is_none() {
+            self.warn_unparsed(name);
         }
-        read
+        parsed
     }
 
     /// Selects the modern edition for Nautilus and later. Nautilus and Octopus have no strategies, but elect like the
     /// modern edition with `classic`.
     pub fn guess_edition(&mut self) {
         let requires_nautilus = self.min_release >= u64::from(Release::NAUTILUS.0);
-        if requires_nautilus || self.mons.iter().any(|member| member.of_nautilus) {
+        if requires_nautilus || self.mons.iter().any(|member| member.has_versioned_addr) {
             self.edition = Edition::Modern;
         }
     }
@@ -102,7 +102,7 @@ pub(crate) struct Member {
     pub(crate) name: String,
     pub(crate) addr: String,
     /// Whether the address has the format of Nautilus and later releases.
-    of_nautilus: bool,
+    has_versioned_addr: bool,
     pub location: Location,
     pub priority: u64,
     pub weight: u64,
@@ -113,13 +113,13 @@ impl Member {
         Self {
             name: name.to_owned(),
             addr: plain_addr(addr),
-            of_nautilus: addr.contains("v1:") || addr.contains("v2:"),
+            has_versioned_addr: addr.contains("v1:") || addr.contains("v2:"),
             ..Self::default()
         }
     }
 }
 
-fn strategy(number: u64) -> Result<Strategy, Said> {
+fn strategy_from_number(number: u64) -> Result<Strategy, Said> {
     let known = Strategy::ALL.into_iter().find(|strategy| *strategy as u64 == number);
     known.ok_or_else(|| Phrase::PrintedNoStrategy.with("number", number))
 }
@@ -142,8 +142,8 @@ mod tests {
     use super::plain_addr;
 
     #[test]
-    fn every_way_to_print_an_address_is_understood() {
-        for (printed, plain) in [
+    fn normalizes_all_address_formats() {
+        for (printed, expected) in [
             ("10.0.0.1:6789/0", "10.0.0.1:6789"),
             ("[v2:10.0.0.1:3300/0,v1:10.0.0.1:6789/0]", "10.0.0.1:6789"),
             ("[v2:[fd00::1]:3300/0,v1:[fd00::1]:6789/0]", "[fd00::1]:6789"),
@@ -153,7 +153,7 @@ mod tests {
             ("[v2:[fd00::1]:3300/0]", "[fd00::1]:3300"),
             ("10.0.0.1:3300", "10.0.0.1:3300"),
         ] {
-            assert_eq!(plain_addr(printed), plain);
+            assert_eq!(plain_addr(printed), expected);
         }
     }
 }

@@ -3,35 +3,35 @@
 //! Terminals wrap this long line inside words, and email clients between words. A line break therefore may or may not
 //! replace a space, so the parser ignores spaces, and uses the monmap's names to find where a name ends.
 
-use super::hint::instead;
+use super::hint::with_advice;
 use super::{Listing, Member};
 use crate::mon::{Rank, RankSet};
 use crate::scenario::{Edition, addr_key, limits};
 use crate::text::{Phrase, Said};
 
 /// Enough for `monmap e1000000000: 31 mons at`.
-const HEAD_CHARS: usize = 32;
+const MAX_HEAD_CHARS: usize = 32;
 /// Enough for the largest monmap with IPv6 addresses.
 const MAX_BYTES: usize = 16 << 10;
 /// The fixed words and the numbers after the monmap are shorter than this.
-const FIELD_BYTES: usize = 160;
+const MAX_FIELD_BYTES: usize = 160;
 
 /// A text without its whitespace.
 #[derive(Default)]
-struct Joined {
+struct JoinedText {
     text: String,
     word_ends: Vec<usize>,
 }
 
-impl Joined {
+impl JoinedText {
     /// Joins the lines from the first member to the farthest point at which the quorum can end.
     fn new<'a>(lines: impl Iterator<Item = &'a str>) -> Self {
         let (mut joined, mut limit) = (Self::default(), MAX_BYTES);
-        for word in lines.take(MAX_BYTES).flat_map(|line| unquoted(line).split_whitespace()) {
+        for word in lines.take(MAX_BYTES).flat_map(|line| strip_quote_markers(line).split_whitespace()) {
             joined.text.push_str(word);
             joined.word_ends.push(joined.text.len());
             if word.contains('}') {
-                limit = limit.min(3 * joined.text.len() + FIELD_BYTES);
+                limit = limit.min(3 * joined.text.len() + MAX_FIELD_BYTES);
             }
             if joined.text.len() > limit || ["monsat", "osdmap"].iter().any(|next| joined.text.ends_with(next)) {
                 break;
@@ -50,7 +50,8 @@ impl Joined {
         let mut indices = Vec::new();
         while indices.len() < count {
             let start = if indices.is_empty() { rest } else { rest.strip_prefix(',')? };
-            let matches = members.iter().enumerate().filter_map(|(i, it)| Some((i, start.strip_prefix(&it.name)?)));
+            let matches =
+                members.iter().enumerate().filter_map(|(i, member)| Some((i, start.strip_prefix(&member.name)?)));
             let matches = matches.filter(|(index, after)| self.is_boundary(after) && !indices.contains(index));
             let (index, after) = matches.min_by_key(|(_, after)| after.len())?;
             indices.push(index);
@@ -67,26 +68,26 @@ impl Joined {
             let rank = |rank: &str| rank.parse().ok().filter(|rank| *rank < members.len());
             let ranks: Vec<usize> = rest[..end].split(',').map(rank).collect::<Option<_>>()?;
             let indices = self.names(&rest[end..], ranks.len(), members)?;
-            ranks.is_sorted_by(|one, next| one < next).then(|| ranks.into_iter().zip(indices).collect())
+            ranks.is_sorted_by(|previous, next| previous < next).then(|| ranks.into_iter().zip(indices).collect())
         })
     }
 }
 
-fn unquoted(line: &str) -> &str {
+fn strip_quote_markers(line: &str) -> &str {
     line.trim_start_matches(['>', ' '])
 }
 
 /// Parses the output whose opening brace is in `lines[index]`.
-pub(crate) fn stat(lines: &[&str], at: usize) -> Option<Result<Listing, Said>> {
-    let line = lines[at];
+pub(crate) fn parse_mon_stat(lines: &[&str], index: usize) -> Option<Result<Listing, Said>> {
+    let line = lines[index];
     let brace = line.find("mons at {").map(|start| start + "mons at ".len()).or_else(|| line.find('{'))?;
-    let before = lines[at.saturating_sub(HEAD_CHARS)..at].iter().copied().chain([&line[..brace]]);
-    let before = before.flat_map(|line| unquoted(line).chars()).filter(|c| !c.is_whitespace());
-    let reversed: String = before.rev().take(HEAD_CHARS).collect();
+    let before = lines[index.saturating_sub(MAX_HEAD_CHARS)..index].iter().copied().chain([&line[..brace]]);
+    let before = before.flat_map(|line| strip_quote_markers(line).chars()).filter(|c| !c.is_whitespace());
+    let reversed: String = before.rev().take(MAX_HEAD_CHARS).collect();
     let head: String = reversed.chars().rev().collect();
     let head = parse_head(head.strip_suffix("monsat")?);
 
-    let joined = Joined::new([&line[brace + 1..]].into_iter().chain(lines[at + 1..].iter().copied()));
+    let joined = JoinedText::new([&line[brace + 1..]].into_iter().chain(lines[index + 1..].iter().copied()));
     let Some((entries, fields)) = joined.text.split_once('}') else { return Some(Err(Phrase::PrintedCutOff.into())) };
     let mut listing = Listing {
         command: head.map_or("ceph mon stat", |(command, ..)| command),
@@ -118,18 +119,19 @@ fn parse_head(head: &str) -> Option<(&'static str, u64, usize)> {
     Some((command, epoch.parse().ok()?, count.parse().ok()?))
 }
 
-fn parse_fields(listing: &mut Listing, joined: &Joined, fields: &str) {
+fn parse_fields(listing: &mut Listing, joined: &JoinedText, fields: &str) {
     let field = |label: &str| fields.split_once(label).map(|(_, rest)| rest);
-    let ranked = |label: &str| joined.ranked_names(field(label)?, &listing.mons);
-    let (quorum, leader) = (ranked(",quorum"), ranked(",leader").and_then(|it| it.first().copied()));
+    let ranked_field = |label: &str| joined.ranked_names(field(label)?, &listing.mons);
+    let (quorum, leader) = (ranked_field(",quorum"), ranked_field(",leader").and_then(|pairs| pairs.first().copied()));
     listing.election_epoch = field("electionepoch").and_then(|rest| rest.split(',').next()?.parse().ok());
-    listing.disallowed = field("disallowed_leaders:{").and_then(|it| it.split('}').next()).unwrap_or_default().into();
+    listing.disallowed =
+        field("disallowed_leaders:{").and_then(|rest| rest.split('}').next()).unwrap_or_default().into();
     listing.leader = leader.map(|(_, index)| listing.mons[index].name.clone()).unwrap_or_default();
-    listing.quorum = quorum.as_ref().map(|it| it.iter().map(|(rank, _)| Rank(*rank as u8)).collect::<RankSet>());
+    listing.quorum = quorum.as_ref().map(|pairs| pairs.iter().map(|(rank, _)| Rank(*rank as u8)).collect::<RankSet>());
     let quorum = quorum.unwrap_or_default();
     sort_by_rank(&mut listing.mons, &quorum);
     if !listing.disallowed.is_empty() || leader.zip(quorum.first()).is_some_and(|(leader, first)| leader != *first) {
-        listing.obstacle = Some(instead(Phrase::PrintedNotClassic.into()));
+        listing.import_error = Some(with_advice(Phrase::PrintedNotClassic.into()));
     }
     if fields.starts_with("removed_ranks") {
         listing.edition = Edition::Modern;

@@ -5,7 +5,7 @@ use crate::scenario::{addr_key, default_addr};
 use crate::text::Phrase;
 
 /// In a new cluster, the monitors that have never joined have these addresses.
-const UNASSIGNED: [&str; 2] = ["0.0.0.0:0", "[::]:0"];
+const UNASSIGNED_ADDRS: [&str; 2] = ["0.0.0.0:0", "[::]:0"];
 
 impl Listing {
     /// Gives every monitor a valid and distinct address, and adds a remark if that changes any.
@@ -17,16 +17,17 @@ impl Listing {
         }
         // Addresses are often redacted: `x.x.x.11:6789/0`, `<ip>`, or the same one for every monitor.
         let is_repeated = |addr: &str| self.indices(|other| addr_key(other) == addr_key(addr)).len() > 1;
-        let unusable = self.indices(|it| UNASSIGNED.contains(&it) || addr_key(it).1 == u128::MAX || is_repeated(it));
+        let unusable =
+            self.indices(|addr| UNASSIGNED_ADDRS.contains(&addr) || addr_key(addr).1 == u128::MAX || is_repeated(addr));
         if !unusable.is_empty() {
-            let is_new = unusable == self.indices(|addr| UNASSIGNED.contains(&addr));
+            let is_new = unusable == self.indices(|addr| UNASSIGNED_ADDRS.contains(&addr));
             self.remarks.push(if is_new { Phrase::GivenUnplaced } else { Phrase::GivenHidden }.into());
             unusable.into_iter().for_each(|index| self.assign(index, index));
         }
     }
 
-    fn indices(&self, has_address: impl Fn(&str) -> bool) -> Vec<usize> {
-        (0..self.mons.len()).filter(|index| has_address(&self.mons[*index].addr)).collect()
+    fn indices(&self, predicate: impl Fn(&str) -> bool) -> Vec<usize> {
+        (0..self.mons.len()).filter(|index| predicate(&self.mons[*index].addr)).collect()
     }
 
     /// Assigns the first free default address, counting from number `first`.

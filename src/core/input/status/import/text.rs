@@ -1,61 +1,61 @@
 //! Parses the text format of `ceph mon dump`.
 
-use super::{Listing, Location, Member, strategy};
+use super::{Listing, Location, Member, strategy_from_number};
 use crate::scenario::Edition;
 use crate::text::{Phrase, Said};
 
-type Found = Option<Result<Listing, Said>>;
+type DumpResult = Option<Result<Listing, Said>>;
 
 /// Parses one dump: its header, and monitor lines such as `0: 10.0.0.1:6789/0 mon.a`.
-pub(crate) fn one_dump(text: &str) -> Found {
+pub(crate) fn parse_dump(text: &str) -> DumpResult {
     let mut listing = Listing { command: "ceph mon dump", ..Listing::default() };
-    let mut refused = None;
+    let mut error = None;
     for line in text.lines() {
         let line = line.trim();
-        let after = |name: &str| line.strip_prefix(name)?.trim_start_matches(':').trim().split(' ').next();
-        if let Some((rank, member)) = dump_line(line, &mut listing) {
+        let value_after = |name: &str| line.strip_prefix(name)?.trim_start_matches(':').trim().split(' ').next();
+        if let Some((rank, member)) = parse_member_line(line, &mut listing) {
             if rank != listing.mons.len() {
-                let order = Phrase::PrintedRankOrder.with("expected", listing.mons.len() as u64);
-                return Some(Err(order.with("found", rank as u64)));
+                let message = Phrase::PrintedRankOrder.with("expected", listing.mons.len() as u64);
+                return Some(Err(message.with("found", rank as u64)));
             }
             listing.mons.push(member);
-        } else if let Some(word) = after("epoch ").filter(|_| listing.monmap_epoch.is_none()) {
+        } else if let Some(word) = value_after("epoch ").filter(|_| listing.monmap_epoch.is_none()) {
             // A later epoch or fsid belongs to the output of another command.
-            listing.monmap_epoch = listing.number("epoch", word);
-        } else if let Some(word) = after("election_strategy") {
+            listing.monmap_epoch = listing.parse_number("epoch", word);
+        } else if let Some(word) = value_after("election_strategy") {
             listing.edition = Edition::Modern;
-            match listing.number("election_strategy", word).map(strategy) {
+            match listing.parse_number("election_strategy", word).map(strategy_from_number) {
                 Some(Ok(known)) => listing.strategy = known,
-                Some(Err(said)) => refused = Some(Err(said)),
+                Some(Err(message)) => error = Some(Err(message)),
                 None => {}
             }
         } else if let Some(names) = line.strip_prefix("disallowed_leaders ") {
             names.clone_into(&mut listing.disallowed);
-        } else if let Some(word) = after("stretch_mode_enabled ") {
-            listing.stretch = listing.number("stretch_mode_enabled", word) == Some(1);
-        } else if let Some(name) = after("tiebreaker_mon ") {
+        } else if let Some(word) = value_after("stretch_mode_enabled ") {
+            listing.is_stretch_mode = listing.parse_number("stretch_mode_enabled", word) == Some(1);
+        } else if let Some(name) = value_after("tiebreaker_mon ") {
             name.clone_into(&mut listing.tiebreaker);
         } else if let Some(names) = line.strip_prefix("stretch_marked_down_mons ") {
             names.clone_into(&mut listing.marked_down);
-        } else if let Some(word) = after("min_mon_release ") {
-            listing.min_release = listing.number("min_mon_release", word).unwrap_or_default();
-        } else if let Some(fsid) = after("fsid ") {
+        } else if let Some(word) = value_after("min_mon_release ") {
+            listing.min_release = listing.parse_number("min_mon_release", word).unwrap_or_default();
+        } else if let Some(fsid) = value_after("fsid ") {
             listing.fsid.get_or_insert_with(|| fsid.to_owned());
         }
     }
-    refused.or((!listing.mons.is_empty()).then_some(Ok(listing)))
+    error.or((!listing.mons.is_empty()).then_some(Ok(listing)))
 }
 
-fn dump_line(line: &str, listing: &mut Listing) -> Option<(usize, Member)> {
+fn parse_member_line(line: &str, listing: &mut Listing) -> Option<(usize, Member)> {
     let (rank, rest) = line.split_once(": ")?;
     let rank = rank.parse().ok()?;
     let (addr, rest) = rest.split_once(" mon.")?;
     let name = rest.split([';', ' ']).next()?;
     let mut member = Member::new(name, addr.trim());
-    for said in rest.split(';').skip(1) {
-        let mut number = |name, word| listing.number(name, word).unwrap_or_default();
-        match said.trim().split_once(' ') {
-            Some(("crush_location", location)) => member.location = Location::of_text(location),
+    for attribute in rest.split(';').skip(1) {
+        let mut number = |name, word| listing.parse_number(name, word).unwrap_or_default();
+        match attribute.trim().split_once(' ') {
+            Some(("crush_location", location)) => member.location = Location::from_text(location),
             Some(("priority", word)) => member.priority = number("priority", word),
             Some(("weight", word)) => member.weight = number("weight", word),
             _ => {}
@@ -65,7 +65,7 @@ fn dump_line(line: &str, listing: &mut Listing) -> Option<(usize, Member)> {
 }
 
 impl Listing {
-    fn number(&mut self, name: &str, word: &str) -> Option<u64> {
-        self.if_read(name, word.trim().parse().ok())
+    fn parse_number(&mut self, name: &str, word: &str) -> Option<u64> {
+        self.warn_if_none(name, word.trim().parse().ok())
     }
 }

@@ -6,10 +6,10 @@
 
 use std::sync::Arc;
 
-use super::{ElectionLogic, LogicEffect as Asked, LogicView, Out as LogicOut, Pings};
+use super::{ElectionLogic, LogicEffect, LogicView, Out as LogicOut, Pings};
 use crate::mon::elector::{
-    Arrival, DEFER_PLUS, ElectorEffect, Handled, Out, Surroundings, arm_timer, assert_that, cancel_timer, is_old,
-    lacks, nak_old_peer, passes_gate,
+    Arrival, DEFER_EXTRA_TIMEOUT, ElectorEffect, ElectorResult, Out, Surroundings, admit_message, arm_timer,
+    assert_that, cancel_timer, is_stale, lacks_features, nak_old_peer,
 };
 use crate::mon::message::{Election, ElectionOp, Scoring};
 use crate::mon::tracker::ConnectionTracker;
@@ -38,11 +38,11 @@ pub struct Owner {
     /// `logic.acked_me` count as votes.
     pub peer_info: Vec<Peer>,
     /// A reusable buffer for the logic's effects.
-    asked: Vec<Asked>,
+    effect_buffer: Vec<LogicEffect>,
 }
 
 /// A call into the election logic.
-type Ask<'a> = &'a mut dyn FnMut(&mut ElectionLogic, &LogicView, &mut LogicOut<'_>);
+type LogicCall<'a> = &'a mut dyn FnMut(&mut ElectionLogic, &LogicView, &mut LogicOut<'_>);
 
 impl Owner {
     pub fn new(logic: ElectionLogic, release: Release) -> Self {
@@ -54,7 +54,7 @@ impl Owner {
             timer_armed: false,
             pings: Pings::default(),
             peer_info: Vec::new(),
-            asked: Vec::new(),
+            effect_buffer: Vec::new(),
         }
     }
 
@@ -62,19 +62,19 @@ impl Owner {
 
     /// Starts an election. (`Elector::call_election`)
     pub fn start(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
-        self.ask(view, &mut ElectionLogic::start, out);
+        self.call_logic(view, &mut ElectionLogic::start, out);
     }
 
     /// Handles the election timeout (TIMER-FIRE, then A-END).
     pub fn expire(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
         self.timer_armed = false;
         out.path.take(Branch::TimerFire);
-        self.ask(view, &mut ElectionLogic::end_election_period, out);
+        self.call_logic(view, &mut ElectionLogic::end_election_period, out);
     }
 
     /// Makes the only monitor in the monmap the leader. (`Elector::declare_standalone_victory`)
     pub fn win_standalone(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
-        self.ask(view, &mut ElectionLogic::declare_standalone_victory, out);
+        self.call_logic(view, &mut ElectionLogic::declare_standalone_victory, out);
         if !matches!(out.effects.last(), Some(ElectorEffect::Abort(_))) {
             self.quorum_release = Some(self.release);
             out.effect(ElectorEffect::Win {
@@ -96,10 +96,10 @@ impl Owner {
 
     // -- Calls into the election logic
 
-    fn ask(&mut self, view: &Surroundings<'_>, ask: Ask<'_>, out: &mut Out<'_>) {
+    fn call_logic(&mut self, view: &Surroundings<'_>, call_logic: LogicCall<'_>, out: &mut Out<'_>) {
         let rules = &view.monmap.rules;
         let tiebreaker = rules.tiebreaker;
-        let seen = LogicView {
+        let logic_view = LogicView {
             me: view.me,
             monitors: view.monmap.len(),
             quorum: view.quorum,
@@ -108,67 +108,73 @@ impl Owner {
             tiebreaker: tiebreaker.and_then(|name| view.monmap.rank_of_name(name)),
             marked_down: tiebreaker.map_or(RankSet::EMPTY, |_| view.monmap.ranks_of(rules.marked_down)),
         };
-        let mut asked = std::mem::take(&mut self.asked);
-        ask(&mut self.logic, &seen, &mut LogicOut { effects: &mut asked, path: out.path });
-        for request in asked.drain(..) {
-            self.turn(view, request, out);
+        let mut effects = std::mem::take(&mut self.effect_buffer);
+        call_logic(&mut self.logic, &logic_view, &mut LogicOut { effects: &mut effects, path: out.path });
+        for effect in effects.drain(..) {
+            self.translate_effect(view, effect, out);
         }
-        self.asked = asked;
+        self.effect_buffer = effects;
     }
 
-    fn turn(&mut self, view: &Surroundings<'_>, request: Asked, out: &mut Out<'_>) {
-        match request {
-            Asked::PersistEpoch(epoch) => out.effect(ElectorEffect::PersistEpoch(epoch)),
-            Asked::ValidateStore => out.effect(ElectorEffect::ValidateStore),
-            Asked::NotifyBumpEpoch => out.effect(ElectorEffect::JoinElection),
-            Asked::TriggerNewElection => out.effect(ElectorEffect::StartElection),
-            Asked::ResetElection => out.effect(ElectorEffect::Bootstrap),
-            Asked::ProposeToPeers { epoch, scores } => {
-                let says = (epoch, view.supported.mon);
+    fn translate_effect(&mut self, view: &Surroundings<'_>, effect: LogicEffect, out: &mut Out<'_>) {
+        match effect {
+            LogicEffect::PersistEpoch(epoch) => out.effect(ElectorEffect::PersistEpoch(epoch)),
+            LogicEffect::ValidateStore => out.effect(ElectorEffect::ValidateStore),
+            LogicEffect::NotifyBumpEpoch => out.effect(ElectorEffect::JoinElection),
+            LogicEffect::TriggerNewElection => out.effect(ElectorEffect::StartElection),
+            LogicEffect::ResetElection => out.effect(ElectorEffect::Bootstrap),
+            LogicEffect::ProposeToPeers { epoch, scores } => {
+                let header = (epoch, view.supported.mon);
                 for to in view.monmap.others(Some(view.me)).iter() {
-                    self.send(self.release, (to, ElectionOp::Propose), says, view, scores.clone(), out);
+                    self.send(self.release, (to, ElectionOp::Propose), header, view, scores.clone(), out);
                 }
             }
-            Asked::Start => {
+            LogicEffect::Start => {
                 self.peer_info.clear();
                 self.peer_info.push(Peer { rank: view.me, features: view.supported, release: self.release });
                 arm_timer(&mut self.timer_armed, view.election_timeout, out);
             }
-            Asked::DeferTo { to, epoch } => {
+            LogicEffect::DeferTo { to, epoch } => {
                 self.send(self.release, (to, ElectionOp::Ack), (epoch, view.supported.mon), view, None, out);
-                arm_timer(&mut self.timer_armed, view.election_timeout + DEFER_PLUS, out);
+                arm_timer(&mut self.timer_armed, view.election_timeout + DEFER_EXTRA_TIMEOUT, out);
             }
-            Asked::MessageVictory { epoch, quorum } => {
+            LogicEffect::MessageVictory { epoch, quorum } => {
                 // A failed assertion has already been recorded as an effect.
                 let _aborted = self.message_victory(view, epoch, quorum, out);
             }
-            Asked::Abort(branch) => out.effect(ElectorEffect::Abort(branch)),
+            LogicEffect::Abort(branch) => out.effect(ElectorEffect::Abort(branch)),
         }
     }
 
-    fn message_victory(&mut self, view: &Surroundings<'_>, epoch: u32, quorum: RankSet, out: &mut Out<'_>) -> Handled {
+    fn message_victory(
+        &mut self,
+        view: &Surroundings<'_>,
+        epoch: u32,
+        quorum: RankSet,
+        out: &mut Out<'_>,
+    ) -> ElectorResult {
         let mut features = Features { con: u64::MAX, mon: view.supported.mon };
-        let mut lowest = self.release;
+        let mut min_release = self.release;
         let mut all_known = true;
         for voter in quorum.iter() {
             match self.peer_info.iter().find(|peer| peer.rank == voter) {
                 Some(peer) => {
                     features = features.and(peer.features);
-                    lowest = lowest.min(peer.release);
+                    min_release = min_release.min(peer.release);
                 }
                 None => all_known = false,
             }
         }
-        out.path.take2(Branch::B4Features, quorum, lowest.0);
+        out.path.take2(Branch::B4Features, quorum, min_release.0);
         assert_that(all_known, Branch::B4Features, out)?;
-        self.quorum_release = Some(lowest);
+        self.quorum_release = Some(min_release);
         cancel_timer(&mut self.timer_armed, out);
-        let mut followers = quorum;
-        followers.remove(view.me);
-        out.path.take1(Branch::B4Send, followers);
-        for to in followers.iter() {
+        let mut peons = quorum;
+        peons.remove(view.me);
+        out.path.take1(Branch::B4Send, peons);
+        for to in peons.iter() {
             let op = ElectionOp::Victory { quorum, quorum_features: features.con, commands: true };
-            self.send(lowest, (to, op), (epoch, features.mon), view, None, out);
+            self.send(min_release, (to, op), (epoch, features.mon), view, None, out);
         }
         out.path.take2(Branch::B4Win, epoch, quorum);
         out.effect(ElectorEffect::Win { epoch, quorum, features });
@@ -176,7 +182,7 @@ impl Owner {
     }
 
     fn scoring(&self, release: Release, stable: Option<ConnectionTracker>, out: &mut Out<'_>) -> Scoring {
-        Scoring { release, strategy: self.logic.strategy, live: self.encoded(out), stable }
+        Scoring { release, strategy: self.logic.strategy, live: self.outgoing_scores(out), stable }
     }
 
     fn send(
@@ -200,39 +206,39 @@ impl Owner {
 
     // -- Message handlers
 
-    fn try_dispatch(&mut self, view: &Surroundings<'_>, m: &Arrival<'_>, out: &mut Out<'_>) -> Handled {
-        if !passes_gate(self.logic.participating, &mut self.timer_armed, view, m, out) {
+    fn try_dispatch(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
+        if !admit_message(self.logic.participating, &mut self.timer_armed, view, message, out) {
             return Ok(());
         }
-        let scoring = m.election.scoring.as_ref();
-        let theirs = scoring.map_or(Strategy::Classic, |scoring| scoring.strategy);
-        if theirs != self.logic.strategy {
-            out.path.take2(Branch::B2Strategy, theirs as u32, self.logic.strategy as u32);
+        let scoring = message.election.scoring.as_ref();
+        let peer_strategy = scoring.map_or(Strategy::Classic, |scoring| scoring.strategy);
+        if peer_strategy != self.logic.strategy {
+            out.path.take2(Branch::B2Strategy, peer_strategy as u32, self.logic.strategy as u32);
             return Ok(());
         }
         if let Some(scoring) = scoring {
-            let merge = self.merge(&scoring.live, out);
+            let merge = self.merge_scores(&scoring.live, out);
             out.path.take2(Branch::B2Merge, merge.replaced, merge.created);
         }
-        if let Some(peer) = view.monmap.rank_of_addr(m.addr) {
+        if let Some(peer) = view.monmap.rank_of_addr(message.addr) {
             self.begin_peer_ping(&view.watch, peer, out);
-            self.arm_pings(&view.watch, out);
+            self.arm_ping_timer(&view.watch, out);
         }
-        if is_old(m, self.logic.epoch, out) {
+        if is_stale(message, self.logic.epoch, out) {
             return Ok(());
         }
-        match m.election.op {
-            ElectionOp::Propose => self.handle_propose(view, m, out),
-            ElectionOp::Ack => self.handle_ack(view, m, out),
-            ElectionOp::Victory { .. } => self.handle_victory(view, m, out),
+        match message.election.op {
+            ElectionOp::Propose => self.handle_propose(view, message, out),
+            ElectionOp::Ack => self.handle_ack(view, message, out),
+            ElectionOp::Victory { .. } => self.handle_victory(view, message, out),
             ElectionOp::Nak { required_con } => {
-                let required = m.election.scoring.as_ref().map_or(0, |says| says.release.0);
+                let required = message.election.scoring.as_ref().map_or(0, |scoring| scoring.release.0);
                 if required > self.release.0 {
                     out.path.take2(Branch::B7Release, required, self.release.0);
                 } else {
-                    out.path.take2(Branch::HandleNak2, required_con, m.election.mon_features);
+                    out.path.take2(Branch::HandleNak2, required_con, message.election.mon_features);
                 }
-                out.path.take1(Branch::HandleNak3, m.from);
+                out.path.take1(Branch::HandleNak3, message.from);
                 // Ceph exits without canceling the timer.
                 self.timer_armed = false;
                 out.effect(ElectorEffect::Exit);
@@ -241,80 +247,84 @@ impl Owner {
         }
     }
 
-    fn handle_propose(&mut self, view: &Surroundings<'_>, m: &Arrival<'_>, out: &mut Out<'_>) -> Handled {
-        let (epoch, mon) = (m.election.epoch, m.election.mon_features);
+    fn handle_propose(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
+        let (epoch, mon_features) = (message.election.epoch, message.election.mon_features);
         out.path.take1(Branch::B3Epoch, epoch);
         assert_that(epoch % 2 == 1, Branch::B3Epoch, out)?;
-        let oldest = view.monmap.rules.min_release;
-        if lacks(m.con_features, view.required.con) {
-            out.path.take2(Branch::B3Con, m.con_features, view.required.con);
-            nak_old_peer(view, m, Some(self.scoring(oldest, None, out)), out);
+        let min_release = view.monmap.rules.min_release;
+        if lacks_features(message.con_features, view.required.con) {
+            out.path.take2(Branch::B3Con, message.con_features, view.required.con);
+            nak_old_peer(view, message, Some(self.scoring(min_release, None, out)), out);
             return Ok(());
         }
-        let scoring = m.election.scoring.as_ref();
-        let theirs = scoring.map_or(Release::LUMINOUS, |says| says.release);
-        if theirs < oldest {
-            out.path.take2(Branch::B3Release, theirs.0, oldest.0);
-            nak_old_peer(view, m, Some(self.scoring(oldest, None, out)), out);
+        let scoring = message.election.scoring.as_ref();
+        let peer_release = scoring.map_or(Release::LUMINOUS, |scoring| scoring.release);
+        if peer_release < min_release {
+            out.path.take2(Branch::B3Release, peer_release.0, min_release.0);
+            nak_old_peer(view, message, Some(self.scoring(min_release, None, out)), out);
             return Ok(());
         }
-        if lacks(mon, view.required.mon) {
-            out.path.take2(Branch::B3Mon, mon, view.required.mon);
-            nak_old_peer(view, m, Some(self.scoring(oldest, None, out)), out);
+        if lacks_features(mon_features, view.required.mon) {
+            out.path.take2(Branch::B3Mon, mon_features, view.required.mon);
+            nak_old_peer(view, message, Some(self.scoring(min_release, None, out)), out);
             // As in luminous, Ceph lacks a `return` here.
         }
         let scores = scoring.and_then(|scoring| scoring.stable.as_ref());
         out.path.take1(Branch::B3Logic, scores.is_some());
-        self.ask(view, &mut |logic, view, out| logic.receive_propose(view, m.from, epoch, scores, out), out);
+        self.call_logic(
+            view,
+            &mut |logic, view, out| logic.receive_propose(view, message.from, epoch, scores, out),
+            out,
+        );
         Ok(())
     }
 
-    fn handle_ack(&mut self, view: &Surroundings<'_>, m: &Arrival<'_>, out: &mut Out<'_>) -> Handled {
-        let (epoch, mine) = (m.election.epoch, self.logic.epoch);
-        out.path.take2(Branch::B5Epoch, epoch, mine);
-        assert_that(epoch == mine, Branch::B5Epoch, out)?;
-        let features = Features { con: m.con_features, mon: m.election.mon_features };
-        if lacks(features.con, view.required.con) {
+    fn handle_ack(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
+        let (epoch, own_epoch) = (message.election.epoch, self.logic.epoch);
+        out.path.take2(Branch::B5Epoch, epoch, own_epoch);
+        assert_that(epoch == own_epoch, Branch::B5Epoch, out)?;
+        let features = Features { con: message.con_features, mon: message.election.mon_features };
+        if lacks_features(features.con, view.required.con) {
             out.path.take2(Branch::B5Con, features.con, view.required.con);
             return Ok(());
         }
-        if lacks(features.mon, view.required.mon) {
+        if lacks_features(features.mon, view.required.mon) {
             out.path.take2(Branch::B5Mon, features.mon, view.required.mon);
             return Ok(());
         }
         if self.logic.electing_me {
-            out.path.take1(Branch::B5Features, m.from);
-            self.peer_info.retain(|peer| peer.rank != m.from);
+            out.path.take1(Branch::B5Features, message.from);
+            self.peer_info.retain(|peer| peer.rank != message.from);
             self.peer_info.push(Peer {
-                rank: m.from,
+                rank: message.from,
                 features,
-                release: m.election.scoring.as_ref().map_or(Release::LUMINOUS, |says| says.release),
+                release: message.election.scoring.as_ref().map_or(Release::LUMINOUS, |scoring| scoring.release),
             });
         }
-        self.ask(view, &mut |logic, view, out| logic.receive_ack(view, m.from, epoch, out), out);
+        self.call_logic(view, &mut |logic, view, out| logic.receive_ack(view, message.from, epoch, out), out);
         Ok(())
     }
 
-    fn handle_victory(&mut self, view: &Surroundings<'_>, m: &Arrival<'_>, out: &mut Out<'_>) -> Handled {
-        let ElectionOp::Victory { quorum, quorum_features, commands } = m.election.op else {
+    fn handle_victory(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
+        let ElectionOp::Victory { quorum, quorum_features, commands: has_commands } = message.election.op else {
             return Ok(());
         };
-        let features = Features { con: quorum_features, mon: m.election.mon_features };
-        let epoch = m.election.epoch;
-        let mut makes_sense = false;
-        let claim = &mut |logic: &mut ElectionLogic, view: &LogicView, out: &mut LogicOut<'_>| {
-            makes_sense = logic.receive_victory_claim(view, m.from, epoch, out);
+        let features = Features { con: quorum_features, mon: message.election.mon_features };
+        let epoch = message.election.epoch;
+        let mut accepted = false;
+        let receive_claim = &mut |logic: &mut ElectionLogic, view: &LogicView, out: &mut LogicOut<'_>| {
+            accepted = logic.receive_victory_claim(view, message.from, epoch, out);
         };
-        self.ask(view, claim, out);
-        if !makes_sense {
+        self.call_logic(view, receive_claim, out);
+        if !accepted {
             return Ok(());
         }
-        self.quorum_release = m.election.scoring.as_ref().map(|says| says.release);
-        out.path.take2(Branch::B6Lose, m.from, quorum);
-        out.effect(ElectorEffect::Lose { epoch, leader: m.from, quorum, features });
+        self.quorum_release = message.election.scoring.as_ref().map(|scoring| scoring.release);
+        out.path.take2(Branch::B6Lose, message.from, quorum);
+        out.effect(ElectorEffect::Lose { epoch, leader: message.from, quorum, features });
         cancel_timer(&mut self.timer_armed, out);
         out.path.take(Branch::B6Commands);
-        assert_that(commands, Branch::B6Commands, out)?;
+        assert_that(has_commands, Branch::B6Commands, out)?;
         out.effect(ElectorEffect::SetLeaderCommands);
         Ok(())
     }

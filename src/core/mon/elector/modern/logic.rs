@@ -1,7 +1,7 @@
 //! The election logic that all strategies share: epochs, acks and victories. Mirrors `src/mon/ElectionLogic.cc`.
 
 use super::{LogicEffect, LogicView, Out, Scores};
-use crate::mon::elector::Handled;
+use crate::mon::elector::ElectorResult;
 use crate::mon::tracker::{ConnectionTracker, Real};
 use crate::mon::{Branch, Rank, RankSet, Strategy};
 
@@ -46,10 +46,15 @@ pub struct ElectionLogic {
 impl ElectionLogic {
     /// Creates the logic for a newly started process. The live scores come from `store`, or from `default_tracker` if
     /// none are stored. The persist interval always comes from `default_tracker`.
-    pub fn new(strategy: Strategy, ignore_propose_margin: Real, store: Store, fresh: ConnectionTracker) -> Self {
+    pub fn new(
+        strategy: Strategy,
+        ignore_propose_margin: Real,
+        store: Store,
+        default_tracker: ConnectionTracker,
+    ) -> Self {
         let peer_tracker = match &store.scores {
-            Some(stored) => stored.restored(fresh.persist_interval),
-            None => fresh,
+            Some(stored) => stored.restored(default_tracker.persist_interval),
+            None => default_tracker,
         };
         Self {
             strategy,
@@ -78,15 +83,15 @@ impl ElectionLogic {
 
     /// A-END: handles the election timeout. (`ElectionLogic::end_election_period`)
     pub fn end_election_period(&mut self, view: &LogicView, out: &mut Out<'_>) {
-        let (voters, needed) = (self.acked_me, view.monitors / 2 + 1);
-        if self.electing_me && voters.len() >= needed {
-            out.path.take2(Branch::AEnd1, voters, needed);
+        let (voters, majority) = (self.acked_me, view.monitors / 2 + 1);
+        if self.electing_me && voters.len() >= majority {
+            out.path.take2(Branch::AEnd1, voters, majority);
             let _aborted = self.declare_victory(view, out);
         } else if view.ever_participated {
-            out.path.take2(Branch::AEnd2a, voters, needed);
+            out.path.take2(Branch::AEnd2a, voters, majority);
             self.start(view, out);
         } else {
-            out.path.take2(Branch::AEnd2b, voters, needed);
+            out.path.take2(Branch::AEnd2b, voters, majority);
             out.effect(LogicEffect::ResetElection);
         }
     }
@@ -121,7 +126,7 @@ impl ElectionLogic {
         out.path.take2(Branch::AStandalone, view.monitors, view.me);
         if out.assert_that(view.monitors == 1 && view.me == Rank(0), Branch::AStandalone).is_ok() {
             self.init(out);
-            let _aborted = self.bump(self.next_epoch(), out);
+            let _aborted = self.bump_epoch(self.next_epoch(), out);
         }
     }
 
@@ -137,7 +142,7 @@ impl ElectionLogic {
         self.epoch.wrapping_add(1)
     }
 
-    fn persist(&mut self, out: &mut Out<'_>) {
+    fn persist_epoch(&mut self, out: &mut Out<'_>) {
         self.store.epoch = self.epoch;
         self.persist_scores();
         out.effect(LogicEffect::PersistEpoch(self.epoch));
@@ -152,26 +157,26 @@ impl ElectionLogic {
             out.path.take1(Branch::AInit2, self.epoch);
         } else if self.epoch % 2 == 1 {
             self.epoch = self.next_epoch();
-            self.persist(out);
+            self.persist_epoch(out);
             out.path.take1(Branch::AInit3, self.epoch);
         } else {
             out.path.take1(Branch::AInit4, self.epoch);
         }
     }
 
-    pub(super) fn bump(&mut self, epoch: u32, out: &mut Out<'_>) -> Handled {
+    pub(super) fn bump_epoch(&mut self, epoch: u32, out: &mut Out<'_>) -> ElectorResult {
         out.path.take2(Branch::ABump1, self.epoch, epoch);
         out.assert_that(self.epoch <= epoch, Branch::ABump1)?;
         self.epoch = epoch;
         out.path.take1(Branch::ABump2, epoch);
-        let scored = self.peer_tracker.epoch;
+        let tracker_epoch = self.peer_tracker.epoch;
         if self.peer_tracker.increase_epoch(epoch) {
             out.path.take1(Branch::D2Epoch, epoch);
         } else {
-            out.path.take2(Branch::D2EpochOld, epoch, scored);
+            out.path.take2(Branch::D2EpochOld, epoch, tracker_epoch);
         }
         out.path.take1(Branch::ABump3, epoch);
-        self.persist(out);
+        self.persist_epoch(out);
         out.path.take1(Branch::ABump4, epoch);
         self.electing_me = false;
         self.acked_me = RankSet::EMPTY;
@@ -194,7 +199,7 @@ impl ElectionLogic {
         out.path.take(Branch::AStable);
     }
 
-    pub(super) fn try_start(&mut self, view: &LogicView, out: &mut Out<'_>) -> Handled {
+    pub(super) fn try_start(&mut self, view: &LogicView, out: &mut Out<'_>) -> ElectorResult {
         if !self.participating {
             out.path.take(Branch::AStart1);
             return Ok(());
@@ -205,7 +210,7 @@ impl ElectionLogic {
         self.init(out);
         if self.epoch.is_multiple_of(2) {
             out.path.take1(Branch::AStart4a, self.next_epoch());
-            self.bump(self.next_epoch(), out)?;
+            self.bump_epoch(self.next_epoch(), out)?;
         } else {
             out.path.take1(Branch::AStart4b, self.epoch);
             out.effect(LogicEffect::ValidateStore);
@@ -220,10 +225,10 @@ impl ElectionLogic {
         let mut others = RankSet::below(view.monitors);
         others.remove(view.me);
         out.path.take2(Branch::AStart8, self.epoch, others);
-        let connectivity = self.strategy == Strategy::Connectivity;
+        let uses_scores = self.strategy == Strategy::Connectivity;
         out.effect(LogicEffect::ProposeToPeers {
             epoch: self.epoch,
-            scores: connectivity.then(|| self.peer_tracker.decoded()),
+            scores: uses_scores.then(|| self.peer_tracker.decoded()),
         });
         out.path.take(Branch::AStart9);
         out.effect(LogicEffect::Start);
@@ -231,32 +236,32 @@ impl ElectionLogic {
     }
 
     /// Requests the monitor's START-ELECTION, and runs the resulting A-START inline.
-    pub(super) fn trigger_new_election(&mut self, view: &LogicView, out: &mut Out<'_>) -> Handled {
+    pub(super) fn trigger_new_election(&mut self, view: &LogicView, out: &mut Out<'_>) -> ElectorResult {
         out.effect(LogicEffect::TriggerNewElection);
         self.try_start(view, out)
     }
 
-    pub(super) fn defer(&mut self, who: Rank, view: &LogicView, out: &mut Out<'_>) -> Handled {
+    pub(super) fn defer(&mut self, candidate: Rank, view: &LogicView, out: &mut Out<'_>) -> ElectorResult {
         let may_lead = match self.strategy {
-            Strategy::Classic => who < view.me,
-            Strategy::Disallow | Strategy::Connectivity => !view.disallowed.contains(who),
+            Strategy::Classic => candidate < view.me,
+            Strategy::Disallow | Strategy::Connectivity => !view.disallowed.contains(candidate),
         };
-        out.path.take3(Branch::ADefer1, who, view.me, view.disallowed);
+        out.path.take3(Branch::ADefer1, candidate, view.me, view.disallowed);
         out.assert_that(may_lead, Branch::ADefer1)?;
         if self.electing_me {
             out.path.take1(Branch::ADefer2, self.acked_me);
             self.acked_me = RankSet::EMPTY;
             self.electing_me = false;
         }
-        self.leader_acked = Some(who);
-        out.path.take1(Branch::ADefer3, who);
+        self.leader_acked = Some(candidate);
+        out.path.take1(Branch::ADefer3, candidate);
         let epoch = self.epoch;
-        out.path.take2(Branch::ADefer4, who, epoch);
-        out.effect(LogicEffect::DeferTo { to: who, epoch });
+        out.path.take2(Branch::ADefer4, candidate, epoch);
+        out.effect(LogicEffect::DeferTo { to: candidate, epoch });
         Ok(())
     }
 
-    fn declare_victory(&mut self, view: &LogicView, out: &mut Out<'_>) -> Handled {
+    fn declare_victory(&mut self, view: &LogicView, out: &mut Out<'_>) -> ElectorResult {
         self.last_election_winner = Some(view.me);
         self.last_voted_for = Some(view.me);
         out.path.take1(Branch::AVic1, view.me);
@@ -267,7 +272,7 @@ impl ElectionLogic {
         out.path.take1(Branch::AVic4, self.epoch);
         out.assert_that(self.epoch % 2 == 1, Branch::AVic4)?;
         out.path.take1(Branch::AVic5, self.next_epoch());
-        self.bump(self.next_epoch(), out)?;
+        self.bump_epoch(self.next_epoch(), out)?;
         let epoch = self.epoch;
         out.path.take2(Branch::AVic6, epoch, quorum);
         out.effect(LogicEffect::MessageVictory { epoch, quorum });
@@ -276,17 +281,23 @@ impl ElectionLogic {
 
     /// A-PREFIX: checks a proposal's epoch for the classic and disallow strategies. Returns true if the proposal is
     /// stale and needs no further handling.
-    pub(super) fn prefix(&mut self, view: &LogicView, from: Rank, epoch: u32, out: &mut Out<'_>) -> Handled<bool> {
-        let mine = self.epoch;
-        if epoch > mine {
-            out.path.take2(Branch::APrefix1, epoch, mine);
-            self.bump(epoch, out)?;
-        } else if epoch < mine {
-            if mine.is_multiple_of(2) && !view.quorum.contains(from) {
-                out.path.take3(Branch::APrefix2a, epoch, mine, view.quorum);
+    pub(super) fn propose_classic_prefix(
+        &mut self,
+        view: &LogicView,
+        from: Rank,
+        epoch: u32,
+        out: &mut Out<'_>,
+    ) -> ElectorResult<bool> {
+        let own_epoch = self.epoch;
+        if epoch > own_epoch {
+            out.path.take2(Branch::APrefix1, epoch, own_epoch);
+            self.bump_epoch(epoch, out)?;
+        } else if epoch < own_epoch {
+            if own_epoch.is_multiple_of(2) && !view.quorum.contains(from) {
+                out.path.take3(Branch::APrefix2a, epoch, own_epoch, view.quorum);
                 self.trigger_new_election(view, out)?;
             } else {
-                out.path.take3(Branch::APrefix2b, epoch, mine, view.quorum);
+                out.path.take3(Branch::APrefix2b, epoch, own_epoch, view.quorum);
             }
             return Ok(true);
         } else {
@@ -297,12 +308,12 @@ impl ElectionLogic {
 
     // -- Acks and victories
 
-    fn try_receive_ack(&mut self, view: &LogicView, from: Rank, epoch: u32, out: &mut Out<'_>) -> Handled {
+    fn try_receive_ack(&mut self, view: &LogicView, from: Rank, epoch: u32, out: &mut Out<'_>) -> ElectorResult {
         out.path.take1(Branch::AAck1, epoch);
         out.assert_that(epoch % 2 == 1, Branch::AAck1)?;
         if epoch > self.epoch {
             out.path.take2(Branch::AAck2, epoch, self.epoch);
-            self.bump(epoch, out)?;
+            self.bump_epoch(epoch, out)?;
             return self.try_start(view, out);
         }
         if !self.electing_me {
@@ -317,31 +328,37 @@ impl ElectionLogic {
         Ok(())
     }
 
-    fn try_receive_claim(&mut self, view: &LogicView, from: Rank, epoch: u32, out: &mut Out<'_>) -> Handled<bool> {
-        let makes_sense = match self.strategy {
+    fn try_receive_claim(
+        &mut self,
+        view: &LogicView,
+        from: Rank,
+        epoch: u32,
+        out: &mut Out<'_>,
+    ) -> ElectorResult<bool> {
+        let victory_makes_sense = match self.strategy {
             Strategy::Classic => from < view.me,
             Strategy::Disallow => from < view.me || view.disallowed.contains(view.me),
             Strategy::Connectivity => {
-                self.noted_score(view, Some(from), out) >= self.noted_score(view, Some(view.me), out)
+                self.traced_score(view, Some(from), out) >= self.traced_score(view, Some(view.me), out)
             }
         };
-        out.path.take2(Branch::AClaim1, from, makes_sense);
+        out.path.take2(Branch::AClaim1, from, victory_makes_sense);
         self.last_election_winner = Some(from);
         self.last_voted_for = self.leader_acked;
         out.path.take2(Branch::AClaim2, self.last_election_winner, self.last_voted_for);
         // Ceph clears this state even if it rejects the claim.
         self.clear_live_election_state(out);
-        if !makes_sense {
+        if !victory_makes_sense {
             out.path.take3(Branch::AClaim3, from, epoch, self.epoch);
             out.assert_that(self.strategy == Strategy::Connectivity, Branch::AClaim3)?;
         } else if epoch == self.next_epoch() {
             out.path.take2(Branch::AClaim5, epoch, self.epoch);
-            self.bump(epoch, out)?;
+            self.bump_epoch(epoch, out)?;
             return Ok(true);
         } else {
             out.path.take2(Branch::AClaim4, epoch, self.epoch);
         }
-        self.bump(epoch, out)?;
+        self.bump_epoch(epoch, out)?;
         self.try_start(view, out)?;
         Ok(false)
     }

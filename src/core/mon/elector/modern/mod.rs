@@ -24,7 +24,7 @@ pub use actions::Owner;
 pub use logic::{ElectionLogic, Store};
 pub use ping::{PingCall, Pings, Watch};
 
-use super::{Aborted, Handled};
+use super::{Aborted, ElectorResult};
 use crate::mon::decision::Path;
 use crate::mon::tracker::ConnectionTracker;
 use crate::mon::{Branch, Rank, RankSet, named};
@@ -108,8 +108,8 @@ impl Out<'_> {
         self.effects.push(effect);
     }
 
-    fn assert_that(&mut self, holds: bool, branch: Branch) -> Handled {
-        if holds {
+    fn assert_that(&mut self, condition: bool, branch: Branch) -> ElectorResult {
+        if condition {
             return Ok(());
         }
         self.effect(LogicEffect::Abort(branch));

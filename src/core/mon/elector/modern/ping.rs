@@ -12,7 +12,7 @@ use crate::mon::tracker::{ConnectionTracker, Merge, Real};
 use crate::mon::{Branch, MonMap, Options, Rank, RankSet, Release, Span, Time};
 
 /// The minimum time between checks of a peer, so that extreme option values cannot stall the simulation.
-const INTERVAL_MIN: Span = Span::from_ms(10);
+const MIN_PING_INTERVAL: Span = Span::from_ms(10);
 
 /// The current time, monitor state and options that the ping handlers need.
 #[derive(Clone, Copy, Debug, Default)]
@@ -29,7 +29,7 @@ impl Watch {
     pub fn new(now: Time, monmap: &MonMap, in_quorum: bool, options: &Options) -> Self {
         let timeout = options.mon_elector_ping_timeout;
         let interval = Span(timeout.0 / options.mon_elector_ping_divisor.max(1));
-        Self { now, monitors: monmap.len(), in_quorum, timeout, interval: interval.max(INTERVAL_MIN) }
+        Self { now, monitors: monmap.len(), in_quorum, timeout, interval: interval.max(MIN_PING_INTERVAL) }
     }
 }
 
@@ -55,18 +55,18 @@ pub enum PingCall<'a> {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-struct Peer {
+struct PingTimes {
     /// The time up to which the link has been scored, normally that of the last answered ping. (`peer_acked_ping`)
-    acked: Option<Time>,
+    last_acked: Option<Time>,
     /// The time of the last ping sent to the peer. (`peer_sent_ping`)
-    sent: Option<Time>,
+    last_sent: Option<Time>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Due {
-    at: Time,
+struct ScheduledCheck {
+    deadline: Time,
     peer: Rank,
-    dead: bool,
+    is_dead: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -77,38 +77,38 @@ pub struct Pings {
     pub dead: RankSet,
     /// The peers to start pinging once this monitor joins a quorum. (`pending_pings`)
     pub pending: RankSet,
-    peers: Vec<Peer>,
+    peers: Vec<PingTimes>,
     /// Ceph's per-peer timers, in the order in which they were set.
-    due: Vec<Due>,
-    armed: Option<Time>,
+    checks: Vec<ScheduledCheck>,
+    timer_deadline: Option<Time>,
     /// The monitor features of the latest quorum, or 0 if this process has not been in one.
     quorum_features: u64,
 }
 
 impl Pings {
-    fn peer(&mut self, rank: Rank) -> &mut Peer {
+    fn times_mut(&mut self, rank: Rank) -> &mut PingTimes {
         if self.peers.len() <= rank.index() {
-            self.peers.resize(rank.index() + 1, Peer::default());
+            self.peers.resize(rank.index() + 1, PingTimes::default());
         }
         &mut self.peers[rank.index()]
     }
 
-    fn schedule(&mut self, at: Time, peer: Rank, dead: bool) {
-        self.due.push(Due { at, peer, dead });
+    fn schedule(&mut self, deadline: Time, peer: Rank, is_dead: bool) {
+        self.checks.push(ScheduledCheck { deadline, peer, is_dead });
     }
 }
 
 impl Owner {
-    pub fn ping(&mut self, watch: &Watch, call: &PingCall<'_>, out: &mut Out<'_>) {
+    pub fn ping(&mut self, context: &Watch, call: &PingCall<'_>, out: &mut Out<'_>) {
         match *call {
-            PingCall::Begin(peer) => self.begin_peer_ping(watch, peer, out),
-            PingCall::Timer => self.look(watch, out),
-            PingCall::Message(from, ping) => self.handle_ping(watch, from, ping, out),
+            PingCall::Begin(peer) => self.begin_peer_ping(context, peer, out),
+            PingCall::Timer => self.run_due_checks(context, out),
+            PingCall::Message(from, ping) => self.handle_ping(context, from, ping, out),
             PingCall::InQuorum(features) => {
                 self.pings.quorum_features = features;
                 out.path.take1(Branch::B9Waiting, self.pings.pending);
                 for peer in self.pings.pending.iter() {
-                    self.begin_peer_ping(watch, peer, out);
+                    self.begin_peer_ping(context, peer, out);
                 }
             }
             PingCall::RankChanged(rank) => {
@@ -122,30 +122,33 @@ impl Owner {
                     self.pings.dead.remove(rank);
                 }
             }
-            PingCall::Removed { ranks, now } => self.remove_ranks(watch, ranks, now, out),
+            PingCall::Removed { ranks, now } => self.remove_ranks(context, ranks, now, out),
             PingCall::Clear => {
                 out.path.take(Branch::D5Reset);
                 self.logic.peer_tracker.notify_reset();
             }
         }
-        self.arm_pings(watch, out);
+        self.arm_ping_timer(context, out);
     }
 
     /// Sets the monitor's ping timer to the earliest scheduled check.
-    pub(super) fn arm_pings(&mut self, watch: &Watch, out: &mut Out<'_>) {
-        let first = self.pings.due.iter().map(|due| due.at).min();
-        if first == self.pings.armed {
+    pub(super) fn arm_ping_timer(&mut self, context: &Watch, out: &mut Out<'_>) {
+        let earliest = self.pings.checks.iter().map(|check| check.deadline).min();
+        if earliest == self.pings.timer_deadline {
             return;
         }
-        self.pings.armed = first;
-        out.effect(first.map_or(ElectorEffect::CancelPing, |at| ElectorEffect::ArmPing(at.since(watch.now))));
+        self.pings.timer_deadline = earliest;
+        out.effect(
+            earliest.map_or(ElectorEffect::CancelPing, |deadline| ElectorEffect::ArmPing(deadline.since(context.now))),
+        );
     }
 
     /// Reports to the tracker that the link to `peer` was alive or dead for `duration`.
-    fn report(&mut self, peer: Rank, units: Span, alive: bool, out: &mut Out<'_>) {
+    fn report_connection(&mut self, peer: Rank, duration: Span, alive: bool, out: &mut Out<'_>) {
         let tracker = &mut self.logic.peer_tracker;
-        let units = Real::seconds(units);
-        let store = if alive { tracker.report_live(Some(peer), units) } else { tracker.report_dead(Some(peer), units) };
+        let duration = Real::seconds(duration);
+        let should_persist =
+            if alive { tracker.report_live(Some(peer), duration) } else { tracker.report_dead(Some(peer), duration) };
         if tracker.rank == Some(peer) {
             out.path.take1(Branch::D2Own, peer);
         } else if tracker.rank.is_none() {
@@ -154,7 +157,7 @@ impl Owner {
             let branch = if alive { Branch::D2Live } else { Branch::D2Dead };
             out.path.take3(branch, peer, tracker.my_report.score(peer).unwrap_or(Real::ZERO), tracker.version);
         }
-        if store {
+        if should_persist {
             self.store_scores(out);
         }
     }
@@ -165,7 +168,7 @@ impl Owner {
     }
 
     /// D3: merges the newer reports from another monitor's scores.
-    pub(super) fn merge(&mut self, scores: &ConnectionTracker, out: &mut Out<'_>) -> Merge {
+    pub(super) fn merge_scores(&mut self, scores: &ConnectionTracker, out: &mut Out<'_>) -> Merge {
         let merge = self.logic.peer_tracker.receive_peer_report(scores);
         if merge == Merge::default() {
             out.path.take(Branch::D3Keep);
@@ -180,7 +183,7 @@ impl Owner {
     }
 
     /// Returns this monitor's scores as a receiver would decode them.
-    pub(super) fn encoded(&self, out: &mut Out<'_>) -> ConnectionTracker {
+    pub(super) fn outgoing_scores(&self, out: &mut Out<'_>) -> ConnectionTracker {
         let tracker = &self.logic.peer_tracker;
         if let Some(rank) = tracker.rank
             && tracker.peer_reports.get(rank).is_none()
@@ -190,7 +193,7 @@ impl Owner {
         tracker.decoded()
     }
 
-    pub(super) fn begin_peer_ping(&mut self, watch: &Watch, peer: Rank, out: &mut Out<'_>) {
+    pub(super) fn begin_peer_ping(&mut self, context: &Watch, peer: Rank, out: &mut Out<'_>) {
         if self.pings.live.contains(peer) {
             out.path.take1(Branch::B9Already, peer);
             return;
@@ -199,7 +202,7 @@ impl Owner {
         // Before 18.2.8, 19.2.4 and 20.2.0, Ceph drops these pings, so after a cold start no peer is pinged until the
         // next probe. The simulator queues them in every release, because its initial cold start stands in for a
         // long-running cluster. In the recordings of 16.2.15, such a cluster pings all peers.
-        if features == 0 && !watch.in_quorum {
+        if features == 0 && !context.in_quorum {
             out.path.take1(Branch::B9Pending, peer);
             self.pings.pending.insert(peer);
             return;
@@ -210,74 +213,76 @@ impl Owner {
         }
         out.path.take1(Branch::B9Begin, peer);
         self.pings.pending.remove(peer);
-        self.report(peer, Span::ZERO, true, out);
+        self.report_connection(peer, Span::ZERO, true, out);
         self.pings.live.insert(peer);
         self.pings.dead.remove(peer);
         // Ceph reads the clock again to send the ping, so `last_acked` is slightly earlier than `last_sent`. If they
         // were equal, the first check (B9-CHECK-3) would treat the ping as answered.
-        self.pings.peer(peer).acked = Some(Time(watch.now.0.saturating_sub(1)));
-        if self.send_peer_ping(watch, peer, out) {
-            self.pings.schedule(watch.now + watch.interval, peer, false);
+        self.pings.times_mut(peer).last_acked = Some(Time(context.now.0.saturating_sub(1)));
+        if self.send_peer_ping(context, peer, out) {
+            self.pings.schedule(context.now + context.interval, peer, false);
         }
     }
 
-    fn send_peer_ping(&mut self, watch: &Watch, peer: Rank, out: &mut Out<'_>) -> bool {
-        if peer.index() >= watch.monitors {
+    fn send_peer_ping(&mut self, context: &Watch, peer: Rank, out: &mut Out<'_>) -> bool {
+        if peer.index() >= context.monitors {
             out.path.take1(Branch::B9Gone, peer);
             self.pings.live.remove(peer);
             return false;
         }
         out.path.take1(Branch::B9Send, peer);
-        self.say(peer, false, watch.now, out);
-        self.pings.peer(peer).sent = Some(watch.now);
+        self.send_ping(peer, false, context.now, out);
+        self.pings.times_mut(peer).last_sent = Some(context.now);
         true
     }
 
-    fn say(&self, to: Rank, reply: bool, stamp: Time, out: &mut Out<'_>) {
-        let ping = Ping { reply, stamp, scores: self.encoded(out) };
+    fn send_ping(&self, to: Rank, is_reply: bool, timestamp: Time, out: &mut Out<'_>) {
+        let ping = Ping { reply: is_reply, stamp: timestamp, scores: self.outgoing_scores(out) };
         out.effect(ElectorEffect::Ping { to, ping });
     }
 
-    fn look(&mut self, watch: &Watch, out: &mut Out<'_>) {
-        self.pings.armed = None;
-        let (due, later) = std::mem::take(&mut self.pings.due).into_iter().partition(|due: &Due| due.at <= watch.now);
-        self.pings.due = later;
-        for Due { peer, dead, .. } in due {
-            if dead {
-                self.dead_ping(watch, peer, out);
+    fn run_due_checks(&mut self, context: &Watch, out: &mut Out<'_>) {
+        self.pings.timer_deadline = None;
+        let (due, remaining) = std::mem::take(&mut self.pings.checks)
+            .into_iter()
+            .partition(|due: &ScheduledCheck| due.deadline <= context.now);
+        self.pings.checks = remaining;
+        for ScheduledCheck { peer, is_dead, .. } in due {
+            if is_dead {
+                self.dead_ping(context, peer, out);
             } else {
-                self.ping_check(watch, peer, out);
+                self.ping_check(context, peer, out);
             }
         }
     }
 
-    fn ping_check(&mut self, watch: &Watch, peer: Rank, out: &mut Out<'_>) {
+    fn ping_check(&mut self, context: &Watch, peer: Rank, out: &mut Out<'_>) {
         if !self.pings.live.contains(peer) && !self.pings.dead.contains(peer) {
             out.path.take1(Branch::B9CheckStop, peer);
             return;
         }
-        let Peer { acked, sent } = *self.pings.peer(peer);
-        if let Some(acked) = acked
-            && acked + watch.timeout < watch.now
+        let PingTimes { last_acked, last_sent } = *self.pings.times_mut(peer);
+        if let Some(last_acked) = last_acked
+            && last_acked + context.timeout < context.now
         {
-            let silence = watch.now.since(acked);
+            let silence = context.now.since(last_acked);
             out.path.take2(Branch::B9CheckDead, peer, silence.0);
-            self.report(peer, silence, false, out);
-            self.pings.peer(peer).acked = Some(watch.now);
-            self.begin_dead_ping(watch, peer, out);
+            self.report_connection(peer, silence, false, out);
+            self.pings.times_mut(peer).last_acked = Some(context.now);
+            self.begin_dead_ping(context, peer, out);
             return;
         }
-        if acked == sent {
+        if last_acked == last_sent {
             out.path.take1(Branch::B9CheckAsk, peer);
-            if !self.send_peer_ping(watch, peer, out) {
+            if !self.send_peer_ping(context, peer, out) {
                 return;
             }
         }
         out.path.take1(Branch::B9CheckAgain, peer);
-        self.pings.schedule(watch.now + watch.interval, peer, false);
+        self.pings.schedule(context.now + context.interval, peer, false);
     }
 
-    fn begin_dead_ping(&mut self, watch: &Watch, peer: Rank, out: &mut Out<'_>) {
+    fn begin_dead_ping(&mut self, context: &Watch, peer: Rank, out: &mut Out<'_>) {
         if self.pings.dead.contains(peer) {
             out.path.take1(Branch::B9StillDead, peer);
             return;
@@ -285,81 +290,81 @@ impl Owner {
         out.path.take1(Branch::B9BeginDead, peer);
         self.pings.live.remove(peer);
         self.pings.dead.insert(peer);
-        self.pings.schedule(watch.now + watch.timeout, peer, true);
+        self.pings.schedule(context.now + context.timeout, peer, true);
     }
 
     /// Lowers a dead peer's score. The peer is not pinged again until a message arrives from it.
-    fn dead_ping(&mut self, watch: &Watch, peer: Rank, out: &mut Out<'_>) {
+    fn dead_ping(&mut self, context: &Watch, peer: Rank, out: &mut Out<'_>) {
         if !self.pings.dead.contains(peer) {
             out.path.take1(Branch::B9DeadStop, peer);
             return;
         }
-        let acked = self.pings.peer(peer).acked.unwrap_or_default();
-        let silence = watch.now.since(acked);
+        let last_acked = self.pings.times_mut(peer).last_acked.unwrap_or_default();
+        let silence = context.now.since(last_acked);
         out.path.take2(Branch::B9Dead, peer, silence.0);
         if assert_that(!self.pings.live.contains(peer), Branch::B9Dead, out).is_err() {
             return;
         }
-        self.report(peer, silence, false, out);
-        self.pings.peer(peer).acked = Some(watch.now);
-        self.pings.schedule(watch.now + watch.timeout, peer, true);
+        self.report_connection(peer, silence, false, out);
+        self.pings.times_mut(peer).last_acked = Some(context.now);
+        self.pings.schedule(context.now + context.timeout, peer, true);
     }
 
-    fn handle_ping(&mut self, watch: &Watch, from: Option<Rank>, ping: &Ping, out: &mut Out<'_>) {
+    fn handle_ping(&mut self, context: &Watch, from: Option<Rank>, ping: &Ping, out: &mut Out<'_>) {
         let Some(from) = from else {
             out.path.take(Branch::B9Unknown);
             return;
         };
-        self.begin_peer_ping(watch, from, out);
-        self.merge(&ping.scores, out);
+        self.begin_peer_ping(context, from, out);
+        self.merge_scores(&ping.scores, out);
         if !ping.reply {
             // An incoming ping does not count as a reply: both ends of a link send their own pings.
             out.path.take1(Branch::B9Answer, from);
-            self.say(from, true, ping.stamp, out);
+            self.send_ping(from, true, ping.stamp, out);
             return;
         }
-        let Peer { acked, sent } = *self.pings.peer(from);
-        if sent.is_some_and(|sent| ping.stamp > sent) {
+        let PingTimes { last_acked, last_sent } = *self.pings.times_mut(from);
+        if last_sent.is_some_and(|last_sent| ping.stamp > last_sent) {
             out.path.take1(Branch::B9Late, from);
             return;
         }
-        let since = acked.unwrap_or_default();
-        if ping.stamp > since {
-            let units = ping.stamp.since(since);
-            out.path.take2(Branch::B9Live, from, units.0);
-            self.report(from, units, true, out);
-            self.pings.peer(from).acked = Some(ping.stamp);
+        let previous_ack = last_acked.unwrap_or_default();
+        if ping.stamp > previous_ack {
+            let duration = ping.stamp.since(previous_ack);
+            out.path.take2(Branch::B9Live, from, duration.0);
+            self.report_connection(from, duration, true, out);
+            self.pings.times_mut(from).last_acked = Some(ping.stamp);
         } else {
             out.path.take1(Branch::B9Stale, from);
         }
-        if watch.now.since(ping.stamp) > watch.interval {
+        if context.now.since(ping.stamp) > context.interval {
             out.path.take1(Branch::B9Again, from);
-            self.send_peer_ping(watch, from, out);
+            self.send_peer_ping(context, from, out);
         }
     }
 
     // -- Rank changes
 
     /// C3: removes `ranks` from the scores and the ping state, highest first.
-    fn remove_ranks(&mut self, watch: &Watch, ranks: RankSet, now: Option<Rank>, out: &mut Out<'_>) {
-        let Some(now) = now else { return };
-        let (asserts, before) = (self.release < Release::TENTACLE, self.logic.peer_tracker.rank);
-        for gone in (0..64).rev().map(Rank).filter(|rank| ranks.contains(*rank)) {
+    fn remove_ranks(&mut self, context: &Watch, ranks: RankSet, new_rank: Option<Rank>, out: &mut Out<'_>) {
+        let Some(new_rank) = new_rank else { return };
+        let (asserts_rank, old_rank) = (self.release < Release::TENTACLE, self.logic.peer_tracker.rank);
+        for removed in (0..64).rev().map(Rank).filter(|rank| ranks.contains(*rank)) {
             // This monitor's own entry was replaced. The next bootstrap handles the rank change.
-            let own = if asserts { self.logic.peer_tracker.rank } else { before };
-            if own == Some(gone) {
+            let own_rank = if asserts_rank { self.logic.peer_tracker.rank } else { old_rank };
+            if own_rank == Some(removed) {
                 continue;
             }
-            out.path.take2(Branch::C3, gone, now);
+            out.path.take2(Branch::C3, removed, new_rank);
             let tracker = &mut self.logic.peer_tracker;
-            let removed = if asserts {
-                tracker.notify_rank_removed(gone, Some(now))
+            let result = if asserts_rank {
+                tracker.notify_rank_removed(removed, Some(new_rank))
             } else {
-                Ok(tracker.adopt_rank_after_removal(gone, now))
+                Ok(tracker.adopt_rank_after_removal(removed, new_rank))
             };
-            match removed {
-                Ok(store) => {
-                    if store {
+            match result {
+                Ok(should_persist) => {
+                    if should_persist {
                         self.store_scores(out);
                     }
                 }
@@ -368,36 +373,36 @@ impl Owner {
                     return;
                 }
             }
-            self.close_up(watch, gone, out);
+            self.shift_ranks_down(context, removed, out);
         }
     }
 
     /// Shifts the live and dead peers above `removed` down by one rank. A peer whose new rank is already in the same
     /// set inherits that rank's scheduled checks. Timestamps are not shifted.
-    fn close_up(&mut self, watch: &Watch, gone: Rank, out: &mut Out<'_>) {
-        let last = watch.monitors as u8;
-        for old in (gone.0 + 1..=last).map(Rank) {
+    fn shift_ranks_down(&mut self, context: &Watch, removed: Rank, out: &mut Out<'_>) {
+        let last_rank = context.monitors as u8;
+        for old in (removed.0 + 1..=last_rank).map(Rank) {
             let (new, next) = (Rank(old.0 - 1), Rank(old.0 + 1));
             if self.pings.live.contains(old) {
                 self.pings.dead.remove(new);
-                self.begin_peer_ping(watch, new, out);
+                self.begin_peer_ping(context, new, out);
                 if !self.pings.live.contains(next) {
                     self.pings.live.remove(old);
                 }
             } else if self.pings.dead.contains(old) {
                 self.pings.live.remove(new);
-                self.begin_dead_ping(watch, new, out);
+                self.begin_dead_ping(context, new, out);
                 if !self.pings.dead.contains(next) {
                     self.pings.dead.remove(old);
                 }
-            } else if new == gone {
-                self.pings.live.remove(gone);
-                self.pings.dead.remove(gone);
+            } else if new == removed {
+                self.pings.live.remove(removed);
+                self.pings.dead.remove(removed);
             }
         }
-        if gone.0 >= last {
-            self.pings.live.remove(gone);
-            self.pings.dead.remove(gone);
+        if removed.0 >= last_rank {
+            self.pings.live.remove(removed);
+            self.pings.dead.remove(removed);
         }
     }
 }

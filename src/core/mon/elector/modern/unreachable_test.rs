@@ -29,16 +29,16 @@ fn logic(strategy: Strategy, epoch: u32) -> ElectionLogic {
 }
 
 /// Returns scores in which rank 2 is best, because both other monitors report it as alive.
-fn scores_for_2() -> ConnectionTracker {
-    let mut all = tracker(1);
-    assert!(!all.report_live(Some(Rank(2)), Real::ONE));
+fn scores_favoring_rank_2() -> ConnectionTracker {
+    let mut scores = tracker(1);
+    assert!(!scores.report_live(Some(Rank(2)), Real::ONE));
     let mut other = tracker(0);
     assert!(!other.report_live(Some(Rank(2)), Real::ONE));
-    all.receive_peer_report(&other);
-    all
+    scores.receive_peer_report(&other);
+    scores
 }
 
-fn effects(call: impl FnOnce(&mut Out<'_>)) -> Vec<LogicEffect> {
+fn collect_effects(call: impl FnOnce(&mut Out<'_>)) -> Vec<LogicEffect> {
     let (mut effects, mut path) = (Vec::new(), Path::default());
     call(&mut Out { effects: &mut effects, path: &mut path });
     effects
@@ -46,39 +46,39 @@ fn effects(call: impl FnOnce(&mut Out<'_>)) -> Vec<LogicEffect> {
 
 fn propose(logic: &mut ElectionLogic, from: u8, scores: Option<&ConnectionTracker>) -> Vec<LogicEffect> {
     let epoch = logic.epoch;
-    effects(|out| logic.receive_propose(&view(), Rank(from), epoch, scores, out))
+    collect_effects(|out| logic.receive_propose(&view(), Rank(from), epoch, scores, out))
 }
 
 #[test]
-fn a_worse_rank_was_acked_in_classic() {
+fn classic_aborts_if_a_higher_rank_was_acked() {
     let mut logic = logic(Strategy::Classic, 3);
     logic.leader_acked = Some(Rank(2));
     assert_eq!(propose(&mut logic, 2, None), [LogicEffect::Abort(Branch::AClassic1a)]);
 }
 
 #[test]
-fn a_disallowed_monitor_is_acked() {
+fn acking_a_disallowed_monitor_aborts() {
     for strategy in [Strategy::Disallow, Strategy::Connectivity] {
         let mut logic = logic(strategy, 3);
         let mut view = view();
         view.disallowed = RankSet::one(Rank(0));
-        let effects = effects(|out| assert!(logic.defer(Rank(0), &view, out).is_err()));
+        let effects = collect_effects(|out| assert!(logic.defer(Rank(0), &view, out).is_err()));
         assert_eq!(effects, [LogicEffect::Abort(Branch::ADefer1)]);
     }
 }
 
 #[test]
-fn a_victory_in_an_even_epoch() {
+fn victory_in_an_even_epoch_aborts() {
     let mut logic = logic(Strategy::Classic, 2);
     logic.electing_me = true;
     logic.acked_me = RankSet::below(2);
-    assert_eq!(effects(|out| logic.end_election_period(&view(), out)), [LogicEffect::Abort(Branch::AVic4)]);
+    assert_eq!(collect_effects(|out| logic.end_election_period(&view(), out)), [LogicEffect::Abort(Branch::AVic4)]);
 }
 
 #[test]
-fn a_bump_in_an_election_goes_nowhere() {
+fn bumping_to_the_same_epoch_aborts() {
     let mut logic = logic(Strategy::Connectivity, 3);
-    let effects = effects(|out| assert!(logic.bump_in_election(&view(), 3, out).is_err()));
+    let effects = collect_effects(|out| assert!(logic.bump_epoch_in_election(&view(), 3, out).is_err()));
     assert_eq!(effects, [LogicEffect::Abort(Branch::ACbump1)]);
 }
 
@@ -87,33 +87,33 @@ fn the_epoch_wraps_as_in_ceph() {
     let mut logic = logic(Strategy::Classic, u32::MAX);
     logic.electing_me = true;
     logic.acked_me = RankSet::below(2);
-    assert_eq!(effects(|out| logic.end_election_period(&view(), out)), [LogicEffect::Abort(Branch::ABump1)]);
+    assert_eq!(collect_effects(|out| logic.end_election_period(&view(), out)), [LogicEffect::Abort(Branch::ABump1)]);
 }
 
 #[test]
-fn a_proposal_without_scores_in_connectivity() {
-    let defers = |to| LogicEffect::DeferTo { to: Rank(to), epoch: 3 };
-    let mut first = logic(Strategy::Connectivity, 3);
-    assert_eq!(propose(&mut first, 0, None), [defers(0), LogicEffect::Abort(Branch::AConn7a)]);
+fn connectivity_aborts_without_scores() {
+    let defer_to = |to| LogicEffect::DeferTo { to: Rank(to), epoch: 3 };
+    let mut undecided = logic(Strategy::Connectivity, 3);
+    assert_eq!(propose(&mut undecided, 0, None), [defer_to(0), LogicEffect::Abort(Branch::AConn7a)]);
 
     // Switching to rank 2 requires the scores that the acked candidate sent.
-    let mut second = logic(Strategy::Connectivity, 3);
-    second.peer_tracker = scores_for_2();
-    second.leader_acked = Some(Rank(0));
-    let mut third = second.clone();
-    assert_eq!(propose(&mut second, 2, Some(&tracker(2))), [LogicEffect::Abort(Branch::AConn7b1)]);
-    third.leader_tracker = Some(scores_for_2());
-    assert_eq!(propose(&mut third, 2, None), [defers(2), LogicEffect::Abort(Branch::AConn7b1)]);
+    let mut no_scores = logic(Strategy::Connectivity, 3);
+    no_scores.peer_tracker = scores_favoring_rank_2();
+    no_scores.leader_acked = Some(Rank(0));
+    let mut with_scores = no_scores.clone();
+    assert_eq!(propose(&mut no_scores, 2, Some(&tracker(2))), [LogicEffect::Abort(Branch::AConn7b1)]);
+    with_scores.leader_tracker = Some(scores_favoring_rank_2());
+    assert_eq!(propose(&mut with_scores, 2, None), [defer_to(2), LogicEffect::Abort(Branch::AConn7b1)]);
 }
 
 #[test]
-fn nobody_switches_from_one_disallowed_monitor_to_another() {
+fn vote_does_not_move_between_disallowed_monitors() {
     let mut logic = logic(Strategy::Connectivity, 3);
     logic.leader_acked = Some(Rank(2));
     logic.leader_tracker = Some(tracker(2));
     let mut view = view();
     view.disallowed = RankSet::below(3);
-    let effects = effects(|out| {
+    let effects = collect_effects(|out| {
         logic.receive_propose(&view, Rank(0), 3, Some(&tracker(0)), out);
     });
     assert_eq!(effects, []);

@@ -2,10 +2,10 @@
 
 use std::cmp::Ordering;
 
-use super::links::{LINK, MESSAGE, SOME_LINK, TWO_WAY};
+use super::links::{LINK, MESSAGE, OPTIONAL_LINK, TWO_WAY_LINK};
 use super::terms::{
-    COMMITS, CUT_BY, DELAY, EVERYBODY, GROUPS, KINDS, LATENCY, LOCATION, LOSS, MON, MONS, OFFSET, SOME_MON, STRATEGY,
-    WITH_HOST,
+    COMMITS, CUT_MODE, DELAY, GROUPS, KINDS, LATENCY, LOCATION, LOSS, MON, MONS, MONS_OR_ALL, OFFSET, OPTIONAL_MON,
+    STRATEGY, WITH_HOST,
 };
 use super::{Row, Shape, Syntax, find};
 use crate::mon::ClockOffset;
@@ -23,7 +23,7 @@ use crate::text::Phrase;
 macro_rules! actions {
     ($(
         $row:ident $name:ident $form:literal { $($field:ident = $term:expr => { $($value:tt)+ }),* }
-        => { $($action:tt)+ } told $told:expr;
+        => { $($action:tt)+ } phrases $phrases:expr;
     )*) => {
         static ROWS: &[&Row<Option<Action>>] = &[$(&rows::$row),*];
 
@@ -46,7 +46,7 @@ macro_rules! actions {
         /// Returns an action's row, and its values in the order of the row's fields.
         fn values(action: &Action, names: &Names<'_>) -> (&'static Row<Option<Action>>, Vec<Value>) {
             match action.clone() {
-                $($($action)+ => (&rows::$row, vec![$(($term.show)(&{ $($value)+ }, names)),*]),)*
+                $($($action)+ => (&rows::$row, vec![$(($term.to_value)(&{ $($value)+ }, names)),*]),)*
             }
         }
 
@@ -63,7 +63,7 @@ macro_rules! actions {
             /// target and amount, which the menu shows next to it.
             pub fn told(&self) -> [Phrase; 3] {
                 match self.clone() {
-                    $($($action)+ => $told,)*
+                    $($($action)+ => $phrases,)*
                 }
             }
         }
@@ -71,109 +71,109 @@ macro_rules! actions {
 }
 
 actions! {
-    Boot boot "{mon}" { mon = EVERYBODY => { mons } } => { Action::Boot(mons) }
-        told if mons.is_empty() {
+    Boot boot "{mon}" { mon = MONS_OR_ALL => { mons } } => { Action::Boot(mons) }
+        phrases if mons.is_empty() {
             [Phrase::DidBootAll, Phrase::UndoBoot, Phrase::SetNothing]
         } else {
             [Phrase::DidBoot, Phrase::UndoBoot, Phrase::SetNothing]
         };
     Kill kill "{mon} [how {how}]" { how = WITH_HOST => { false }, mon = MONS => { mons } } => { Action::Kill(mons) }
-        told [Phrase::DidKill, Phrase::UndoKill, Phrase::ToolKill];
+        phrases [Phrase::DidKill, Phrase::UndoKill, Phrase::ToolKill];
     KillHost kill "{mon} [how {how}]" { how = WITH_HOST => { true }, mon = MONS => { mons } }
         => { Action::KillHost(mons) }
-        told [Phrase::DidKillHost, Phrase::UndoKillHost, Phrase::SetNothing];
+        phrases [Phrase::DidKillHost, Phrase::UndoKillHost, Phrase::SetNothing];
     Restart restart "{mon}" { mon = MONS => { mons } } => { Action::Restart(mons) }
-        told [Phrase::DidRestart, Phrase::UndoRestart, Phrase::ToolRestart];
+        phrases [Phrase::DidRestart, Phrase::UndoRestart, Phrase::ToolRestart];
     Pause pause "{mon}" { mon = MONS => { mons } } => { Action::Pause(mons) }
-        told [Phrase::DidPause, Phrase::UndoPause, Phrase::ToolPause];
+        phrases [Phrase::DidPause, Phrase::UndoPause, Phrase::ToolPause];
     Resume resume "{mon}" { mon = MONS => { mons } } => { Action::Resume(mons) }
-        told [Phrase::DidResume, Phrase::UndoResume, Phrase::ToolResume];
+        phrases [Phrase::DidResume, Phrase::UndoResume, Phrase::ToolResume];
     Wipe wipe "{mon}" { mon = MONS => { mons } } => { Action::Wipe(mons) }
-        told [Phrase::DidWipe, Phrase::UndoWipe, Phrase::ToolWipe];
-    Cut cut "{link} [how {how}]" { link = LINK => { HealLink { from, to, both } }, how = CUT_BY => { how } }
+        phrases [Phrase::DidWipe, Phrase::UndoWipe, Phrase::ToolWipe];
+    Cut cut "{link} [how {how}]" { link = LINK => { HealLink { from, to, both } }, how = CUT_MODE => { how } }
         => { Action::Cut { from, to, both, how } }
-        told if both {
+        phrases if both {
             [Phrase::DidCut, Phrase::UndoCut, Phrase::MenuCutBoth]
         } else {
             [Phrase::DidCutOneWay, Phrase::UndoCutOneWay, Phrase::MenuCutTo]
         };
-    Partition partition "{groups} [how {how}]" { groups = GROUPS => { groups }, how = CUT_BY => { how } }
+    Partition partition "{groups} [how {how}]" { groups = GROUPS => { groups }, how = CUT_MODE => { how } }
         => { Action::Partition { groups, how } }
-        told [Phrase::DidPartition, Phrase::UndoPartition, Phrase::HintPartitionDo];
+        phrases [Phrase::DidPartition, Phrase::UndoPartition, Phrase::HintPartitionDo];
     Filter filter "{link} {messages}" {
         link = LINK => { HealLink { from, to, both } },
         messages = KINDS => { kinds }
     } => { Action::Filter { from, to, both, kinds } }
-        told if both {
+        phrases if both {
             [Phrase::DidFilter, Phrase::UndoFilter, Phrase::SetNothing]
         } else {
             [Phrase::DidFilterOneWay, Phrase::UndoFilterOneWay, Phrase::SetNothing]
         };
-    Heal heal "{link}" { link = SOME_LINK => { link } } => { Action::Heal(link) }
-        told match link {
+    Heal heal "{link}" { link = OPTIONAL_LINK => { link } } => { Action::Heal(link) }
+        phrases match link {
             None => [Phrase::DidHeal, Phrase::UndoHeal, Phrase::ToolHeal],
             Some(_) => [Phrase::DidHealLink, Phrase::UndoHealLink, Phrase::MenuHeal],
         };
-    Latency latency "{link} {latency_ms}" { link = TWO_WAY => { link }, latency_ms = LATENCY => { range } }
+    Latency latency "{link} {latency_ms}" { link = TWO_WAY_LINK => { link }, latency_ms = LATENCY => { range } }
         => { Action::Latency { link, range } }
-        told match link {
+        phrases match link {
             None => [Phrase::DidLatency, Phrase::UndoLatency, Phrase::MenuLatency],
             Some(_) => [Phrase::DidLatencyOf, Phrase::UndoLatencyOf, Phrase::MenuLatency],
         };
     QuorumExit quorum_exit "{mon}" { mon = MON => { mon } } => { Action::QuorumExit(mon) }
-        told [Phrase::DidExit, Phrase::UndoExit, Phrase::ToolExit];
+        phrases [Phrase::DidExit, Phrase::UndoExit, Phrase::ToolExit];
     QuorumEnter quorum_enter "{mon}" { mon = MON => { mon } } => { Action::QuorumEnter(mon) }
-        told [Phrase::DidEnter, Phrase::UndoEnter, Phrase::ToolEnter];
+        phrases [Phrase::DidEnter, Phrase::UndoEnter, Phrase::ToolEnter];
     Terminate terminate "{mon}" { mon = MONS => { mons } } => { Action::Terminate(mons) }
-        told [Phrase::DidTerminate, Phrase::UndoTerminate, Phrase::SetNothing];
+        phrases [Phrase::DidTerminate, Phrase::UndoTerminate, Phrase::SetNothing];
     Commit commit "{n} [mon {mon}]" {
         n = COMMITS => { count },
-        mon = SOME_MON => { mon }
+        mon = OPTIONAL_MON => { mon }
     } => { Action::Commit { count, mon } }
-        told [Phrase::DidCommit, Phrase::UndoCommit, Phrase::MenuCommit];
+        phrases [Phrase::DidCommit, Phrase::UndoCommit, Phrase::MenuCommit];
     Add add "{mon}" { mon = MON => { mon } } => { Action::Add(mon) }
-        told [Phrase::DidAdd, Phrase::UndoAdd, Phrase::SetNothing];
+        phrases [Phrase::DidAdd, Phrase::UndoAdd, Phrase::SetNothing];
     Remove remove "{mon}" { mon = MON => { mon } } => { Action::Remove(mon) }
-        told [Phrase::DidRemove, Phrase::UndoRemove, Phrase::SetNothing];
+        phrases [Phrase::DidRemove, Phrase::UndoRemove, Phrase::SetNothing];
     SetStrategy set_strategy "{strategy}" { strategy = STRATEGY => { strategy } }
         => { Action::SetStrategy(strategy) }
-        told [Phrase::DidStrategy, Phrase::UndoStrategy, Phrase::SetNothing];
+        phrases [Phrase::DidStrategy, Phrase::UndoStrategy, Phrase::SetNothing];
     Disallow disallow "{mon}" { mon = MON => { mon } } => { Action::Disallow(mon) }
-        told [Phrase::DidDisallow, Phrase::UndoDisallow, Phrase::MenuDisallow];
+        phrases [Phrase::DidDisallow, Phrase::UndoDisallow, Phrase::MenuDisallow];
     Allow allow "{mon}" { mon = MON => { mon } } => { Action::Allow(mon) }
-        told [Phrase::DidAllow, Phrase::UndoAllow, Phrase::MenuAllow];
+        phrases [Phrase::DidAllow, Phrase::UndoAllow, Phrase::MenuAllow];
     SetTiebreaker set_new_tiebreaker "{mon}" { mon = MON => { mon } } => { Action::SetTiebreaker(mon) }
-        told [Phrase::DidTiebreaker, Phrase::UndoTiebreaker, Phrase::SetNothing];
+        phrases [Phrase::DidTiebreaker, Phrase::UndoTiebreaker, Phrase::SetNothing];
     SetLocation set_location "{mon} {location}" { mon = MON => { mon }, location = LOCATION => { location } }
         => { Action::SetLocation { mon, location } }
-        told [Phrase::DidLocation, Phrase::UndoLocation, Phrase::SetNothing];
+        phrases [Phrase::DidLocation, Phrase::UndoLocation, Phrase::SetNothing];
     DisableStretch disable_stretch_mode "" {} => { Action::DisableStretch }
-        told [Phrase::DidDisableStretch, Phrase::UndoDisableStretch, Phrase::SetNothing];
+        phrases [Phrase::DidDisableStretch, Phrase::UndoDisableStretch, Phrase::SetNothing];
     Clock clock "{mon} {offset_ms}" { mon = MON => { mon }, offset_ms = OFFSET => { offset } }
         => { Action::Clock { mon, offset } }
-        told match offset.cmp(&ClockOffset::ZERO) {
+        phrases match offset.cmp(&ClockOffset::ZERO) {
             Ordering::Greater => [Phrase::DidClockAhead, Phrase::UndoClockAhead, Phrase::MenuClock],
             Ordering::Less => [Phrase::DidClockBehind, Phrase::UndoClockBehind, Phrase::MenuClock],
             Ordering::Equal => [Phrase::DidClockCorrect, Phrase::UndoClockCorrect, Phrase::MenuClock],
         };
-    Loss loss "{link} {loss}" { link = TWO_WAY => { link }, loss = LOSS => { share } }
+    Loss loss "{link} {loss}" { link = TWO_WAY_LINK => { link }, loss = LOSS => { share } }
         => { Action::Loss { link, share } }
-        told match link {
+        phrases match link {
             None => [Phrase::DidLoss, Phrase::UndoLoss, Phrase::MenuLoss],
             Some(_) => [Phrase::DidLossOf, Phrase::UndoLossOf, Phrase::MenuLoss],
         };
     Drop drop "{which}" { which = MESSAGE => { message } }
         => { Action::Message { message, deed: Deed::Drop } }
-        told [Phrase::DidDrop, Phrase::UndoDrop, Phrase::MenuDrop];
+        phrases [Phrase::DidDrop, Phrase::UndoDrop, Phrase::MenuDrop];
     Delay delay "{which} {delay_ms}" { which = MESSAGE => { message }, delay_ms = DELAY => { span } }
         => { Action::Message { message, deed: Deed::Delay(span) } }
-        told [Phrase::DidDelay, Phrase::UndoDelay, Phrase::MenuDelay];
+        phrases [Phrase::DidDelay, Phrase::UndoDelay, Phrase::MenuDelay];
     Duplicate duplicate "{which}" { which = MESSAGE => { message } }
         => { Action::Message { message, deed: Deed::Duplicate } }
-        told [Phrase::DidDuplicate, Phrase::UndoDuplicate, Phrase::MenuDuplicate];
+        phrases [Phrase::DidDuplicate, Phrase::UndoDuplicate, Phrase::MenuDuplicate];
     Deliver deliver "{which}" { which = MESSAGE => { message } }
         => { Action::Message { message, deed: Deed::Deliver } }
-        told [Phrase::DidDeliver, Phrase::UndoDeliver, Phrase::MenuDeliver];
+        phrases [Phrase::DidDeliver, Phrase::UndoDeliver, Phrase::MenuDeliver];
 }
 
 pub fn names() -> Vec<&'static str> {
@@ -188,28 +188,28 @@ pub fn forms() -> impl Iterator<Item = (&'static str, &'static str)> {
 }
 
 /// Returns an action's spelling in the text format, such as `quorum exit` for `quorum_exit`.
-pub fn spoken(name: &str) -> String {
+pub fn text_name(name: &str) -> String {
     name.replace("quorum_", "quorum ")
 }
 
-pub fn take(line: &mut Line) -> Result<Vec<Field>, DocError> {
+pub fn parse(line: &mut Line) -> Result<Vec<Field>, DocError> {
     let verb = line.word(Phrase::DocActionSuch)?;
     let mut name = verb.text.clone();
     if name == "quorum" {
         let command = line.word(Phrase::DocExitOrEnter)?;
         let known = ["exit", "enter"];
         if !known.contains(&command.text.as_str()) {
-            return Err(DocError::unknown(command.at, Phrase::DocQuorumCommand, &command.text, &known));
+            return Err(DocError::unknown(command.position, Phrase::DocQuorumCommand, &command.text, &known));
         }
         name = ["quorum_", &command.text].concat();
     }
     let Some(row) = ROWS.iter().find(|row| row.name == name) else {
-        let spoken: Vec<String> = names().into_iter().map(spoken).collect();
-        let known: Vec<&str> = spoken.iter().map(String::as_str).collect();
-        return Err(DocError::unknown(verb.at, Phrase::DocAction, &name, &known));
+        let text_names: Vec<String> = names().into_iter().map(text_name).collect();
+        let known: Vec<&str> = text_names.iter().map(String::as_str).collect();
+        return Err(DocError::unknown(verb.position, Phrase::DocAction, &name, &known));
     };
     let mut fields = vec![Field::new("do", verb.value(Data::Text(name)))];
-    fields.extend(row.syntax.take(line)?);
+    fields.extend(row.syntax.parse(line)?);
     // Accept `how` after any action here. `read` rejects it if the action does not support it.
     if find(&fields, "how").is_none() && line.skip("how") {
         let how = line.word(Phrase::DocHow)?.text_value();
@@ -220,17 +220,17 @@ pub fn take(line: &mut Line) -> Result<Vec<Field>, DocError> {
 
 /// Reads an action from its JSON form. `outer_fields` are the additional fields that its context allows, such as
 /// `at_ms`.
-pub fn read(node: &Node<'_>, mons: &Mons<'_>, around: &[&str]) -> Result<Action, DocError> {
-    let verb = node.need("do")?;
+pub fn read(node: &Node<'_>, mons: &Mons<'_>, outer_fields: &[&str]) -> Result<Action, DocError> {
+    let verb = node.require("do")?;
     let word = verb.text()?;
     let unknown = || verb.unknown(Phrase::DocAction, word, &names());
     let rows = || ROWS.iter().filter(|row| row.name == word);
-    let mut own = rows().next().ok_or_else(unknown)?.syntax.names();
+    let mut action_fields = rows().next().ok_or_else(unknown)?.syntax.field_names();
     // The link is optional for these actions, so error messages list the required value first.
-    if own.first() == Some(&"from") && matches!(own.last(), Some(&("latency_ms" | "loss"))) {
-        own.rotate_right(1);
+    if action_fields.first() == Some(&"from") && matches!(action_fields.last(), Some(&("latency_ms" | "loss"))) {
+        action_fields.rotate_right(1);
     }
-    node.only_of(word, &[&["do"][..], &own[..], around].concat())?;
+    node.check_fields_of(word, &[&["do"][..], &action_fields[..], outer_fields].concat())?;
     for row in rows() {
         if let Some(action) = (row.read)(node, mons)? {
             return Ok(action);
@@ -246,9 +246,9 @@ pub fn fields(action: &Action, names: &Names<'_>) -> Vec<Field> {
     fields
 }
 
-pub fn say(fields: &[Field]) -> Option<String> {
+pub fn format(fields: &[Field]) -> Option<String> {
     let Data::Text(name) = &find(fields, "do")?.data else {
         return None;
     };
-    Some(ROWS.iter().find(|row| row.name == name)?.syntax.say(&spoken(name), fields))
+    Some(ROWS.iter().find(|row| row.name == name)?.syntax.format(&text_name(name), fields))
 }

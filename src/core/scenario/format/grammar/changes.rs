@@ -12,8 +12,8 @@ use crate::text::{Phrase, Strings};
 
 const NAMED_OPTION: Form = Form::Fields {
     names: &["option"],
-    take: |line| Ok(vec![Field::new("option", OPTION.take(line)?)]),
-    say: |fields| OPTION.say_field("", find(fields, "option")?.fields()),
+    parse: |line| Ok(vec![Field::new("option", OPTION.parse(line)?)]),
+    format: |fields| OPTION.format_field("", find(fields, "option")?.fields()),
 };
 
 /// The keywords that can follow `compare`, and their syntax. In JSON, the first term's field identifies the change.
@@ -34,18 +34,18 @@ pub fn names() -> Vec<&'static str> {
     ROWS.iter().map(|(name, _)| *name).collect()
 }
 
-pub fn take(line: &mut Line) -> Result<Vec<Field>, DocError> {
+pub fn parse(line: &mut Line) -> Result<Vec<Field>, DocError> {
     let word = line.word(Phrase::DocChangeSuch)?;
     match ROWS.iter().find(|(name, _)| *name == word.text) {
-        Some((_, syntax)) => syntax.take(line),
-        None => Err(DocError::unknown(word.at, Phrase::DocChange, &word.text, &names())),
+        Some((_, syntax)) => syntax.parse(line),
+        None => Err(DocError::unknown(word.position, Phrase::DocChange, &word.text, &names())),
     }
 }
 
-pub fn say(fields: &[Field]) -> Option<String> {
+pub fn format(fields: &[Field]) -> Option<String> {
     let first = &fields.first()?.name;
     let (name, syntax) = ROWS.iter().find(|(_, syntax)| syntax.terms[0].0 == first)?;
-    Some(syntax.say(name, fields))
+    Some(syntax.format(name, fields))
 }
 
 pub fn read(node: &Node<'_>, mons: &Mons<'_>) -> Result<Change, DocError> {
@@ -55,19 +55,19 @@ pub fn read(node: &Node<'_>, mons: &Mons<'_>) -> Result<Change, DocError> {
     if node.get("do").is_some() || node.get("at_ms").is_some() {
         return Ok(Change::With(read::time(node, "at_ms")?, actions::read(node, mons, &["at_ms"])?));
     }
-    node.only_of("compare", &ROWS.iter().map(|(_, syntax)| syntax.terms[0].0).collect::<Vec<_>>())?;
+    node.check_fields_of("compare", &ROWS.iter().map(|(_, syntax)| syntax.terms[0].0).collect::<Vec<_>>())?;
     let [field] = node.fields()? else {
         return Err(node.error(Phrase::DocOneChange));
     };
-    let value = node.need(&field.name)?;
+    let value = node.require(&field.name)?;
     Ok(match field.name.as_str() {
         "strategy" => Change::Strategy(read::strategy(&value)?),
-        "edition" => Change::Edition(Edition::ALL[value.word(Phrase::DocEdition, &Edition::NAMES)?]),
-        "monitors" => Change::Monitors(value.whole(Phrase::DocMonitorCount, 1, limits::MONS_MAX)? as usize),
+        "edition" => Change::Edition(Edition::ALL[value.choice_index(Phrase::DocEdition, &Edition::NAMES)?]),
+        "monitors" => Change::Monitors(value.integer(Phrase::DocMonitorCount, 1, limits::MONS_MAX)? as usize),
         "until_ms" => Change::Until(read::time(node, "until_ms")?),
         "real" => Change::Real(value.text()?.to_owned()),
         "loss" => Change::Loss(read::share(&value)?),
-        "latency_ms" => read::range(&value).map(|(shortest, longest)| Change::Latency(shortest, longest))?,
+        "latency_ms" => read::latency_range(&value).map(|(shortest, longest)| Change::Latency(shortest, longest))?,
         _ => {
             let mut options = Options::default();
             read::options(&value, mons, &mut options)?;
@@ -83,17 +83,19 @@ pub fn read(node: &Node<'_>, mons: &Mons<'_>) -> Result<Change, DocError> {
 
 /// Checks that the change makes sense for `scenario`, whose `compare` holds the changes before this one.
 pub fn check(node: &Node<'_>, change: &Change, scenario: &Scenario) -> Result<(), DocError> {
-    let changes = || scenario.compare.iter().chain([change]).filter(|it| !matches!(it, Change::Until(_)));
+    let changes = || scenario.compare.iter().chain([change]).filter(|change| !matches!(change, Change::Until(_)));
     match change {
-        _ if changes().count() > 1 && changes().any(|it| matches!(it, Change::Real(_))) => {
+        _ if changes().count() > 1 && changes().any(|change| matches!(change, Change::Real(_))) => {
             Err(node.error(Strings::RealCombined))
         }
         Change::Strategy(_) if !scenario.compare.contains(&Change::Edition(Edition::Modern)) => {
-            read::needs_modern(node, scenario.edition)
+            read::require_modern(node, scenario.edition)
         }
-        Change::Loss(_) => read::refuse_loss(&node.need("loss")?, scenario.network.session),
-        Change::With(..) => read::refuse_action(node, scenario),
-        Change::Without(at, action) if !scenario.timeline().iter().any(|it| it.at == *at && it.action == *action) => {
+        Change::Loss(_) => read::check_loss(&node.require("loss")?, scenario.network.session),
+        Change::With(..) => read::check_action(node, scenario),
+        Change::Without(at, action)
+            if !scenario.timeline().iter().any(|entry| entry.at == *at && entry.action == *action) =>
+        {
             Err(node.error(Phrase::DocNoSuchAction.with("action", scenario.action_line(*at, action))))
         }
         _ => Ok(()),
@@ -101,7 +103,7 @@ pub fn check(node: &Node<'_>, change: &Change, scenario: &Scenario) -> Result<()
 }
 
 pub fn fields(change: &Change, names: &Names<'_>) -> Vec<Field> {
-    let timed = |name, at, action| [vec![Field::new(name, at)], actions::fields(action, names)].concat();
+    let timed_action = |name, at, action| [vec![Field::new(name, at)], actions::fields(action, names)].concat();
     let field = match change {
         Change::Edition(edition) => Field::new("edition", edition.name()),
         Change::Strategy(strategy) => Field::new("strategy", strategy.name()),
@@ -111,8 +113,8 @@ pub fn fields(change: &Change, names: &Names<'_>) -> Vec<Field> {
         Change::Loss(share) => Field::new("loss", Number::millionths(share.0.into())),
         Change::Until(until) => Field::new("until_ms", *until),
         Change::Real(recording) => Field::new("real", recording.as_str()),
-        Change::With(at, action) => return timed("at_ms", *at, action),
-        Change::Without(at, action) => return timed("without_ms", *at, action),
+        Change::With(at, action) => return timed_action("at_ms", *at, action),
+        Change::Without(at, action) => return timed_action("without_ms", *at, action),
     };
     vec![field]
 }

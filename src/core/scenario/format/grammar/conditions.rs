@@ -1,14 +1,14 @@
 //! The grammar table for the conditions of an `expect` statement.
 
 use super::terms::{
-    BRANCH, ELECTIONS, EPOCH, INSTANT, INVARIANT, KIND, LEADER, LEADERS, LEASE, LENGTH, MESSAGES, MON, MON_OR_NONE,
-    MONMAP_EPOCH, RANKS, SOME_MON, STATE, VERSION, VICTORIES,
+    BRANCH, DURATION, ELECTIONS, EPOCH, INSTANT, INVARIANT, KIND, LEADER, LEADERS, LEASE, MESSAGES, MON, MON_OR_NONE,
+    MONMAP_EPOCH, OPTIONAL_MON, RANKS, STATE, VERSION, VICTORIES,
 };
 use super::{Form, Row, Shape, Syntax};
 use crate::scenario::Condition;
 use crate::scenario::format::print::Names;
-use crate::scenario::format::read::{Mons, in_order, time};
-use crate::scenario::format::text::{Kind, Line, object, put_at};
+use crate::scenario::format::read::{Mons, check_time_order, time};
+use crate::scenario::format::text::{Kind, Line, object, push_field};
 use crate::scenario::syntax::{Data, DocError, Field, Node, Value};
 use crate::text::Phrase;
 
@@ -40,7 +40,7 @@ macro_rules! conditions {
         fn values(condition: &Condition, names: &Names<'_>) -> (&'static Row<Condition>, Vec<Value>) {
             match condition {
                 $(Condition::$variant { $($member: $field),* } => {
-                    (&rows::$variant, vec![$(($term.show)($field, names)),*])
+                    (&rows::$variant, vec![$(($term.to_value)($field, names)),*])
                 })*
             }
         }
@@ -53,11 +53,11 @@ conditions! {
     Objects state "{mon} {state}" => State { 1: state = STATE, 0: mon = MON };
     Once epoch "{epoch}" => Epoch { 0: epoch = EPOCH };
     Once victories ">= {victories}" => Victories { 0: victories = VICTORIES };
-    Short branch "{id} [mon {mon}]" => BranchTaken { 1: mon = SOME_MON, 0: id = BRANCH };
+    Shorthand branch "{id} [mon {mon}]" => BranchTaken { 1: mon = OPTIONAL_MON, 0: id = BRANCH };
     Once two_leaders "" => TwoLeaders {};
     Once leaders ">= {leaders}" => Leaders { 0: leaders = LEADERS };
-    Once outage "<= {outage_ms}" => Outage { 0: outage_ms = LENGTH };
-    Once unwritable "<= {unwritable_ms}" => Unwritable { 0: unwritable_ms = LENGTH };
+    Once outage "<= {outage_ms}" => Outage { 0: outage_ms = DURATION };
+    Once unwritable "<= {unwritable_ms}" => Unwritable { 0: unwritable_ms = DURATION };
     Once serving "" => Serving {};
     Objects elections "== {count} from {from_ms} to {to_ms}" => Elections {
         count: count = ELECTIONS, from: from_ms = INSTANT, to: to_ms = INSTANT
@@ -84,20 +84,20 @@ const fn keyword(name: &'static str) -> &'static str {
 
 impl Row<Condition> {
     /// Returns the name of the condition's JSON field.
-    fn field(&self) -> &'static str {
+    fn field_name(&self) -> &'static str {
         if let (Shape::Once, [(name, _)]) = (self.shape, self.syntax.terms) { name } else { self.name }
     }
 
-    fn item(&self, node: &Node<'_>, mons: &Mons<'_>) -> Result<Condition, DocError> {
+    fn read_item(&self, node: &Node<'_>, mons: &Mons<'_>) -> Result<Condition, DocError> {
         match self.shape {
-            Shape::Short if node.as_text().is_some() => {}
+            Shape::Shorthand if node.as_text().is_some() => {}
             Shape::Values if node.fields().is_ok() => return Err(node.expected(Phrase::DocText)),
             Shape::Values => {}
-            _ => node.only_of(self.name, &self.syntax.names())?,
+            _ => node.check_fields_of(self.name, &self.syntax.field_names())?,
         }
         let condition = (self.read)(node, mons)?;
         if node.get("from_ms").is_some() {
-            in_order(node, time(node, "from_ms")?, time(node, "to_ms")?)?;
+            check_time_order(node, time(node, "from_ms")?, time(node, "to_ms")?)?;
         }
         Ok(condition)
     }
@@ -108,22 +108,22 @@ pub fn forms() -> impl Iterator<Item = (&'static str, &'static str)> {
     ROWS.iter().map(|row| (keyword(row.name), row.syntax.form))
 }
 
-pub fn fields() -> impl Iterator<Item = &'static str> {
-    ROWS.iter().map(|row| row.field())
+pub fn field_names() -> impl Iterator<Item = &'static str> {
+    ROWS.iter().map(|row| row.field_name())
 }
 
 /// Reads the conditions from a JSON object. Returns them in table order, because objects are unordered.
 pub fn read(node: &Node<'_>, mons: &Mons<'_>) -> Result<Vec<Condition>, DocError> {
-    let mut what = Vec::new();
+    let mut conditions = Vec::new();
     for row in ROWS {
-        let may_be_null = row.syntax.terms.iter().any(|(_, form)| form.may_be_null());
-        let value = node.get_or_null(row.field());
-        let Some(value) = value.filter(|value| may_be_null || value.value.data != Data::Null) else {
+        let is_nullable = row.syntax.terms.iter().any(|(_, form)| form.is_nullable());
+        let value = node.get_or_null(row.field_name());
+        let Some(value) = value.filter(|value| is_nullable || value.value.data != Data::Null) else {
             continue;
         };
         if row.shape != Shape::Once {
             for item in value.items_or_one() {
-                what.push(row.item(&item, mons)?);
+                conditions.push(row.read_item(&item, mons)?);
             }
             continue;
         }
@@ -131,99 +131,101 @@ pub fn read(node: &Node<'_>, mons: &Mons<'_>) -> Result<Vec<Condition>, DocError
         if row.syntax.terms.is_empty() && !value.bool()? {
             return Err(value.error(Phrase::ExpectNever.with("name", row.name)));
         }
-        what.push((row.read)(node, mons)?);
+        conditions.push((row.read)(node, mons)?);
     }
-    Ok(what)
+    Ok(conditions)
 }
 
-pub fn take_expect(line: &mut Line) -> Result<Vec<Field>, DocError> {
-    let name = if line.take("at") {
+pub fn parse_expect(line: &mut Line) -> Result<Vec<Field>, DocError> {
+    let name = if line.eat("at") {
         "at_ms"
-    } else if line.take("by") {
+    } else if line.eat("by") {
         "by_ms"
     } else {
         return Err(line.expected(Phrase::DocWhen));
     };
     let mut fields = vec![Field::new(name, line.time(Phrase::DocTime)?)];
-    let at = line.place();
-    if line.take("never") {
-        fields.push(Field::new("never", Value::new(at, Data::Bool(true))));
+    let position = line.place();
+    if line.eat("never") {
+        fields.push(Field::new("never", Value::new(position, Data::Bool(true))));
     }
-    take(line, &mut fields)?;
+    parse_condition(line, &mut fields)?;
     while !line.at_end() {
-        take(line, &mut fields)?;
+        parse_condition(line, &mut fields)?;
     }
     Ok(fields)
 }
 
-fn take(line: &mut Line, fields: &mut Vec<Field>) -> Result<(), DocError> {
+fn parse_condition(line: &mut Line, fields: &mut Vec<Field>) -> Result<(), DocError> {
     let word = line.word(Phrase::DocConditionSuch)?;
-    let (at, name) = (word.at, word.text.as_str());
+    let (position, name) = (word.position, word.text.as_str());
     let mut rows = ROWS.iter().filter(|row| keyword(row.name) == name);
-    let has_operator = |row: &&&Row<Condition>| row.syntax.form.split(' ').next() == line.peek().map(|it| &*it.text);
+    let has_operator =
+        |row: &&&Row<Condition>| row.syntax.form.split(' ').next() == line.peek().map(|token| &*token.text);
     let Some(row) = rows.clone().find(has_operator).or_else(|| rows.next()) else {
         return Err(if word.kind == Kind::Bare {
-            DocError::unknown(at, Phrase::DocCondition, name, CONDITIONS)
+            DocError::unknown(position, Phrase::DocCondition, name, CONDITIONS)
         } else {
             word.expected(Phrase::DocConditionSuch)
         });
     };
-    let mut own = row.syntax.take(line)?;
+    let mut arguments = row.syntax.parse(line)?;
     match row.shape {
         Shape::Once => {
-            let value = own.pop().map(|field| field.value).unwrap_or_else(|| Value::new(at, Data::Bool(true)));
-            put_at(fields, row.field(), at, value);
+            let value =
+                arguments.pop().map(|field| field.value).unwrap_or_else(|| Value::new(position, Data::Bool(true)));
+            push_field(fields, row.field_name(), position, value);
         }
-        Shape::Values => own.into_iter().for_each(|field| push_to_list(fields, name, field.value)),
-        Shape::Objects | Shape::Short => push_to_list(fields, row.name, object(at, own)),
+        Shape::Values => arguments.into_iter().for_each(|field| push_to_list(fields, name, field.value)),
+        Shape::Objects | Shape::Shorthand => push_to_list(fields, row.name, object(position, arguments)),
     }
     Ok(())
 }
 
 /// Appends `value` to the list field called `name`, creating the field if necessary.
 pub fn push_to_list(fields: &mut Vec<Field>, name: &str, value: Value) {
-    let at = value.at;
+    let position = value.at;
     let list = fields.iter_mut().find(|field| field.name == name);
     match list.map(|field| &mut field.value.data) {
         Some(Data::List(list)) => list.push(value),
-        _ => put_at(fields, name, at, Value::new(at, Data::List(vec![value]))),
+        _ => push_field(fields, name, position, Value::new(position, Data::List(vec![value]))),
     }
 }
 
-pub fn say_expect(fields: &[Field]) -> Option<String> {
-    let mut said = Vec::new();
+pub fn format_expect(fields: &[Field]) -> Option<String> {
+    let mut parts = Vec::new();
     for field in fields {
-        let words = match field.name.as_str() {
-            "at_ms" => ["at ", &Form::Time(Phrase::DocTime).say(&field.value)].concat(),
-            "by_ms" => ["by ", &Form::Time(Phrase::DocTime).say(&field.value)].concat(),
+        let text = match field.name.as_str() {
+            "at_ms" => ["at ", &Form::Time(Phrase::DocTime).format(&field.value)].concat(),
+            "by_ms" => ["by ", &Form::Time(Phrase::DocTime).format(&field.value)].concat(),
             "never" => "never".to_owned(),
-            name => say(ROWS.iter().find(|row| row.field() == name)?, &field.value),
+            name => format_condition(ROWS.iter().find(|row| row.field_name() == name)?, &field.value),
         };
-        said.push(words);
+        parts.push(text);
     }
-    Some(said.join(" "))
+    Some(parts.join(" "))
 }
 
-fn say(row: &Row<Condition>, value: &Value) -> String {
+fn format_condition(row: &Row<Condition>, value: &Value) -> String {
     let items = match &value.data {
         Data::List(items) if row.shape != Shape::Once => &items[..],
         _ => std::slice::from_ref(value),
     };
-    let plain = row.syntax.names().first().copied().unwrap_or_default();
-    let said = items.iter().map(|item| match &item.data {
-        Data::Object(fields) => row.syntax.say(keyword(row.name), fields),
-        _ => row.syntax.say(row.name, &[Field::new(plain, item.clone())]),
+    let first_field = row.syntax.field_names().first().copied().unwrap_or_default();
+    let parts = items.iter().map(|item| match &item.data {
+        Data::Object(fields) => row.syntax.format(keyword(row.name), fields),
+        _ => row.syntax.format(row.name, &[Field::new(first_field, item.clone())]),
     });
-    said.collect::<Vec<_>>().join(" ")
+    parts.collect::<Vec<_>>().join(" ")
 }
 
-pub fn value(condition: &Condition, names: &Names<'_>) -> Field {
+pub fn to_field(condition: &Condition, names: &Names<'_>) -> Field {
     let (row, values) = values(condition, names);
     let mut fields = row.fields(values);
     let value = match (row.shape, fields.len()) {
         (_, 0) => true.into(),
-        (Shape::Once | Shape::Values | Shape::Short, 1) => fields.remove(0).value,
+        (Shape::Once | Shape::Values | Shape::Shorthand, 1) => fields.remove(0).value,
         _ => fields.into(),
     };
-    Field::new(row.field(), value)
+    Field::new(row.field_name(), value)
 }

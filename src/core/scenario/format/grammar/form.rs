@@ -1,8 +1,8 @@
 //! Converts single arguments between their text syntax and their JSON values.
 
-use crate::scenario::format::keywords::{STOPS, bare};
+use crate::scenario::format::keywords::{STOP_WORDS, disambiguate};
 use crate::scenario::format::text::{Kind, Line, quote};
-use crate::scenario::syntax::{Data, DocError, Field, Value, duration};
+use crate::scenario::syntax::{Data, DocError, Field, Value, format_duration};
 use crate::text::Phrase;
 
 /// The text syntax of one argument. A `Phrase` describes the expected input in error messages.
@@ -26,105 +26,107 @@ pub enum Form {
     /// A list of monitors that ends at any of these keywords.
     Mons(&'static [&'static str]),
     /// A list of monitors or locations. Also used to print any value verbatim.
-    Places,
+    Words,
     /// An optional list of monitors. An empty list means all monitors.
-    Everybody,
+    MonsOrAll,
     Kinds,
     Groups,
     /// An argument with its own parser and formatter, which can map to several JSON fields.
     Fields {
         names: &'static [&'static str],
-        take: fn(&mut Line) -> Result<Vec<Field>, DocError>,
-        say: fn(&[Field]) -> Option<String>,
+        parse: fn(&mut Line) -> Result<Vec<Field>, DocError>,
+        format: fn(&[Field]) -> Option<String>,
     },
 }
 
 impl Form {
-    pub const fn may_be_null(self) -> bool {
+    pub const fn is_nullable(self) -> bool {
         matches!(self, Self::MonOrNone | Self::Invariant)
     }
 
-    pub fn take(self, line: &mut Line) -> Result<Value, DocError> {
-        let at = line.place();
+    pub fn parse(self, line: &mut Line) -> Result<Value, DocError> {
+        let position = line.place();
         let data = match self {
-            Self::Word(what) | Self::Text(what) => return Ok(line.word(what)?.text_value()),
+            Self::Word(expected) | Self::Text(expected) => return Ok(line.word(expected)?.text_value()),
             Self::Invariant => return Ok(line.word(Phrase::DocInvariantSuch)?.text_value()),
-            Self::Quoted(what) => {
-                let text = line.word(what)?;
-                return if text.kind == Kind::Quoted { Ok(text.text_value()) } else { Err(text.expected(what)) };
+            Self::Quoted(expected) => {
+                let text = line.word(expected)?;
+                return if text.kind == Kind::Quoted { Ok(text.text_value()) } else { Err(text.expected(expected)) };
             }
-            Self::Scalar(what) => return Ok(line.word(what)?.scalar()),
-            Self::Time(what) => return line.time(what),
+            Self::Scalar(expected) => return Ok(line.word(expected)?.scalar()),
+            Self::Time(expected) => return line.time(expected),
             Self::Offset => return line.offset(),
             Self::Latency => match line.range(Phrase::DocLatency)? {
-                (lowest, Some(highest)) => Data::List(vec![lowest, highest]),
-                (one, None) => return Ok(one),
+                (min, Some(max)) => Data::List(vec![min, max]),
+                (single, None) => return Ok(single),
             },
-            Self::MonOrNone if line.take("none") => Data::Null,
+            Self::MonOrNone if line.eat("none") => Data::Null,
             Self::Mon | Self::MonOrNone => return line.mon(),
-            Self::Mons(stops) => Data::List(line.some_mons(stops)?),
-            Self::Places => Data::List(line.some_mons(&[])?),
-            Self::Everybody => match line.list(STOPS, Line::mon)? {
-                none if none.is_empty() => Data::Null,
+            Self::Mons(stop_words) => Data::List(line.non_empty_mons(stop_words)?),
+            Self::Words => Data::List(line.non_empty_mons(&[])?),
+            Self::MonsOrAll => match line.list(STOP_WORDS, Line::mon)? {
+                mons if mons.is_empty() => Data::Null,
                 mons => Data::List(mons),
             },
             Self::Kinds => {
-                let kinds = line.list(STOPS, |line| Self::Word(Phrase::DocKindSuch).take(line))?;
+                let kinds = line.list(STOP_WORDS, |line| Self::Word(Phrase::DocKindSuch).parse(line))?;
                 if kinds.is_empty() {
                     return Err(line.expected(Phrase::DocKindSuch));
                 }
                 Data::List(kinds)
             }
             Self::Groups => {
-                let mut groups = vec![Self::Mons(STOPS).take(line)?];
-                while line.take("|") {
-                    groups.push(Self::Mons(STOPS).take(line)?);
+                let mut groups = vec![Self::Mons(STOP_WORDS).parse(line)?];
+                while line.eat("|") {
+                    groups.push(Self::Mons(STOP_WORDS).parse(line)?);
                 }
                 if groups.len() < 2 {
                     return Err(line.expected(Phrase::DocOtherSide));
                 }
                 Data::List(groups)
             }
-            Self::Fields { take, .. } => Data::Object(take(line)?),
+            Self::Fields { parse, .. } => Data::Object(parse(line)?),
         };
-        Ok(Value::new(at, data))
+        Ok(Value::new(position, data))
     }
 
     /// Formats the argument called `name` from `fields`. Returns `None` if it is absent.
-    pub fn say_field(self, name: &str, fields: &[Field]) -> Option<String> {
+    pub fn format_field(self, name: &str, fields: &[Field]) -> Option<String> {
         match self {
-            Self::Fields { say, .. } => say(fields),
-            _ => find(fields, name).map(|value| self.say(value)),
+            Self::Fields { format, .. } => format(fields),
+            _ => find(fields, name).map(|value| self.format(value)),
         }
     }
 
-    pub fn say(self, value: &Value) -> String {
-        let list = |of: Self, items: &[Value], between| {
-            items.iter().map(|item| of.say(item)).collect::<Vec<_>>().join(between)
+    pub fn format(self, value: &Value) -> String {
+        let join = |form: Self, items: &[Value], separator| {
+            items.iter().map(|item| form.format(item)).collect::<Vec<_>>().join(separator)
         };
         match (self, &value.data) {
             (Self::MonOrNone, Data::Null) => "none".to_owned(),
-            (Self::Time(_) | Self::Latency, Data::Number(millis)) => duration(millis.scaled(1_000).unwrap_or_default()),
+            (Self::Time(_) | Self::Latency, Data::Number(millis)) => {
+                format_duration(millis.scaled(1_000).unwrap_or_default())
+            }
             (Self::Offset, Data::Number(millis)) => {
-                let (is_negative, size) = millis.split_sign();
+                let (is_negative, magnitude) = millis.split_sign();
                 let sign = if is_negative {
                     "-"
-                } else if size.is_zero() {
+                } else if magnitude.is_zero() {
                     ""
                 } else {
                     "+"
                 };
-                [sign, &duration(size.scaled(1_000).unwrap_or_default())].concat()
+                [sign, &format_duration(magnitude.scaled(1_000).unwrap_or_default())].concat()
             }
-            (Self::Latency, Data::List(ends)) if ends[0].data == ends[1].data => self.say(&ends[0]),
-            (Self::Latency, Data::List(ends)) => list(self, ends, ".."),
-            (Self::Groups, Data::List(groups)) => list(Self::Mon, groups, " | "),
-            (_, Data::List(items)) => list(self, items, " "),
+            (Self::Latency, Data::List(bounds)) if bounds[0].data == bounds[1].data => self.format(&bounds[0]),
+            (Self::Latency, Data::List(bounds)) => join(self, bounds, ".."),
+            (Self::Groups, Data::List(groups)) => join(Self::Mon, groups, " | "),
+            (_, Data::List(items)) => join(self, items, " "),
             (Self::Text(_) | Self::Quoted(_), Data::Text(text)) => quote(text),
-            (Self::Mon | Self::MonOrNone | Self::Mons(_) | Self::Everybody, Data::Text(name)) => bare(name),
+            (Self::Mon | Self::MonOrNone | Self::Mons(_) | Self::MonsOrAll, Data::Text(name)) => disambiguate(name),
             (_, Data::Text(text)) => text.clone(),
             (_, Data::Number(number)) => number.to_string(),
-            (_, Data::Bool(yes)) => yes.to_string(),
+            (_, Data::Bool(flag)) => flag.to_string(),
             (_, Data::Null | Data::Digits(_) | Data::Object(_)) => String::new(),
         }
     }

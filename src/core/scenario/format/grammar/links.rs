@@ -3,7 +3,7 @@
 use super::terms::{KIND, Term};
 use super::{Form, find};
 use crate::mon::MonId;
-use crate::scenario::format::keywords::STOPS;
+use crate::scenario::format::keywords::STOP_WORDS;
 use crate::scenario::format::read::Mons;
 use crate::scenario::format::text::Line;
 use crate::scenario::syntax::{Data, DocError, Field, Node, Number, Value};
@@ -12,7 +12,7 @@ use crate::text::Phrase;
 
 /// A link: `0 -> 1` for one direction, or `0 - 1` for both.
 pub const LINK: Term<HealLink> = Term::new(
-    link_form(take_link),
+    link_form(parse_link),
     |node, mons| read_link(node, mons)?.ok_or_else(|| node.error(Phrase::DocNoLink)),
     |link, names| {
         let fields = vec![
@@ -25,55 +25,55 @@ pub const LINK: Term<HealLink> = Term::new(
 );
 
 /// An optional link. `None` means the whole network.
-pub const SOME_LINK: Term<Option<HealLink>> = Term::new(
+pub const OPTIONAL_LINK: Term<Option<HealLink>> = Term::new(
     link_form(|line| match line.peek() {
-        Some(word) if !STOPS.contains(&word.text.as_str()) => take_link(line),
+        Some(word) if !STOP_WORDS.contains(&word.text.as_str()) => parse_link(line),
         _ => Ok(Vec::new()),
     }),
     read_link,
-    |link, names| link.map_or(Data::Null.into(), |link| (LINK.show)(&link, names)),
+    |link, names| link.map_or(Data::Null.into(), |link| (LINK.to_value)(&link, names)),
 );
 
 /// An optional link that must be bidirectional. `None` means the whole network.
-pub const TWO_WAY: Term<Option<(MonId, MonId)>> = Term::new(
-    link_form(|line| if line.sign_follows() { take_link(line) } else { Ok(Vec::new()) }),
+pub const TWO_WAY_LINK: Term<Option<(MonId, MonId)>> = Term::new(
+    link_form(|line| if line.is_operator_second() { parse_link(line) } else { Ok(Vec::new()) }),
     |node, mons| {
         if let Some(both) = node.get("both")
             && !both.bool()?
         {
-            return Err(both.error(Phrase::DocOneWay.with("word", node.need("do")?.text()?)));
+            return Err(both.error(Phrase::DocOneWay.with("word", node.require("do")?.text()?)));
         }
         let link = read_link(node, mons)?;
         Ok(link.map(|link| (link.from, link.to)))
     },
-    |link, names| (SOME_LINK.show)(&link.map(|(from, to)| HealLink { from, to, both: true }), names),
+    |link, names| (OPTIONAL_LINK.to_value)(&link.map(|(from, to)| HealLink { from, to, both: true }), names),
 );
 
-type Take = fn(&mut Line) -> Result<Vec<Field>, DocError>;
+type ParseFn = fn(&mut Line) -> Result<Vec<Field>, DocError>;
 
-const fn link_form(take: Take) -> Form {
+const fn link_form(parse: ParseFn) -> Form {
     Form::Fields {
         names: &["from", "to", "both"],
-        take,
-        say: |fields| {
-            let mon = |name| Some(Form::Mon.say(find(fields, name)?));
-            let sign = if find(fields, "both")?.data == Data::Bool(true) { "-" } else { "->" };
-            Some(format!("{} {sign} {}", mon("from")?, mon("to")?))
+        parse,
+        format: |fields| {
+            let mon = |name| Some(Form::Mon.format(find(fields, name)?));
+            let operator = if find(fields, "both")?.data == Data::Bool(true) { "-" } else { "->" };
+            Some(format!("{} {operator} {}", mon("from")?, mon("to")?))
         },
     }
 }
 
-fn take_link(line: &mut Line) -> Result<Vec<Field>, DocError> {
+fn parse_link(line: &mut Line) -> Result<Vec<Field>, DocError> {
     let from = line.mon()?;
-    let at = line.place();
-    let both = line.take("-");
-    if !both && !line.take("->") {
+    let position = line.place();
+    let both = line.eat("-");
+    if !both && !line.eat("->") {
         return Err(line.expected(Phrase::DocLinkSign));
     }
     Ok(vec![
         Field::new("from", from),
         Field::new("to", line.mon()?),
-        Field::new("both", Value::new(at, Data::Bool(both))),
+        Field::new("both", Value::new(position, Data::Bool(both))),
     ])
 }
 
@@ -81,28 +81,28 @@ fn read_link(node: &Node<'_>, mons: &Mons<'_>) -> Result<Option<HealLink>, DocEr
     if node.get("from").is_none() && node.get("to").is_none() {
         return node.get("both").map_or(Ok(None), |both| Err(both.error(Phrase::DocBoth)));
     }
-    let (from, to) = (mons.mon(&node.need("from")?)?, mons.mon(&node.need("to")?)?);
+    let (from, to) = (mons.mon(&node.require("from")?)?, mons.mon(&node.require("to")?)?);
     if from == to {
-        return Err(node.need("to")?.error(Phrase::DocSelfLink));
+        return Err(node.require("to")?.error(Phrase::DocSelfLink));
     }
-    Ok(Some(HealLink { from, to, both: node.yes("both")? }))
+    Ok(Some(HealLink { from, to, both: node.flag("both")? }))
 }
 
 /// A reference to one message, such as `propose 2 -> 4 #3`.
 pub const MESSAGE: Term<Address> = Term::new(
     Form::Fields {
         names: &["message", "from", "to", "ordinal"],
-        take: take_message,
-        say: |fields| {
-            let mon = |name| Some(Form::Mon.say(find(fields, name)?));
-            let kind = KIND.form.say(find(fields, "message")?);
+        parse: parse_message,
+        format: |fields| {
+            let mon = |name| Some(Form::Mon.format(find(fields, name)?));
+            let kind = KIND.form.format(find(fields, "message")?);
             Some(format!("{kind} {} -> {} #{}", mon("from")?, mon("to")?, mon("ordinal")?))
         },
     },
     |node, mons| {
         let kind = KIND.field(node, "message", mons)?;
         let HealLink { from, to, .. } = LINK.field(node, "", mons)?;
-        let ordinal = node.need("ordinal")?.whole(Phrase::DocOrdinal, 1, limits::ORDINAL_MAX)? as u32;
+        let ordinal = node.require("ordinal")?.integer(Phrase::DocOrdinal, 1, limits::ORDINAL_MAX)? as u32;
         Ok(Address { kind, from, to, ordinal })
     },
     |message, names| {
@@ -116,9 +116,9 @@ pub const MESSAGE: Term<Address> = Term::new(
     },
 );
 
-fn take_message(line: &mut Line) -> Result<Vec<Field>, DocError> {
-    let (kind, from) = (KIND.form.take(line)?, line.mon()?);
-    line.need("->")?;
+fn parse_message(line: &mut Line) -> Result<Vec<Field>, DocError> {
+    let (kind, from) = (KIND.form.parse(line)?, line.mon()?);
+    line.require("->")?;
     let to = line.mon()?;
     let token = line.word(Phrase::DocOrdinalSuch)?;
     let number = token.text.strip_prefix('#').and_then(Number::parse);

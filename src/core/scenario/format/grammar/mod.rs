@@ -33,25 +33,25 @@ impl Syntax {
         let mut words = self.form.split_whitespace();
         std::iter::from_fn(move || {
             let word = words.next()?;
-            let (after, word) = match word.strip_prefix('[') {
-                Some(after) => (Some(after), words.next()?),
+            let (prefix, word) = match word.strip_prefix('[') {
+                Some(prefix) => (Some(prefix), words.next()?),
                 None => (None, word),
             };
             let Some(name) = word.strip_prefix('{') else {
                 return Some(Part::Word(word));
             };
             let name = name.trim_end_matches(['}', ']']);
-            let (_, form) = terms.iter().find(|(one, _)| *one == name)?;
-            Some(Part::Field(after, name, *form))
+            let (_, form) = terms.iter().find(|(term, _)| *term == name)?;
+            Some(Part::Field(prefix, name, *form))
         })
     }
 
     /// Returns the JSON field names, in template order.
-    fn names(&self) -> Vec<&'static str> {
+    fn field_names(&self) -> Vec<&'static str> {
         let mut names = Vec::new();
         for part in self.parts() {
             match part {
-                Part::Field(_, _, Form::Fields { names: own, .. }) => names.extend(own),
+                Part::Field(_, _, Form::Fields { names: nested, .. }) => names.extend(nested),
                 Part::Field(_, name, _) => names.push(name),
                 Part::Word(_) => {}
             }
@@ -59,33 +59,33 @@ impl Syntax {
         names
     }
 
-    pub(super) fn take(&self, line: &mut Line) -> Result<Vec<Field>, DocError> {
+    pub(super) fn parse(&self, line: &mut Line) -> Result<Vec<Field>, DocError> {
         let mut fields = Vec::new();
         for part in self.parts() {
             match part {
-                Part::Word(word) => line.need(word)?,
-                Part::Field(Some(word), ..) if !line.take(word) => {}
-                Part::Field(_, name, form) => push(&mut fields, name, form, form.take(line)?),
+                Part::Word(word) => line.require(word)?,
+                Part::Field(Some(word), ..) if !line.eat(word) => {}
+                Part::Field(_, name, form) => push_argument(&mut fields, name, form, form.parse(line)?),
             }
         }
         Ok(fields)
     }
 
     /// Formats `keyword` followed by its arguments, which are taken from `fields`.
-    pub(super) fn say(&self, word: &str, fields: &[Field]) -> String {
-        let mut said = vec![word.to_owned()];
+    pub(super) fn format(&self, keyword: &str, fields: &[Field]) -> String {
+        let mut words = vec![keyword.to_owned()];
         for part in self.parts() {
             match part {
-                Part::Word(word) => said.push(word.to_owned()),
-                Part::Field(after, name, form) => {
-                    if let Some(words) = form.say_field(name, fields) {
-                        said.extend(after.map(str::to_owned));
-                        said.push(words);
+                Part::Word(word) => words.push(word.to_owned()),
+                Part::Field(prefix, name, form) => {
+                    if let Some(text) = form.format_field(name, fields) {
+                        words.extend(prefix.map(str::to_owned));
+                        words.push(text);
                     }
                 }
             }
         }
-        said.join(" ")
+        words.join(" ")
     }
 }
 
@@ -99,7 +99,7 @@ enum Shape {
     /// Any number of objects.
     Objects,
     /// Like `Objects`, but an object with only its first field can be written as a plain value.
-    Short,
+    Shorthand,
 }
 
 /// The grammar of one variant of `M`.
@@ -112,24 +112,24 @@ struct Row<M: 'static> {
 
 impl<M> Row<M> {
     fn fields(&self, values: Vec<Value>) -> Vec<Field> {
-        let order = self.syntax.names();
+        let order = self.syntax.field_names();
         let mut fields = Vec::new();
         for ((name, form), value) in self.syntax.terms.iter().zip(values) {
-            push(&mut fields, name, *form, value);
+            push_argument(&mut fields, name, *form, value);
         }
         fields.sort_by_cached_key(|field| {
-            let place = order.iter().position(|name| *name == field.name);
-            place.map_or(0, |place| place as u64 + 1)
+            let index = order.iter().position(|name| *name == field.name);
+            index.map_or(0, |index| index as u64 + 1)
         });
         fields
     }
 }
 
 /// Appends the fields for one argument. A null value usually adds none, and `Form::Fields` can add several.
-fn push(fields: &mut Vec<Field>, name: &str, form: Form, value: Value) {
+fn push_argument(fields: &mut Vec<Field>, name: &str, form: Form, value: Value) {
     match value.data {
-        Data::Null if !form.may_be_null() => {}
-        Data::Object(several) if matches!(form, Form::Fields { .. }) => fields.extend(several),
+        Data::Null if !form.is_nullable() => {}
+        Data::Object(nested) if matches!(form, Form::Fields { .. }) => fields.extend(nested),
         _ => fields.push(Field::new(name, value)),
     }
 }

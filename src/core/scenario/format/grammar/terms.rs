@@ -4,88 +4,91 @@ use super::Form;
 use super::conditions::CONDITIONS;
 use crate::mon::branches::BRANCHES;
 use crate::mon::{Branch, ClockOffset, Kind, LeaseState, MonId, RankSet, Span, Time};
-use crate::scenario::format::keywords::STOPS;
+use crate::scenario::format::keywords::STOP_WORDS;
 use crate::scenario::format::print::Names;
-use crate::scenario::format::read::{Mons, check_location, is_nobody, range, share, strategy};
-use crate::scenario::syntax::{Data, DocError, Node, Number, Value, nearest};
+use crate::scenario::format::read::{Mons, check_location, is_null_or_none, latency_range, share, strategy};
+use crate::scenario::syntax::{Data, DocError, Node, Number, Value, closest_match};
 use crate::scenario::{How, Share, StateName, Strategy, limits};
 use crate::text::Phrase;
 
-type Read<T> = fn(&Node<'_>, &Mons<'_>) -> Result<T, DocError>;
+type ReadFn<T> = fn(&Node<'_>, &Mons<'_>) -> Result<T, DocError>;
 
 pub struct Term<T> {
     pub form: Form,
-    read: Read<T>,
-    pub show: fn(&T, &Names<'_>) -> Value,
+    read: ReadFn<T>,
+    pub to_value: fn(&T, &Names<'_>) -> Value,
     /// Returns the value of an omitted argument. `None` if the argument is required.
-    missing: Option<fn() -> T>,
+    default_value: Option<fn() -> T>,
 }
 
 impl<T> Term<T> {
-    pub const fn new(form: Form, read: Read<T>, show: fn(&T, &Names<'_>) -> Value) -> Self {
-        Self { form, read, show, missing: None }
+    pub const fn new(form: Form, read: ReadFn<T>, to_value: fn(&T, &Names<'_>) -> Value) -> Self {
+        Self { form, read, to_value, default_value: None }
     }
 
-    const fn or(self, missing: fn() -> T) -> Self {
-        Self { missing: Some(missing), ..self }
+    const fn with_default(self, default_value: fn() -> T) -> Self {
+        Self { default_value: Some(default_value), ..self }
     }
 
     /// Reads the argument called `name` from an action or condition.
-    pub fn field(&self, of: &Node<'_>, name: &str, mons: &Mons<'_>) -> Result<T, DocError> {
-        let field = if matches!(self.form, Form::Fields { .. }) { Some(*of) } else { of.get(name) };
-        match (field, self.missing) {
+    pub fn field(&self, parent: &Node<'_>, name: &str, mons: &Mons<'_>) -> Result<T, DocError> {
+        let field = if matches!(self.form, Form::Fields { .. }) { Some(*parent) } else { parent.get(name) };
+        match (field, self.default_value) {
             (Some(field), _) => (self.read)(&field, mons),
-            (None, Some(missing)) => Ok(missing()),
+            (None, Some(default_value)) => Ok(default_value()),
             // A plain value is shorthand for an object with only this field.
-            (None, None) if of.fields().is_err() => (self.read)(of, mons),
-            (None, None) => (self.read)(&of.need(name)?, mons),
+            (None, None) if parent.fields().is_err() => (self.read)(parent, mons),
+            (None, None) => (self.read)(&parent.require(name)?, mons),
         }
     }
 }
 
 /// Builds the term for an integer in an inclusive range. The two phrases describe it in syntax errors and in range
 /// errors.
-macro_rules! whole {
-    ($said:ident, $what:ident, $lowest:expr, $highest:expr) => {
+macro_rules! integer_term {
+    ($phrase:ident, $description:ident, $lowest:expr, $highest:expr) => {
         Term::new(
-            Form::Scalar(Phrase::$said),
-            |node, _| Ok(node.whole(Phrase::$what, $lowest, $highest)? as _),
+            Form::Scalar(Phrase::$phrase),
+            |node, _| Ok(node.integer(Phrase::$description, $lowest, $highest)? as _),
             |count, _| Number::whole(u64::from(*count)).into(),
         )
     };
 }
 
-const COUNT_MAX: u64 = 1_000_000;
-pub const EPOCH: Term<u32> = whole!(DocEpoch, DocEpoch, 0, limits::EPOCH_MAX);
-pub const VICTORIES: Term<u32> = whole!(DocNumber, DocVictories, 0, COUNT_MAX);
-pub const LEADERS: Term<u32> = whole!(DocNumber, DocLeaders, 0, limits::MONS_MAX);
-pub const ELECTIONS: Term<u32> = whole!(DocElections, DocElections, 0, COUNT_MAX);
-pub const MESSAGES: Term<u32> = whole!(DocMessages, DocMessages, 0, COUNT_MAX);
-pub const MONMAP_EPOCH: Term<u32> = whole!(DocMonmapEpoch, DocMonmapEpoch, 0, limits::EPOCH_MAX);
-pub const COMMITS: Term<u32> = whole!(DocCommits, DocCommits, 1, limits::COMMITS_MAX);
-pub const VERSION: Term<u64> = whole!(DocPaxosVersion, DocPaxosVersion, 0, limits::VERSION_MAX);
+const MAX_COUNT: u64 = 1_000_000;
+pub const EPOCH: Term<u32> = integer_term!(DocEpoch, DocEpoch, 0, limits::EPOCH_MAX);
+pub const VICTORIES: Term<u32> = integer_term!(DocNumber, DocVictories, 0, MAX_COUNT);
+pub const LEADERS: Term<u32> = integer_term!(DocNumber, DocLeaders, 0, limits::MONS_MAX);
+pub const ELECTIONS: Term<u32> = integer_term!(DocElections, DocElections, 0, MAX_COUNT);
+pub const MESSAGES: Term<u32> = integer_term!(DocMessages, DocMessages, 0, MAX_COUNT);
+pub const MONMAP_EPOCH: Term<u32> = integer_term!(DocMonmapEpoch, DocMonmapEpoch, 0, limits::EPOCH_MAX);
+pub const COMMITS: Term<u32> = integer_term!(DocCommits, DocCommits, 1, limits::COMMITS_MAX);
+pub const VERSION: Term<u64> = integer_term!(DocPaxosVersion, DocPaxosVersion, 0, limits::VERSION_MAX);
 
 pub const MON: Term<MonId> = Term::new(Form::Mon, |node, mons| mons.mon(node), |id, names| names.mon_value(*id));
 
-pub const SOME_MON: Term<Option<MonId>> = Term::new(
+pub const OPTIONAL_MON: Term<Option<MonId>> = Term::new(
     Form::Mon,
     |node, mons| mons.mon(node).map(Some),
     |id, names| id.map_or(Data::Null.into(), |id| names.mon_value(id)),
 )
-.or(|| None);
+.with_default(|| None);
 
-pub const MON_OR_NONE: Term<Option<MonId>> =
-    Term::new(Form::MonOrNone, |node, mons| (!is_nobody(node)).then(|| mons.mon(node)).transpose(), SOME_MON.show);
+pub const MON_OR_NONE: Term<Option<MonId>> = Term::new(
+    Form::MonOrNone,
+    |node, mons| (!is_null_or_none(node)).then(|| mons.mon(node)).transpose(),
+    OPTIONAL_MON.to_value,
+);
 
-pub const LEADER: Term<Option<MonId>> = MON_OR_NONE.or(|| None);
+pub const LEADER: Term<Option<MonId>> = MON_OR_NONE.with_default(|| None);
 
 pub const MONS: Term<Vec<MonId>> = Term::new(
-    Form::Mons(STOPS),
+    Form::Mons(STOP_WORDS),
     |node, mons| mons.mons(node),
     |ids, names| one_or_list(ids.iter().map(|id| names.mon_value(*id))),
 );
 
-pub const EVERYBODY: Term<Vec<MonId>> = Term::new(Form::Everybody, MONS.read, MONS.show).or(Vec::new);
+pub const MONS_OR_ALL: Term<Vec<MonId>> = Term::new(Form::MonsOrAll, MONS.read, MONS.to_value).with_default(Vec::new);
 
 pub const RANKS: Term<RankSet> = Term::new(
     Form::Mons(CONDITIONS),
@@ -117,13 +120,13 @@ pub const GROUPS: Term<Vec<Vec<MonId>>> = Term::new(
 
 pub const STATE: Term<StateName> = Term::new(
     Form::Word(Phrase::DocStateSuch),
-    |node, _| Ok(StateName::ALL[node.word(Phrase::DocState, &StateName::NAMES)?]),
+    |node, _| Ok(StateName::ALL[node.choice_index(Phrase::DocState, &StateName::NAMES)?]),
     |state, _| state.name().into(),
 );
 
 pub const KIND: Term<Kind> = Term::new(
     Form::Word(Phrase::DocKindSuch),
-    |node, _| Ok(Kind::ALL[node.word(Phrase::DocKind, &Kind::NAMES)?]),
+    |node, _| Ok(Kind::ALL[node.choice_index(Phrase::DocKind, &Kind::NAMES)?]),
     |kind, _| kind.name().into(),
 );
 
@@ -146,7 +149,7 @@ pub const LOCATION: Term<String> = Term::new(
     Form::Word(Phrase::DocLocation),
     |node, _| {
         let location = node.text()?;
-        check_location(location).map_err(|said| node.error(said))?;
+        check_location(location).map_err(|message| node.error(message))?;
         Ok(location.to_owned())
     },
     |location, _| location.as_str().into(),
@@ -158,7 +161,7 @@ pub const INSTANT: Term<Time> = Term::new(
     |at, _| (*at).into(),
 );
 
-pub const LENGTH: Term<Span> = Term::new(
+pub const DURATION: Term<Span> = Term::new(
     Form::Time(Phrase::DocLength),
     |node, _| Ok(Span(node.micros(Phrase::DocOutage, limits::TIME_MAX)?)),
     |span, _| (*span).into(),
@@ -173,27 +176,28 @@ pub const DELAY: Term<Span> = Term::new(
 pub const OFFSET: Term<ClockOffset> = Term::new(
     Form::Offset,
     |node, _| {
-        let (is_negative, size) = node.as_number().ok_or_else(|| node.expected(Phrase::DocOffsetMillis))?.split_sign();
-        let ms = size.as_whole().ok_or_else(|| node.expected(Phrase::DocOffsetMillis))?;
+        let (is_negative, magnitude) =
+            node.as_number().ok_or_else(|| node.expected(Phrase::DocOffsetMillis))?.split_sign();
+        let ms = magnitude.as_whole().ok_or_else(|| node.expected(Phrase::DocOffsetMillis))?;
         let ms = i32::try_from(ms).ok().filter(|ms| *ms <= ClockOffset::MAX.as_ms());
         let ms = ms.ok_or_else(|| node.expected(Phrase::DocOffsetLimit))?;
         Ok(ClockOffset::from_ms(if is_negative { -ms } else { ms }))
     },
     |offset, _| {
-        let size = Number::whole(offset.as_ms().unsigned_abs().into());
-        if *offset < ClockOffset::ZERO { size.negated() } else { size }.into()
+        let magnitude = Number::whole(offset.as_ms().unsigned_abs().into());
+        if *offset < ClockOffset::ZERO { magnitude.negated() } else { magnitude }.into()
     },
 );
 
 pub const LEASE: Term<LeaseState> = Term::new(
     Form::Word(Phrase::DocLeaseStateSuch),
-    |node, _| Ok(LeaseState::ALL[node.word(Phrase::DocLeaseState, &LeaseState::NAMES)?]),
+    |node, _| Ok(LeaseState::ALL[node.choice_index(Phrase::DocLeaseState, &LeaseState::NAMES)?]),
     |state, _| state.name().into(),
 );
 
 pub const LATENCY: Term<(Span, Span)> = Term::new(
     Form::Latency,
-    |node, _| range(node),
+    |node, _| latency_range(node),
     |(shortest, longest), _| [*shortest, *longest].into_iter().collect(),
 );
 
@@ -205,19 +209,19 @@ pub const LOSS: Term<Share> = Term::new(
 
 pub const WITH_HOST: Term<bool> = Term::new(
     Form::Word(Phrase::DocHow),
-    |node, _| Ok(node.word(Phrase::DocWay, &["process", "host"])? == 1),
+    |node, _| Ok(node.choice_index(Phrase::DocWay, &["process", "host"])? == 1),
     |with_host, _| {
         if *with_host { "host".into() } else { Data::Null.into() }
     },
 )
-.or(|| false);
+.with_default(|| false);
 
-pub const CUT_BY: Term<How> = Term::new(
+pub const CUT_MODE: Term<How> = Term::new(
     Form::Word(Phrase::DocHow),
-    |node, _| Ok(How::ALL[node.word(Phrase::DocWay, &How::NAMES)?]),
+    |node, _| Ok(How::ALL[node.choice_index(Phrase::DocWay, &How::NAMES)?]),
     |how, _| if *how == How::Drop { Data::Null.into() } else { how.name().into() },
 )
-.or(How::default);
+.with_default(How::default);
 
 pub const BRANCH: Term<Branch> = Term::new(
     Form::Word(Phrase::DocBranchSuch),
@@ -225,7 +229,7 @@ pub const BRANCH: Term<Branch> = Term::new(
         let text = node.text()?;
         Branch::from_id(text).ok_or_else(|| {
             let ids: Vec<&str> = BRANCHES.iter().map(|branch| branch.id()).collect();
-            match nearest(text, &ids) {
+            match closest_match(text, &ids) {
                 Some(_) => node.unknown(Phrase::DocBranch, text, &ids),
                 None => node.expected(Phrase::DocBranchId),
             }
@@ -237,7 +241,7 @@ pub const BRANCH: Term<Branch> = Term::new(
 pub const INVARIANT: Term<Option<String>> = Term::new(
     Form::Invariant,
     |node, _| {
-        if is_nobody(node) {
+        if is_null_or_none(node) {
             return Ok(None);
         }
         let text = node.text()?;

@@ -3,17 +3,17 @@
 mod value;
 
 use super::grammar::{actions, changes, conditions};
-use super::keywords::{bare, whole};
+use super::keywords::{disambiguate, escape_name};
 use super::text;
 use crate::mon::release::options::{OPTIONS, OptionInfo, Unit};
 use crate::mon::{MonId, Options, Rank, RankSet, Time};
-use crate::scenario::syntax::{Field, Number, Value, duration, json};
+use crate::scenario::syntax::{Field, Number, Value, format_duration, json};
 use crate::scenario::{Action, Change, Expect, MonSpec, Scenario, default_name};
 
 impl Scenario {
     /// Formats the scenario in the text format.
     pub fn to_text(&self) -> String {
-        text::print(value::scenario(&Names { in_text: true, ..Names::of(self) }).fields(), self)
+        text::print(value::scenario(&Names { is_text_format: true, ..Names::new(self) }).fields(), self)
     }
 
     /// Like [`Self::to_text`], but refers to monitors by name, as the page does.
@@ -23,36 +23,39 @@ impl Scenario {
 
     /// Like [`Self::action_line`], but refers to monitors by name.
     pub(crate) fn named_action_line(&self, at: Time, action: &Action) -> String {
-        text::say("at", &[vec![Field::new("at_ms", at)], actions::fields(action, &Names::by_name(self))].concat())
+        text::format_statement(
+            "at",
+            &[vec![Field::new("at_ms", at)], actions::fields(action, &Names::by_name(self))].concat(),
+        )
     }
 
     /// Formats an expectation as a line of the text format.
     #[doc(hidden)]
     pub fn expect_line(&self, expect: &Expect) -> String {
-        text::say("expect", &Names::of(self).expect(expect))
+        text::format_statement("expect", &Names::new(self).expectation(expect))
     }
 
     /// Formats an action without its time, such as `kill 0`.
     #[doc(hidden)]
     pub fn action_words(&self, action: &Action) -> String {
-        actions::say(&actions::fields(action, &Names::of(self))).unwrap_or_default()
+        actions::format(&actions::fields(action, &Names::new(self))).unwrap_or_default()
     }
 
     /// Formats an action as a line of the text format, such as `at 12s kill 0`.
     #[doc(hidden)]
     pub fn action_line(&self, at: Time, action: &Action) -> String {
-        format!("at {} {}", duration(at.0), self.action_words(action))
+        format!("at {} {}", format_duration(at.0), self.action_words(action))
     }
 
     /// Formats the arguments of a `compare` line, such as `option mon_lease 2s`.
     #[doc(hidden)]
     pub fn change_words(&self, change: &Change) -> String {
-        changes::say(&changes::fields(change, &Names::of(self))).unwrap_or_default()
+        changes::format(&changes::fields(change, &Names::new(self))).unwrap_or_default()
     }
 
     #[doc(hidden)]
     pub fn to_value(&self) -> Value {
-        value::scenario(&Names::of(self))
+        value::scenario(&Names::new(self))
     }
 
     /// Formats the scenario as JSON.
@@ -62,8 +65,8 @@ impl Scenario {
 }
 
 /// Like [`Scenario::action_words`], but refers to monitors by name.
-pub fn named_action_words(scenario: &Scenario, action: &Action) -> String {
-    actions::say(&actions::fields(action, &Names::by_name(scenario))).unwrap_or_default()
+pub fn named_action_text(scenario: &Scenario, action: &Action) -> String {
+    actions::format(&actions::fields(action, &Names::by_name(scenario))).unwrap_or_default()
 }
 
 /// Prints references to monitors: by initial rank if all members have default names, and by name otherwise. A monitor
@@ -71,27 +74,27 @@ pub fn named_action_words(scenario: &Scenario, action: &Action) -> String {
 pub struct Names<'a> {
     scenario: &'a Scenario,
     by_rank: Vec<MonId>,
-    numbered: bool,
-    in_text: bool,
+    uses_ranks: bool,
+    is_text_format: bool,
 }
 
 impl<'a> Names<'a> {
-    fn of(scenario: &'a Scenario) -> Self {
-        let usual = |(place, mon): (usize, &MonSpec)| !mon.seat || mon.name == default_name(place);
+    fn new(scenario: &'a Scenario) -> Self {
+        let has_default_name = |(index, mon): (usize, &MonSpec)| !mon.seat || mon.name == default_name(index);
         Self {
             scenario,
             by_rank: scenario.by_rank(),
-            numbered: scenario.monitors.iter().enumerate().all(usual),
-            in_text: false,
+            uses_ranks: scenario.monitors.iter().enumerate().all(has_default_name),
+            is_text_format: false,
         }
     }
 
     fn by_name(scenario: &'a Scenario) -> Self {
-        Self { numbered: false, in_text: true, ..Self::of(scenario) }
+        Self { uses_ranks: false, is_text_format: true, ..Self::new(scenario) }
     }
 
-    fn is_numbered(&self, id: MonId) -> bool {
-        self.numbered && self.scenario.rank_of(id).is_some()
+    fn uses_rank(&self, id: MonId) -> bool {
+        self.uses_ranks && self.scenario.rank_of(id).is_some()
     }
 
     fn name(&self, id: MonId) -> &'a str {
@@ -105,12 +108,12 @@ impl<'a> Names<'a> {
 
     pub fn mon_value(&self, id: MonId) -> Value {
         match self.name(id) {
-            _ if self.is_numbered(id) => {
+            _ if self.uses_rank(id) => {
                 Number::whole(self.by_rank.iter().position(|other| *other == id).unwrap_or(id.index()) as u64).into()
             }
             // A bare `none` would parse as "no monitor".
             "none" => "mon.none".into(),
-            name => whole(name).into(),
+            name => escape_name(name).into(),
         }
     }
 
@@ -121,33 +124,33 @@ impl<'a> Names<'a> {
     /// Lists the monitors that are marked down. A location replaces its monitors if all of them are marked.
     fn marked_down(&self) -> Value {
         let monitors = &self.scenario.monitors;
-        let is_marked = |place: usize| self.scenario.marked_down.contains(&MonId(place as u8));
-        let is_whole = |there: &String| {
-            let mut here = monitors.iter().enumerate();
-            here.all(|(place, mon)| mon.location.as_ref() != Some(there) || is_marked(place))
+        let is_marked = |index: usize| self.scenario.marked_down.contains(&MonId(index as u8));
+        let is_fully_marked = |location: &String| {
+            let mut indexed = monitors.iter().enumerate();
+            indexed.all(|(index, mon)| mon.location.as_ref() != Some(location) || is_marked(index))
         };
-        let mut said: Vec<Value> = Vec::new();
-        for (place, mon) in monitors.iter().enumerate().filter(|(place, _)| is_marked(*place)) {
-            let id = MonId(place as u8);
-            let by_name = self.in_text || !self.is_numbered(id);
-            let is_location_too = |other: &MonSpec| other.location.as_ref() == Some(&mon.name);
-            let one: Value = match mon.location.as_ref().filter(|there| is_whole(there)) {
-                Some(there) => there.as_str().into(),
-                None if by_name && monitors.iter().any(is_location_too) => ["mon.", &mon.name].concat().into(),
-                None if self.in_text && !self.is_numbered(id) => bare(&whole(&mon.name)).into(),
+        let mut items: Vec<Value> = Vec::new();
+        for (index, mon) in monitors.iter().enumerate().filter(|(index, _)| is_marked(*index)) {
+            let id = MonId(index as u8);
+            let by_name = self.is_text_format || !self.uses_rank(id);
+            let has_name_as_location = |other: &MonSpec| other.location.as_ref() == Some(&mon.name);
+            let item: Value = match mon.location.as_ref().filter(|location| is_fully_marked(location)) {
+                Some(location) => location.as_str().into(),
+                None if by_name && monitors.iter().any(has_name_as_location) => ["mon.", &mon.name].concat().into(),
+                None if self.is_text_format && !self.uses_rank(id) => disambiguate(&escape_name(&mon.name)).into(),
                 None => self.mon_value(id),
             };
-            if !said.contains(&one) {
-                said.push(one);
+            if !items.contains(&item) {
+                items.push(item);
             }
         }
-        said.into()
+        items.into()
     }
 
     fn options(&self) -> Vec<Field> {
-        let usual = Options::default();
-        let all = OPTIONS.iter().map(|option| (option, option.get(&self.scenario.options)));
-        let changed = all.filter(|(option, stored)| *stored != option.get(&usual));
+        let defaults = Options::default();
+        let values = OPTIONS.iter().map(|option| (option, option.get(&self.scenario.options)));
+        let changed = values.filter(|(option, stored)| *stored != option.get(&defaults));
         changed.map(|(option, stored)| self.option(option, stored)).collect()
     }
 
@@ -159,29 +162,29 @@ impl<'a> Names<'a> {
             Unit::Flag => (stored != 0).into(),
             Unit::Names => {
                 let ids = RankSet(stored).iter().map(|bit| MonId(bit.0));
-                ids.map(|id| bare(&whole(self.name(id)))).collect::<Vec<_>>().join(",").into()
+                ids.map(|id| disambiguate(&escape_name(self.name(id)))).collect::<Vec<_>>().join(",").into()
             }
         };
         Field::new(option.name, value)
     }
 
-    fn expect(&self, expect: &Expect) -> Vec<Field> {
-        let mut fields = vec![value::when(expect.when)];
-        if expect.never {
+    fn expectation(&self, expectation: &Expect) -> Vec<Field> {
+        let mut fields = vec![value::timing(expectation.when)];
+        if expectation.never {
             fields.push(Field::new("never", true));
         }
-        for condition in &expect.what {
-            let field = conditions::value(condition, self);
+        for condition in &expectation.what {
+            let field = conditions::to_field(condition, self);
             // Collect repeated conditions into a list.
             match fields.iter_mut().find(|other| other.name == field.name) {
                 None => fields.push(field),
                 Some(other) => {
-                    let mut all = match other.value.items() {
+                    let mut items = match other.value.items() {
                         [] => vec![other.value.clone()],
                         items => items.to_vec(),
                     };
-                    all.push(field.value);
-                    other.value = all.into();
+                    items.push(field.value);
+                    other.value = items.into();
                 }
             }
         }

@@ -1,6 +1,6 @@
 //! Reads notes and questions, with their ids, translations, rules and actions.
 
-use super::{Mons, list, text, time};
+use super::{Mons, read_list, read_text, time};
 use crate::scenario::format::grammar::actions;
 use crate::scenario::lesson_spec::{AnswerSpec, QuestionKind, QuestionSpec, TaskRules, Translations};
 use crate::scenario::syntax::{DocError, Node};
@@ -13,10 +13,10 @@ const RULE_FIELDS: [&str; 4] = ["forbid", "only", "limit", "require"];
 type WithSpec<T, S> = Vec<(T, S)>;
 
 pub(super) fn notes(doc: &Node<'_>) -> Result<WithSpec<Note, Translations>, DocError> {
-    let mut notes = list(doc, "notes", |node| {
-        node.only(Phrase::DocNoteField, &["at_ms", "text", "text_in"])?;
+    let mut notes = read_list(doc, "notes", |node| {
+        node.check_fields(Phrase::DocNoteField, &["at_ms", "text", "text_in"])?;
         let at = time(node, "at_ms")?;
-        let note = Note { at, text: text(&node.need("text")?, Phrase::DocNote, limits::NOTE_MAX)? };
+        let note = Note { at, text: read_text(&node.require("text")?, Phrase::DocNote, limits::NOTE_MAX)? };
         Ok((note, translations(node, "text", Phrase::DocNote, limits::NOTE_MAX)?))
     })?;
     notes.sort_by_cached_key(|(note, _)| note.at.0);
@@ -29,7 +29,7 @@ pub(super) fn questions(
     scenario: &Scenario,
 ) -> Result<WithSpec<Ask, QuestionSpec>, DocError> {
     let mut reader = QuestionReader { mons, scenario, ids: Vec::new() };
-    let mut questions = list(doc, "ask", |node| reader.question(node))?;
+    let mut questions = read_list(doc, "ask", |node| reader.question(node))?;
     questions.sort_by_cached_key(|(ask, _)| ask.at.0);
     Ok(questions)
 }
@@ -44,24 +44,24 @@ pub(super) fn split<T, S: Default + PartialEq, M: FromIterator<(usize, S)>>(pair
 pub(super) fn translations(
     node: &Node<'_>,
     field: &str,
-    what: Phrase,
-    longest: usize,
+    label: Phrase,
+    max_chars: usize,
 ) -> Result<Translations, DocError> {
-    let mut all = Translations::new();
+    let mut by_tag = Translations::new();
     let Some(texts) = node.get(&format!("{field}_in")) else {
-        return Ok(all);
+        return Ok(by_tag);
     };
-    node.need(field)?;
+    node.require(field)?;
     for entry in texts.fields()? {
-        let (tag, value) = (entry.name.as_str(), texts.need(&entry.name)?);
+        let (tag, value) = (entry.name.as_str(), texts.require(&entry.name)?);
         if !(2..=3).contains(&tag.len()) || !tag.bytes().all(|byte| byte.is_ascii_lowercase()) {
             return Err(value.error(Phrase::DocLanguageTag.with("tag", tag)).at(entry.at));
         }
-        if all.insert(tag.to_owned(), text(&value, what, longest)?).is_some() {
+        if by_tag.insert(tag.to_owned(), read_text(&value, label, max_chars)?).is_some() {
             return Err(value.error(Phrase::DocTwice.with("name", tag)).at(entry.at));
         }
     }
-    Ok(all)
+    Ok(by_tag)
 }
 
 struct QuestionReader<'a> {
@@ -73,14 +73,18 @@ struct QuestionReader<'a> {
 impl QuestionReader<'_> {
     fn question(&mut self, node: &Node<'_>) -> Result<(Ask, QuestionSpec), DocError> {
         let fields = ["at_ms", "question", "answers", "id", "kind", "question_in", "replay_ms"];
-        node.only(Phrase::DocQuestionField, &[&fields[..], &RULE_FIELDS].concat())?;
-        let (answers, specs) = split(list(node, "answers", |answer| self.answer(answer, node))?);
+        node.check_fields(Phrase::DocQuestionField, &[&fields[..], &RULE_FIELDS].concat())?;
+        let (answers, specs) = split(read_list(node, "answers", |answer| self.answer(answer, node))?);
         if answers.is_empty() {
             return Err(node.error(Phrase::DocNoAnswers));
         }
         let at = time(node, "at_ms")?;
-        let ask = Ask { at, question: text(&node.need("question")?, Phrase::DocQuestion, limits::NOTE_MAX)?, answers };
-        let kind = node.get("kind").map(|kind| kind.word(Phrase::DocQuestionKind, &QuestionKind::NAMES));
+        let ask = Ask {
+            at,
+            question: read_text(&node.require("question")?, Phrase::DocQuestion, limits::NOTE_MAX)?,
+            answers,
+        };
+        let kind = node.get("kind").map(|kind| kind.choice_index(Phrase::DocQuestionKind, &QuestionKind::NAMES));
         let spec = QuestionSpec {
             id: node.get("id").map(|id| self.id(&id)).transpose()?,
             kind: kind.transpose()?.map(|index| QuestionKind::ALL[index]),
@@ -90,7 +94,7 @@ impl QuestionReader<'_> {
             answers: specs,
         };
         if spec.replay.is_some_and(|from| from < at) {
-            return Err(node.need("replay_ms")?.error(Phrase::DocReplayTooEarly));
+            return Err(node.require("replay_ms")?.error(Phrase::DocReplayTooEarly));
         }
         self.check_kind(node, &ask, &spec)?;
         Ok((ask, spec))
@@ -110,18 +114,18 @@ impl QuestionReader<'_> {
     }
 
     fn answer(&self, node: &Node<'_>, question: &Node<'_>) -> Result<(Answer, AnswerSpec), DocError> {
-        node.only(Phrase::DocAnswerField, &["text", "right", "because", "text_in", "because_in", "script"])?;
-        let because = node.get("because").map(|node| text(&node, Phrase::DocNote, limits::NOTE_MAX));
+        node.check_fields(Phrase::DocAnswerField, &["text", "right", "because", "text_in", "because_in", "script"])?;
+        let because = node.get("because").map(|node| read_text(&node, Phrase::DocNote, limits::NOTE_MAX));
         let answer = Answer {
-            text: text(&node.need("text")?, Phrase::DocAnswer, limits::NOTE_MAX)?,
-            right: node.yes("right")?,
+            text: read_text(&node.require("text")?, Phrase::DocAnswer, limits::NOTE_MAX)?,
+            right: node.flag("right")?,
             because: because.transpose()?,
         };
-        let mut script = list(node, "script", |line| {
+        let mut script = read_list(node, "script", |line| {
             let at = time(line, "at_ms")?;
             // The cluster that the question shows must not depend on its answer.
             if at <= time(question, "at_ms")? {
-                return Err(line.need("at_ms")?.error(Phrase::DocAnswerTooEarly));
+                return Err(line.require("at_ms")?.error(Phrase::DocAnswerTooEarly));
             }
             Ok(Scripted { at, action: actions::read(line, self.mons, &["at_ms"])?, by: By::Author })
         })?;
@@ -144,12 +148,12 @@ impl QuestionReader<'_> {
                 .find(|name| *name == word)
                 .ok_or_else(|| item.unknown(Phrase::DocAction, word, &known))
         };
-        let limit = node.get("limit").map(|limit| limit.whole(Phrase::DocActionLimit, 1, limits::SCRIPT_MAX as u64));
+        let limit = node.get("limit").map(|limit| limit.integer(Phrase::DocActionLimit, 1, limits::SCRIPT_MAX as u64));
         Ok(TaskRules {
-            forbid: list(node, "forbid", name)?,
-            only: list(node, "only", name)?,
+            forbid: read_list(node, "forbid", name)?,
+            only: read_list(node, "only", name)?,
             limit: limit.transpose()?.map(|limit| limit as u32),
-            require: list(node, "require", |action| actions::read(action, self.mons, &[]))?,
+            require: read_list(node, "require", |action| actions::read(action, self.mons, &[]))?,
         })
     }
 
@@ -158,7 +162,7 @@ impl QuestionReader<'_> {
             let rule = RULE_FIELDS.iter().find_map(|name| Some((*name, node.get(name)?)));
             return rule.map_or(Ok(()), |(name, rule)| Err(rule.error(Phrase::DocRuleOfChoice.with("name", name))));
         }
-        let answers = node.need("answers")?;
+        let answers = node.require("answers")?;
         let ([goal], Some(answer)) = (&ask.answers[..], answers.items()?.next()) else {
             return Err(answers.error(Phrase::DocTaskAnswers));
         };

@@ -19,7 +19,7 @@ use crate::text::Phrase;
 
 pub fn scenario(value: &Value) -> Result<Scenario, DocError> {
     let doc = Node::root(value);
-    doc.only(Phrase::DocScenarioField, &super::text::fields())?;
+    doc.check_fields(Phrase::DocScenarioField, &super::text::fields())?;
     if let Some(node) = doc.get("monscope")
         && node.as_number().and_then(Number::as_whole) != Some(keywords::VERSION)
     {
@@ -27,104 +27,105 @@ pub fn scenario(value: &Value) -> Result<Scenario, DocError> {
     }
     let mut scenario = Scenario::of(0);
     if let Some(node) = doc.get("title") {
-        scenario.title = text(&node, Phrase::DocTitle, limits::TITLE_MAX)?;
+        scenario.title = read_text(&node, Phrase::DocTitle, limits::TITLE_MAX)?;
     }
     scenario.lesson.title = lesson::translations(&doc, "title", Phrase::DocTitle, limits::TITLE_MAX)?;
     scenario.monmap_epoch = monmap_epoch(&doc)?;
     if let Some(node) = doc.get("edition") {
-        scenario.edition = Edition::ALL[node.word(Phrase::DocEdition, &Edition::NAMES)?];
+        scenario.edition = Edition::ALL[node.choice_index(Phrase::DocEdition, &Edition::NAMES)?];
     }
     if let Some(node) = doc.get("strategy") {
         scenario.strategy = strategy(&node)?;
         if scenario.strategy != Strategy::Classic {
-            needs_modern(&node, scenario.edition)?;
+            require_modern(&node, scenario.edition)?;
         }
     }
     scenario.rank_order = scenario.usual_rank_order();
     if let Some(node) = doc.get("ranks") {
-        scenario.rank_order = RankOrder::ALL[node.word(Phrase::DocRankOrder, &RankOrder::NAMES)?];
+        scenario.rank_order = RankOrder::ALL[node.choice_index(Phrase::DocRankOrder, &RankOrder::NAMES)?];
     }
-    scenario.fsid = doc.get("fsid").map(|node| text(&node, Phrase::DocFsid, limits::NAME_MAX)).transpose()?;
+    scenario.fsid = doc.get("fsid").map(|node| read_text(&node, Phrase::DocFsid, limits::NAME_MAX)).transpose()?;
     if let Some(node) = doc.get("engine") {
-        let engine = node.whole(Phrase::DocEngine, 1, u32::MAX.into())?;
+        let engine = node.integer(Phrase::DocEngine, 1, u32::MAX.into())?;
         scenario.engine = Some(engine as u32);
     }
     if let Some(node) = doc.get("seed") {
         // The seed may be a string, because JavaScript numbers cannot represent every `u64`.
-        let told = node.as_text().and_then(|text| text.parse().ok());
-        scenario.seed = told.map_or_else(|| node.whole(Phrase::DocSeed, 0, u64::MAX), Ok)?;
+        let from_text = node.as_text().and_then(|text| text.parse().ok());
+        scenario.seed = from_text.map_or_else(|| node.integer(Phrase::DocSeed, 0, u64::MAX), Ok)?;
     }
     scenario.monitors = mons::monitors(&doc, scenario.rank_order)?;
     let order = scenario.by_rank();
     let mons = Mons::new(&scenario.monitors, &order);
     if let Some(node) = doc.get("disallowed_leaders").filter(|node| !is_empty(node)) {
-        needs_modern(&node, scenario.edition)?;
+        require_modern(&node, scenario.edition)?;
         scenario.disallowed = mons.mons(&node)?;
     }
     if let Some(node) = doc.get("tiebreaker").filter(|node| !is_empty(node)) {
-        needs_modern(&node, scenario.edition)?;
+        require_modern(&node, scenario.edition)?;
         scenario.tiebreaker = Some(mons.mon(&node)?);
     }
     if let Some(node) = doc.get("marked_down").filter(|node| !is_empty(node)) {
-        needs_modern(&node, scenario.edition)?;
-        scenario.marked_down = mons.at_locations(&node)?;
+        require_modern(&node, scenario.edition)?;
+        scenario.marked_down = mons.mons_or_locations(&node)?;
     }
     if let Some(node) = doc.get("min_mon_release") {
-        needs_modern(&node, scenario.edition)?;
+        require_modern(&node, scenario.edition)?;
         scenario.min_release = Some(mons::release(&node)?);
     }
     scenario.network = doc.get("network").map(|node| network(&node)).transpose()?.unwrap_or_default();
     if let Some(node) = doc.get("options") {
         options(&node, &mons, &mut scenario.options)?;
         let default = Strategy::ALL.into_iter().find(|s| *s as u64 == scenario.options.mon_election_default_strategy);
-        let new = scenario.is_new() && scenario.edition == Edition::Modern;
-        if let Some(default) = default.filter(|_| new && doc.get("strategy").is_none()) {
+        let is_new = scenario.is_new() && scenario.edition == Edition::Modern;
+        if let Some(default) = default.filter(|_| is_new && doc.get("strategy").is_none()) {
             scenario.strategy = default;
         }
     }
-    scenario.overlays = list(&doc, "overlays", overlay)?.into_iter().collect();
+    scenario.overlays = read_list(&doc, "overlays", overlay)?.into_iter().collect();
     scenario.script = script(&doc, &mons)?;
-    scenario.every = list(&doc, "every", |node| every(node, &mons))?;
-    each_action(&doc, &mut |action| refuse_action(action, &scenario))?;
+    scenario.every = read_list(&doc, "every", |node| read_every(node, &mons))?;
+    for_each_action(&doc, &mut |action| check_action(action, &scenario))?;
     if scenario.edition == Edition::Luminous {
-        mons::refuse_releases(&doc)?;
+        mons::reject_releases(&doc)?;
     }
     // The initial boot and the user's actions, which a saved run adds, do not count toward the limit.
-    let written = |scripted: &&Scripted| {
+    let is_authored = |scripted: &&Scripted| {
         let is_boot = scripted.at == Time::ZERO && scripted.action == Action::Boot(Vec::new());
         scripted.by == By::Author && !is_boot
     };
-    let once = scenario.script.iter().filter(written).count() as u64;
-    let expanded = scenario.every.iter().map(Every::count).fold(once, u64::saturating_add);
-    if expanded > limits::SCRIPT_MAX as u64
+    let scripted_count = scenario.script.iter().filter(is_authored).count() as u64;
+    let total_count = scenario.every.iter().map(Every::count).fold(scripted_count, u64::saturating_add);
+    if total_count > limits::SCRIPT_MAX as u64
         && let Some(node) = doc.get("every").or_else(|| doc.get("script"))
     {
         let longest = node.items_or_one().zip(&scenario.every).max_by_key(|(_, every)| every.count());
-        let error = node.error(Phrase::DocLongScript.with("count", expanded).with("most", limits::SCRIPT_MAX as u64));
+        let error =
+            node.error(Phrase::DocLongScript.with("count", total_count).with("most", limits::SCRIPT_MAX as u64));
         return Err(error.at(longest.map_or(node.value.at, |(item, _)| item.value.at)));
     }
     (scenario.notes, scenario.lesson.notes) = lesson::split(lesson::notes(&doc)?);
-    scenario.expects = list(&doc, "expect", |node| expect(node, &mons))?;
+    scenario.expects = read_list(&doc, "expect", |node| read_expectation(node, &mons))?;
     (scenario.asks, scenario.lesson.questions) = lesson::split(lesson::questions(&doc, &mons, &scenario)?);
-    scenario.loops = list(&doc, "loop", |node| {
-        node.only(Phrase::DocLoopField, &["from_ms", "to_ms"])?;
+    scenario.loops = read_list(&doc, "loop", |node| {
+        node.check_fields(Phrase::DocLoopField, &["from_ms", "to_ms"])?;
         let (from, to) = (time(node, "from_ms")?, time(node, "to_ms")?);
-        in_order(node, from, to)?;
+        check_time_order(node, from, to)?;
         Ok(Loop { from, to })
     })?;
     scenario.script.sort_by_cached_key(|scripted| scripted.at.0);
     scenario.expects.sort_by_cached_key(|expect| expect.when.time().0);
     scenario.origin = doc.get("imported").map(|node| origin(&node, &mons)).transpose()?.unwrap_or_default();
     if let Some(node) = doc.get("as_now") {
-        as_now(node.bool()?, &mut scenario);
+        apply_as_now(node.bool()?, &mut scenario);
     }
     if let Some(node) = doc.get("compare") {
-        comparison(&node, &mut scenario)?;
+        read_comparison(&node, &mut scenario)?;
     }
     Ok(scenario)
 }
 
-fn comparison(list: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocError> {
+fn read_comparison(list: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocError> {
     let order = scenario.by_rank();
     for node in list.items_or_one() {
         if scenario.compare.len() == limits::CHANGES_MAX {
@@ -141,16 +142,16 @@ fn comparison(list: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocError> 
 /// Reads the change in the `compare` line of a parsed text, without checking that it suits `scenario`.
 pub fn change(value: &Value, scenario: &Scenario) -> Result<Change, DocError> {
     let doc = Node::root(value);
-    let list = doc.need("compare")?;
+    let list = doc.require("compare")?;
     let node = list.items_or_one().next().ok_or_else(|| list.error(Phrase::DocOneChange))?;
     let change = changes::read(&node, &Mons::new(&scenario.monitors, &scenario.by_rank()))?;
-    refuse_action(&node, scenario).map(|()| change)
+    check_action(&node, scenario).map(|()| change)
 }
 
 /// Reads one action for `scenario` from its JSON form, such as `{ "do": "kill", "mon": 0 }`.
 pub fn read_action(value: &Value, scenario: &Scenario) -> Result<Action, DocError> {
     let node = Node::root(value);
-    refuse_action(&node, scenario)?;
+    check_action(&node, scenario)?;
     actions::read(&node, &Mons::new(&scenario.monitors, &scenario.by_rank()), &[])
 }
 
@@ -159,68 +160,68 @@ pub fn conditions(value: &Value, scenario: &Scenario) -> Result<(bool, Vec<Condi
     let order = scenario.by_rank();
     let doc = Node::root(value);
     let mut expects = doc.get("expect").into_iter();
-    let line = expects
-        .next()
-        .and_then(|list| list.items_or_one().next().map(|node| expect(&node, &Mons::new(&scenario.monitors, &order))));
+    let line = expects.next().and_then(|list| {
+        list.items_or_one().next().map(|node| read_expectation(&node, &Mons::new(&scenario.monitors, &order)))
+    });
     let expect = line.unwrap_or_else(|| Err(doc.error(Phrase::DocNoCondition)))?;
     Ok((expect.never, expect.what))
 }
 
 pub fn strategy(node: &Node<'_>) -> Result<Strategy, DocError> {
-    Ok(Strategy::ALL[node.word(Phrase::DocStrategy, &Strategy::NAMES)?])
+    Ok(Strategy::ALL[node.choice_index(Phrase::DocStrategy, &Strategy::NAMES)?])
 }
 
 fn overlay(node: &Node<'_>) -> Result<Overlay, DocError> {
-    Ok(Overlay::ALL[node.word(Phrase::DocOverlay, &Overlay::NAMES)?])
+    Ok(Overlay::ALL[node.choice_index(Phrase::DocOverlay, &Overlay::NAMES)?])
 }
 
-pub fn needs_modern(node: &Node<'_>, edition: Edition) -> Result<(), DocError> {
+pub fn require_modern(node: &Node<'_>, edition: Edition) -> Result<(), DocError> {
     if edition == Edition::Modern { Ok(()) } else { Err(node.error(Phrase::DocNeedsModern)) }
 }
 
-fn each_action(doc: &Node<'_>, look: &mut dyn FnMut(&Node<'_>) -> Result<(), DocError>) -> Result<(), DocError> {
-    for lines in ["script", "every"] {
-        for line in doc.get(lines).iter().flat_map(Node::items_or_one) {
-            look(&line)?;
+fn for_each_action(doc: &Node<'_>, visit: &mut dyn FnMut(&Node<'_>) -> Result<(), DocError>) -> Result<(), DocError> {
+    for list_name in ["script", "every"] {
+        for line in doc.get(list_name).iter().flat_map(Node::items_or_one) {
+            visit(&line)?;
             for next in line.get("then").iter().flat_map(Node::items_or_one) {
-                look(&next)?;
+                visit(&next)?;
             }
         }
     }
     for question in doc.get("ask").iter().flat_map(Node::items_or_one) {
         for answer in question.get("answers").iter().flat_map(Node::items_or_one) {
-            answer.get("script").iter().flat_map(Node::items_or_one).try_for_each(|line| look(&line))?;
+            answer.get("script").iter().flat_map(Node::items_or_one).try_for_each(|line| visit(&line))?;
         }
-        question.get("require").iter().flat_map(Node::items_or_one).try_for_each(|action| look(&action))?;
+        question.get("require").iter().flat_map(Node::items_or_one).try_for_each(|action| visit(&action))?;
     }
     Ok(())
 }
 
-pub(super) fn refuse_action(action: &Node<'_>, scenario: &Scenario) -> Result<(), DocError> {
+pub(super) fn check_action(action: &Node<'_>, scenario: &Scenario) -> Result<(), DocError> {
     let Some(verb) = action.get("do") else {
         return Ok(());
     };
     let word = verb.as_text().unwrap_or_default();
     if MODERN_ACTIONS.contains(&word) {
-        needs_modern(&verb, scenario.edition)?;
+        require_modern(&verb, scenario.edition)?;
     }
     let share = action.get("loss").filter(|_| word == "loss");
-    share.map_or(Ok(()), |share| refuse_loss(&share, scenario.network.session))
+    share.map_or(Ok(()), |share| check_loss(&share, scenario.network.session))
 }
 
-pub(super) fn refuse_loss(share: &Node<'_>, session: Session) -> Result<(), DocError> {
-    let nothing = share.as_number().is_none_or(Number::is_zero);
-    if nothing || session.may_lose() { Ok(()) } else { Err(share.error(Phrase::DocLossless)) }
+pub(super) fn check_loss(share: &Node<'_>, session: Session) -> Result<(), DocError> {
+    let is_zero = share.as_number().is_none_or(Number::is_zero);
+    if is_zero || session.may_lose() { Ok(()) } else { Err(share.error(Phrase::DocLossless)) }
 }
 
 /// Sets whether the monitors that were out of quorum in the imported output start down. Has no effect on a scenario
 /// that was not imported.
-fn as_now(is_so: bool, scenario: &mut Scenario) {
+fn apply_as_now(starts_down: bool, scenario: &mut Scenario) {
     if let Origin::Ceph { down, led, .. } = &mut scenario.origin {
         for id in &*down {
-            scenario.monitors[id.index()].starts = if is_so { Starts::Down } else { Starts::Up };
+            scenario.monitors[id.index()].starts = if starts_down { Starts::Down } else { Starts::Up };
         }
-        if !is_so && !down.is_empty() {
+        if !starts_down && !down.is_empty() {
             down.clear();
             // Otherwise every monitor would count as a member of the quorum that Ceph printed.
             *led = Led::Unsaid;
@@ -230,15 +231,16 @@ fn as_now(is_so: bool, scenario: &mut Scenario) {
 
 /// Reads the epoch of the initial monmap, which is 0 for a new cluster.
 fn monmap_epoch(doc: &Node<'_>) -> Result<u32, DocError> {
-    let kind = doc.get("cluster").map(|node| node.word(Phrase::DocClusterKind, &["existing", "new"])).transpose()?;
-    let new = kind == Some(1);
+    let kind =
+        doc.get("cluster").map(|node| node.choice_index(Phrase::DocClusterKind, &["existing", "new"])).transpose()?;
+    let is_new = kind == Some(1);
     let Some(node) = doc.get("monmap_epoch") else {
-        return Ok(u32::from(!new));
+        return Ok(u32::from(!is_new));
     };
-    if new != node.as_number().is_some_and(Number::is_zero) {
+    if is_new != node.as_number().is_some_and(Number::is_zero) {
         return Err(node.error(Phrase::DocNewCluster));
     }
-    Ok(node.whole(Phrase::DocMonmapEpoch, 0, limits::EPOCH_MAX)? as u32)
+    Ok(node.integer(Phrase::DocMonmapEpoch, 0, limits::EPOCH_MAX)? as u32)
 }
 
 fn is_empty(node: &Node<'_>) -> bool {
@@ -249,14 +251,14 @@ fn is_empty(node: &Node<'_>) -> bool {
 }
 
 fn network(node: &Node<'_>) -> Result<Network, DocError> {
-    node.only(Phrase::DocNetworkField, &["latency_ms", "loss", "duplicate", "session"])?;
+    node.check_fields(Phrase::DocNetworkField, &["latency_ms", "loss", "duplicate", "session"])?;
     let mut network = Network::default();
     if let Some(session) = node.get("session") {
-        network.session = Session::ALL[session.word(Phrase::DocSession, &Session::NAMES)?];
+        network.session = Session::ALL[session.choice_index(Phrase::DocSession, &Session::NAMES)?];
     }
     if let Some(loss) = node.get("loss") {
         network.loss = share(&loss)?;
-        refuse_loss(&loss, network.session)?;
+        check_loss(&loss, network.session)?;
     }
     if let Some(duplicate) = node.get("duplicate") {
         network.duplicate = share(&duplicate)?;
@@ -265,7 +267,7 @@ fn network(node: &Node<'_>) -> Result<Network, DocError> {
         }
     }
     if let Some(latency) = node.get("latency_ms") {
-        network.latency = range(&latency)?;
+        network.latency = latency_range(&latency)?;
     }
     Ok(network)
 }
@@ -277,14 +279,14 @@ pub fn share(node: &Node<'_>) -> Result<Share, DocError> {
 }
 
 /// Reads a latency in milliseconds: either one number, or a minimum and a maximum.
-pub fn range(node: &Node<'_>) -> Result<(Span, Span), DocError> {
-    let mut ends = Vec::new();
-    for end in node.items_or_one() {
-        ends.push(Span(end.micros(Phrase::DocLatency, limits::LATENCY_MAX)?));
+pub fn latency_range(node: &Node<'_>) -> Result<(Span, Span), DocError> {
+    let mut bounds = Vec::new();
+    for bound in node.items_or_one() {
+        bounds.push(Span(bound.micros(Phrase::DocLatency, limits::LATENCY_MAX)?));
     }
-    match ends[..] {
-        [one] => Ok((one, one)),
-        [lowest, highest] if lowest <= highest => Ok((lowest, highest)),
+    match bounds[..] {
+        [latency] => Ok((latency, latency)),
+        [min, max] if min <= max => Ok((min, max)),
         [_, _] => Err(node.error(Phrase::DocLatencyOrder)),
         _ => Err(node.expected(Phrase::DocLatencies)),
     }
@@ -299,10 +301,10 @@ pub(super) fn options(node: &Node<'_>, mons: &Mons<'_>, options: &mut Options) -
         let Some(option) = OPTIONS.iter().find(|option| option.name == field.name) else {
             return Err(value.unknown(Phrase::DocOptionHere, &field.name, &names).at(field.at));
         };
-        let stored = if option.unit == Unit::Names { mons.named_in(&value) } else { option_value(&value, option) };
+        let stored = if option.unit == Unit::Names { mons.name_mask(&value) } else { option_value(&value, option) };
         option.set(options, stored?);
     }
-    node.only(Phrase::DocOption, &names)
+    node.check_fields(Phrase::DocOption, &names)
 }
 
 fn option_value(node: &Node<'_>, option: &OptionInfo) -> Result<u64, DocError> {
@@ -314,93 +316,93 @@ fn option_value(node: &Node<'_>, option: &OptionInfo) -> Result<u64, DocError> {
         Unit::Strategy => Phrase::DocStrategyNumber,
         Unit::Flag | Unit::Names => return Ok(u64::from(node.bool()?)),
     };
-    let (scale, (lowest, highest)) = limits::of_option(option.unit);
+    let (scale, (min, max)) = limits::option_scale_and_range(option.unit);
     let time = || parse_time(node.as_text()?).filter(|_| option.unit == Unit::Seconds);
     let value = node.as_number().and_then(|n| n.scaled(scale)).or_else(time);
     let expected = || node.expected(Phrase::DocOptionValue.with("name", option.name).with("expected", expected));
-    value.filter(|value| (lowest..=highest).contains(value)).ok_or_else(expected)
+    value.filter(|value| (min..=max).contains(value)).ok_or_else(expected)
 }
 
 fn script(doc: &Node<'_>, mons: &Mons<'_>) -> Result<Vec<Scripted>, DocError> {
-    let latest = if doc.get("engine").is_some() { crate::scenario::SAVED_TIME_MAX } else { limits::TIME_MAX };
-    list(doc, "script", |node| {
+    let max_time = if doc.get("engine").is_some() { crate::scenario::MAX_SAVED_TIME_US } else { limits::TIME_MAX };
+    read_list(doc, "script", |node| {
         let by = match node.get("by") {
-            Some(by) => By::ALL[by.word(Phrase::DocActor, &By::NAMES)?],
+            Some(by) => By::ALL[by.choice_index(Phrase::DocActor, &By::NAMES)?],
             None => By::Author,
         };
         Ok(Scripted {
-            at: Time(node.need("at_ms")?.micros(Phrase::DocTime, latest)?),
+            at: Time(node.require("at_ms")?.micros(Phrase::DocTime, max_time)?),
             action: actions::read(node, mons, &["at_ms", "by"])?,
             by,
         })
     })
 }
 
-fn every(node: &Node<'_>, mons: &Mons<'_>) -> Result<Every, DocError> {
-    let period = node.need("every_ms")?;
+fn read_every(node: &Node<'_>, mons: &Mons<'_>) -> Result<Every, DocError> {
+    let period = node.require("every_ms")?;
     let every = Every {
         period: Span(period.micros(Phrase::DocPeriod, limits::TIME_MAX)?),
         from: time(node, "from_ms")?,
         to: time(node, "to_ms")?,
         action: actions::read(node, mons, &["every_ms", "from_ms", "to_ms", "then"])?,
-        then: list(node, "then", |then| {
-            let after = then.need("after_ms")?;
+        then: read_list(node, "then", |follow_up| {
+            let after = follow_up.require("after_ms")?;
             Ok(Then {
                 after: Span(after.micros(Phrase::DocWait, limits::TIME_MAX)?),
-                action: actions::read(then, mons, &["after_ms"])?,
+                action: actions::read(follow_up, mons, &["after_ms"])?,
             })
         })?,
     };
     if every.period.0 < limits::PERIOD_MIN {
         return Err(period.expected(Phrase::DocPeriodLeast));
     }
-    in_order(node, every.from, every.to)?;
+    check_time_order(node, every.from, every.to)?;
     Ok(every)
 }
 
 fn origin(node: &Node<'_>, mons: &Mons<'_>) -> Result<Origin, DocError> {
-    node.only_of("imported", &["command", "modern", "quorum", "leader", "outside"])?;
-    let command = node.need("command")?.word(Phrase::DocCommand, COMMANDS)?;
+    node.check_fields_of("imported", &["command", "modern", "quorum", "leader", "outside"])?;
+    let command = node.require("command")?.choice_index(Phrase::DocCommand, COMMANDS)?;
     // `modern` is accepted for older documents, but `edition` replaces it.
     if let Some(modern) = node.get("modern") {
         modern.bool()?;
     }
-    let down = list(node, "outside", |mon| mons.mon(mon))?;
+    let down = read_list(node, "outside", |mon| mons.mon(mon))?;
     let shows_quorum = match node.get("quorum") {
         Some(quorum) => quorum.bool()?,
         None => implies_quorum(COMMANDS[command], !down.is_empty()),
     };
-    let led = match node.get_or_null("leader") {
+    let leadership = match node.get_or_null("leader") {
         None if shows_quorum => Led::Unnamed,
         None => Led::Unsaid,
-        Some(leader) if is_nobody(&leader) => Led::Nobody,
+        Some(leader) if is_null_or_none(&leader) => Led::Nobody,
         Some(leader) => Led::Mon(mons.mon(&leader)?),
     };
-    Ok(Origin::Ceph { command: COMMANDS[command], down, led })
+    Ok(Origin::Ceph { command: COMMANDS[command], down, led: leadership })
 }
 
-fn list<T>(
+fn read_list<T>(
     doc: &Node<'_>,
     name: &str,
     mut read: impl FnMut(&Node<'_>) -> Result<T, DocError>,
 ) -> Result<Vec<T>, DocError> {
-    let mut all = Vec::new();
+    let mut items = Vec::new();
     let node = doc.get(name);
     for item in node.as_ref().map(Node::items).transpose()?.into_iter().flatten() {
         // The script's length is checked later, together with the repeated actions.
-        if all.len() == limits::LINES_MAX && name != "script" {
+        if items.len() == limits::LINES_MAX && name != "script" {
             return Err(item.error(Phrase::DocLongList.with("name", name).with("most", limits::LINES_MAX as u64)));
         }
-        all.push(read(&item)?);
+        items.push(read(&item)?);
     }
-    Ok(all)
+    Ok(items)
 }
 
 pub fn time(node: &Node<'_>, name: &str) -> Result<Time, DocError> {
-    Ok(Time(node.need(name)?.micros(Phrase::DocTime, limits::TIME_MAX)?))
+    Ok(Time(node.require(name)?.micros(Phrase::DocTime, limits::TIME_MAX)?))
 }
 
-pub fn in_order(node: &Node<'_>, from: Time, to: Time) -> Result<(), DocError> {
+pub fn check_time_order(node: &Node<'_>, from: Time, to: Time) -> Result<(), DocError> {
     if from <= to {
         Ok(())
     } else {
@@ -408,29 +410,32 @@ pub fn in_order(node: &Node<'_>, from: Time, to: Time) -> Result<(), DocError> {
     }
 }
 
-fn text(node: &Node<'_>, what: Phrase, longest: usize) -> Result<String, DocError> {
+fn read_text(node: &Node<'_>, label: Phrase, max_chars: usize) -> Result<String, DocError> {
     let text = node.text()?;
-    if text.chars().count() > longest {
-        return Err(node.error(Phrase::DocLongText.with("what", what).with("most", longest as u64)));
+    if text.chars().count() > max_chars {
+        return Err(node.error(Phrase::DocLongText.with("what", label).with("most", max_chars as u64)));
     }
     Ok(text.to_owned())
 }
 
-pub fn expect(node: &Node<'_>, mons: &Mons<'_>) -> Result<Expect, DocError> {
-    node.only_of("expect", &["at_ms", "by_ms", "never"].into_iter().chain(grammar::fields()).collect::<Vec<_>>())?;
+pub fn read_expectation(node: &Node<'_>, mons: &Mons<'_>) -> Result<Expect, DocError> {
+    node.check_fields_of(
+        "expect",
+        &["at_ms", "by_ms", "never"].into_iter().chain(grammar::field_names()).collect::<Vec<_>>(),
+    )?;
     let when = match (node.get("at_ms"), node.get("by_ms")) {
         (Some(_), None) => When::At(time(node, "at_ms")?),
         (None, Some(_)) => When::By(time(node, "by_ms")?),
         _ => return Err(node.error(Phrase::DocWhenMissing)),
     };
-    let never = node.yes("never")?;
-    let what = grammar::read(node, mons)?;
-    if what.is_empty() {
+    let never = node.flag("never")?;
+    let conditions = grammar::read(node, mons)?;
+    if conditions.is_empty() {
         return Err(node.error(Phrase::DocNoCondition));
     }
-    Ok(Expect { when, never, what })
+    Ok(Expect { when, never, what: conditions })
 }
 
-pub fn is_nobody(leader: &Node<'_>) -> bool {
-    leader.value.data == Data::Null || leader.as_text() == Some("none")
+pub fn is_null_or_none(node: &Node<'_>) -> bool {
+    node.value.data == Data::Null || node.as_text() == Some("none")
 }

@@ -1,6 +1,6 @@
 //! Reads the monitors of a document, and resolves references to them.
 
-use super::{each_action, is_empty, needs_modern, text};
+use super::{for_each_action, is_empty, read_text, require_modern};
 use crate::mon::release::feature::{FEATURES, RELEASES};
 use crate::mon::{Features, MonId, Rank, Release, State};
 use crate::scenario::format::keywords::{MON_FIELDS, NAMING_ACTIONS, NO_FEATURES, strip_mon};
@@ -28,16 +28,16 @@ impl<'a> Mons<'a> {
         if let Some(number) = node.as_number() {
             let rank = number.as_whole().and_then(|n| usize::try_from(n).ok());
             return rank.and_then(|rank| self.by_rank.get(rank).copied()).ok_or_else(|| {
-                let last = self.by_rank.len().saturating_sub(1);
-                node.error(Phrase::DocNoRank.with("found", node.value.describe()).with("highest", last as u64))
+                let max_rank = self.by_rank.len().saturating_sub(1);
+                node.error(Phrase::DocNoRank.with("found", node.value.describe()).with("highest", max_rank as u64))
             });
         }
         let Some(name) = node.as_text() else {
             return Err(node.expected(Phrase::DocMon));
         };
         let name = strip_mon(name);
-        let place = self.list.iter().position(|mon| mon.name == name);
-        place.map(|place| MonId(place as u8)).ok_or_else(|| node.unknown(Phrase::DocMonHere, name, &self.names()))
+        let index = self.list.iter().position(|mon| mon.name == name);
+        index.map(|index| MonId(index as u8)).ok_or_else(|| node.unknown(Phrase::DocMonHere, name, &self.names()))
     }
 
     pub fn rank(&self, id: MonId) -> Rank {
@@ -45,53 +45,53 @@ impl<'a> Mons<'a> {
     }
 
     /// Resolves a list of monitors and locations to sorted ids. A location selects all of its monitors.
-    pub fn at_locations(&self, node: &Node<'_>) -> Result<Vec<MonId>, DocError> {
+    pub fn mons_or_locations(&self, node: &Node<'_>) -> Result<Vec<MonId>, DocError> {
         let mut marked = vec![false; self.list.len()];
         for item in node.items_or_one() {
-            let here = |mon: &MonSpec| mon.location.is_some() && mon.location.as_deref() == item.as_text();
-            if self.list.iter().any(here) {
+            let is_at_location = |mon: &MonSpec| mon.location.is_some() && mon.location.as_deref() == item.as_text();
+            if self.list.iter().any(is_at_location) {
                 for (mark, mon) in marked.iter_mut().zip(self.list) {
-                    *mark |= here(mon);
+                    *mark |= is_at_location(mon);
                 }
             } else {
-                let known = |mon: &MonSpec| item.as_text().map(strip_mon) == Some(mon.name.as_str());
-                if let Some(word) = item.as_text().filter(|_| !self.list.iter().any(known)) {
-                    let places = self.list.iter().filter_map(|mon| mon.location.as_deref());
-                    let all: Vec<&str> = places.chain(self.names()).collect();
-                    return Err(item.unknown(Phrase::DocMonOrLocation, word, &all));
+                let has_name = |mon: &MonSpec| item.as_text().map(strip_mon) == Some(mon.name.as_str());
+                if let Some(word) = item.as_text().filter(|_| !self.list.iter().any(has_name)) {
+                    let locations = self.list.iter().filter_map(|mon| mon.location.as_deref());
+                    let candidates: Vec<&str> = locations.chain(self.names()).collect();
+                    return Err(item.unknown(Phrase::DocMonOrLocation, word, &candidates));
                 }
                 marked[self.mon(&item)?.index()] = true;
             }
         }
-        let ids = (0..self.list.len()).map(|place| MonId(place as u8));
+        let ids = (0..self.list.len()).map(|index| MonId(index as u8));
         Ok(ids.zip(marked).filter_map(|(id, mark)| mark.then_some(id)).collect())
     }
 
     /// Resolves a list of monitors, or names separated by commas or spaces, to a bit mask indexed by `MonId`.
-    pub fn named_in(&self, node: &Node<'_>) -> Result<u64, DocError> {
-        let mut all = 0;
+    pub fn name_mask(&self, node: &Node<'_>) -> Result<u64, DocError> {
+        let mut mask = 0;
         for item in node.items_or_one() {
             let Some(text) = item.as_text() else {
-                all |= 1 << self.mon(&item)?.0;
+                mask |= 1 << self.mon(&item)?.0;
                 continue;
             };
             for name in text.split([',', ' ']).map(strip_mon).filter(|name| !name.is_empty()) {
-                let place = self.list.iter().position(|mon| mon.name == name);
-                let Some(place) = place else {
+                let index = self.list.iter().position(|mon| mon.name == name);
+                let Some(index) = index else {
                     return Err(item.unknown(Phrase::DocMonHere, name, &self.names()));
                 };
-                all |= 1 << place;
+                mask |= 1 << index;
             }
         }
-        Ok(all)
+        Ok(mask)
     }
 
     pub fn mons(&self, node: &Node<'_>) -> Result<Vec<MonId>, DocError> {
-        let all: Vec<MonId> = node.items_or_one().map(|mon| self.mon(&mon)).collect::<Result<_, _>>()?;
-        if all.is_empty() {
+        let ids: Vec<MonId> = node.items_or_one().map(|mon| self.mon(&mon)).collect::<Result<_, _>>()?;
+        if ids.is_empty() {
             return Err(node.expected(Phrase::DocSomeMon));
         }
-        Ok(all)
+        Ok(ids)
     }
 }
 
@@ -100,13 +100,13 @@ pub fn check_name(name: &str) -> Result<(), Said> {
     check_word(name, Phrase::DocMonName)
 }
 
-fn check_word(name: &str, what: Phrase) -> Result<(), Said> {
-    let good = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.' | '+');
-    let short = shorten(name);
-    if name.is_empty() || !name.chars().all(good) {
-        Err(Phrase::DocBadName.with("name", short).with("what", what))
+fn check_word(name: &str, label: Phrase) -> Result<(), Said> {
+    let is_allowed = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.' | '+');
+    let short_name = shorten(name);
+    if name.is_empty() || !name.chars().all(is_allowed) {
+        Err(Phrase::DocBadName.with("name", short_name).with("what", label))
     } else if name.len() > limits::NAME_MAX {
-        Err(Phrase::DocLongName.with("name", short).with("most", limits::NAME_MAX as u64))
+        Err(Phrase::DocLongName.with("name", short_name).with("most", limits::NAME_MAX as u64))
     } else {
         Ok(())
     }
@@ -122,22 +122,22 @@ pub fn check_location(location: &str) -> Result<(), Said> {
 
 pub fn release(node: &Node<'_>) -> Result<Release, DocError> {
     let number = node.as_number().and_then(Number::as_whole);
-    let found = match (number, node.as_text()) {
+    let release = match (number, node.as_text()) {
         (Some(number), _) => Release::find(&number.to_string()),
         (None, word) => Release::find(word.unwrap_or_default()),
     };
-    match (found, node.as_text()) {
+    match (release, node.as_text()) {
         (Some(release), _) => Ok(release),
         (None, Some(word)) => Err(node.unknown(Phrase::DocRelease, word, RELEASES)),
         (None, None) => Err(node.expected(Phrase::DocReleaseSuch)),
     }
 }
 
-pub fn refuse_releases(doc: &Node<'_>) -> Result<(), DocError> {
+pub fn reject_releases(doc: &Node<'_>) -> Result<(), DocError> {
     for list in ["monitors", "mon"].into_iter().filter_map(|list| doc.get(list)) {
         for item in list.items_or_one() {
             if let Some(release) = item.get("release") {
-                return needs_modern(&release, Edition::Luminous);
+                return require_modern(&release, Edition::Luminous);
             }
         }
     }
@@ -146,14 +146,14 @@ pub fn refuse_releases(doc: &Node<'_>) -> Result<(), DocError> {
 
 /// Reads the `monitors` field, adds the monitors that are introduced elsewhere, and applies the overrides in `mon`.
 pub fn monitors(doc: &Node<'_>, order: RankOrder) -> Result<Vec<MonSpec>, DocError> {
-    let node = doc.need("monitors")?;
+    let node = doc.require("monitors")?;
     let mut list = Vec::new();
     if node.is_list() {
         for (index, item) in node.items()?.enumerate() {
             if index as u64 >= limits::MONS_MAX {
                 return Err(item.error(Phrase::DocManyMons.with("most", limits::MONS_MAX)));
             }
-            let monitor = listed(&item, index)?;
+            let monitor = read_monitor(&item, index)?;
             if list.iter().any(|other: &MonSpec| other.name == monitor.name) {
                 return Err(item.error(Phrase::DocTwoNamed.with("name", monitor.name)));
             }
@@ -163,43 +163,46 @@ pub fn monitors(doc: &Node<'_>, order: RankOrder) -> Result<Vec<MonSpec>, DocErr
             return Err(node.error(Phrase::DocNoMons));
         }
     } else {
-        let count = node.whole(Phrase::DocMonsOrList, 1, limits::MONS_MAX)?;
+        let count = node.integer(Phrase::DocMonsOrList, 1, limits::MONS_MAX)?;
         list.extend((0..count as usize).map(MonSpec::nth));
     }
-    newcomers(doc, &mut list)?;
-    if let Some(extra) = doc.get("mon") {
-        single_fields(&extra, &mut list, order)?;
+    add_non_members(doc, &mut list)?;
+    if let Some(overrides) = doc.get("mon") {
+        apply_overrides(&overrides, &mut list, order)?;
     }
-    own_maps(doc, &mut list, order)?;
+    read_own_maps(doc, &mut list, order)?;
     let mut addresses: Vec<_> = list.iter().map(|mon| (addr_key(&mon.addr), &mon.name)).collect();
-    let all = addresses.clone();
-    addresses.sort_by_cached_key(|one| all.iter().filter(|other| *other < one).count() as u64);
+    let unsorted = addresses.clone();
+    addresses.sort_by_cached_key(|key| unsorted.iter().filter(|other| *other < key).count() as u64);
     if let Some(pair) = addresses.windows(2).find(|pair| pair[0].0 == pair[1].0) {
-        let [one, other] = [pair[0].1, pair[1].1].map(String::as_str);
-        return Err(doc.get("mon").unwrap_or(node).error(Phrase::DocSameAddress.with("one", one).with("other", other)));
+        let [first, second] = [pair[0].1, pair[1].1].map(String::as_str);
+        return Err(doc
+            .get("mon")
+            .unwrap_or(node)
+            .error(Phrase::DocSameAddress.with("one", first).with("other", second)));
     }
     Ok(list)
 }
 
 /// Adds the monitors outside the initial monmap: those introduced by `add`, `boot` or a per-monitor `monmap`.
-fn newcomers(doc: &Node<'_>, list: &mut Vec<MonSpec>) -> Result<(), DocError> {
-    each_action(doc, &mut |action| {
+fn add_non_members(doc: &Node<'_>, list: &mut Vec<MonSpec>) -> Result<(), DocError> {
+    for_each_action(doc, &mut |action| {
         let verb = action.get("do").and_then(|verb| verb.as_text());
         let mons = action.get("mon").filter(|_| verb.is_some_and(|verb| NAMING_ACTIONS.contains(&verb)));
-        meet(mons, list)
+        add_if_new(mons, list)
     })?;
-    for mons in ["monitors", "mon"].into_iter().filter_map(|mons| doc.get(mons)) {
-        for of in mons.items_or_one() {
-            if let Some(map) = of.get("monmap") {
-                meet(of.get("mon"), list)?;
-                meet(Some(map), list)?;
+    for field in ["monitors", "mon"].into_iter().filter_map(|field| doc.get(field)) {
+        for entry in field.items_or_one() {
+            if let Some(map) = entry.get("monmap") {
+                add_if_new(entry.get("mon"), list)?;
+                add_if_new(Some(map), list)?;
             }
         }
     }
     Ok(())
 }
 
-fn meet(mons: Option<Node<'_>>, list: &mut Vec<MonSpec>) -> Result<(), DocError> {
+fn add_if_new(mons: Option<Node<'_>>, list: &mut Vec<MonSpec>) -> Result<(), DocError> {
     for mon in mons.iter().flat_map(Node::items_or_one).filter(|mon| mon.as_text().is_some()) {
         let name = name(&mon)?;
         if list.iter().any(|other| other.name == name) {
@@ -213,7 +216,7 @@ fn meet(mons: Option<Node<'_>>, list: &mut Vec<MonSpec>) -> Result<(), DocError>
     Ok(())
 }
 
-fn listed(node: &Node<'_>, index: usize) -> Result<MonSpec, DocError> {
+fn read_monitor(node: &Node<'_>, index: usize) -> Result<MonSpec, DocError> {
     let mut monitor = MonSpec::nth(index);
     if node.as_text().is_some() {
         monitor.name = name(node)?;
@@ -222,23 +225,23 @@ fn listed(node: &Node<'_>, index: usize) -> Result<MonSpec, DocError> {
     if node.as_number().is_some() {
         return Err(node.error(Phrase::DocNumberAsName));
     }
-    node.only(Phrase::DocMonField, &with_field("name"))?;
-    monitor.name = name(&node.need("name")?)?;
-    fields(node, &mut monitor)?;
+    node.check_fields(Phrase::DocMonField, &allowed_fields("name"))?;
+    monitor.name = name(&node.require("name")?)?;
+    read_fields(node, &mut monitor)?;
     Ok(monitor)
 }
 
 fn name(node: &Node<'_>) -> Result<String, DocError> {
     let name = strip_mon(node.text()?);
-    check_name(name).map_err(|said| node.error(said))?;
+    check_name(name).map_err(|message| node.error(message))?;
     Ok(name.to_owned())
 }
 
-fn with_field(first: &'static str) -> Vec<&'static str> {
+fn allowed_fields(first: &'static str) -> Vec<&'static str> {
     std::iter::once(first).chain(MON_FIELDS.iter().copied()).collect()
 }
 
-fn fields(node: &Node<'_>, monitor: &mut MonSpec) -> Result<(), DocError> {
+fn read_fields(node: &Node<'_>, monitor: &mut MonSpec) -> Result<(), DocError> {
     if let Some(addr) = node.get("addr") {
         let text = addr.text()?;
         if addr_key(text).1 == u128::MAX || text.contains('/') {
@@ -246,32 +249,32 @@ fn fields(node: &Node<'_>, monitor: &mut MonSpec) -> Result<(), DocError> {
         }
         text.clone_into(&mut monitor.addr);
     }
-    for (name, what, value) in [
+    for (name, label, value) in [
         ("epoch", Phrase::DocStoredEpoch, &mut monitor.epoch),
         ("monmap_epoch", Phrase::DocMonmapEpoch, &mut monitor.monmap_epoch),
     ] {
         if let Some(field) = node.get(name) {
-            *value = Some(field.whole(what, 0, limits::EPOCH_MAX)? as u32);
+            *value = Some(field.integer(label, 0, limits::EPOCH_MAX)? as u32);
         }
     }
-    for (name, what, value) in
+    for (name, label, value) in
         [("fsid", Phrase::DocFsid, &mut monitor.fsid), ("public_addr", Phrase::DocAddress, &mut monitor.public_addr)]
     {
         if let Some(field) = node.get(name) {
-            *value = Some(text(&field, what, limits::NAME_MAX)?);
+            *value = Some(read_text(&field, label, limits::NAME_MAX)?);
         }
     }
     if let Some(capable) = node.get("capable") {
         monitor.capable = capable.bool()?;
     }
     if let Some(starts) = node.get("starts") {
-        monitor.starts = Starts::ALL[starts.word(Phrase::DocStarts, &Starts::NAMES)?];
+        monitor.starts = Starts::ALL[starts.choice_index(Phrase::DocStarts, &Starts::NAMES)?];
     }
     if let Some(joined) = node.get("joined") {
         monitor.joined = Some(joined.bool()?);
     }
     if let Some(last) = node.get("last_committed") {
-        monitor.last_committed = Some(last.whole(Phrase::DocPaxosVersion, 0, limits::VERSION_MAX)?);
+        monitor.last_committed = Some(last.integer(Phrase::DocPaxosVersion, 0, limits::VERSION_MAX)?);
     }
     if let Some(names) = node.get("features") {
         monitor.features = features(&names)?.or(monitor.features);
@@ -283,18 +286,18 @@ fn fields(node: &Node<'_>, monitor: &mut MonSpec) -> Result<(), DocError> {
         let Some(text) = location.as_text() else {
             return Err(location.expected(Phrase::DocNumberAsLocation));
         };
-        check_location(text).map_err(|said| location.error(said))?;
+        check_location(text).map_err(|message| location.error(message))?;
         monitor.location = Some(text.to_owned());
     }
-    for (name, what, value) in
+    for (name, label, value) in
         [("priority", Phrase::DocPriority, &mut monitor.priority), ("weight", Phrase::DocWeight, &mut monitor.weight)]
     {
         if let Some(field) = node.get(name) {
-            *value = field.whole(what, 0, u64::from(u16::MAX))? as u16;
+            *value = field.integer(label, 0, u64::from(u16::MAX))? as u16;
         }
     }
     if let Some(state) = node.get("state") {
-        monitor.state = Some(State::ALL[state.word(Phrase::DocState, &State::NAMES)?]);
+        monitor.state = Some(State::ALL[state.choice_index(Phrase::DocState, &State::NAMES)?]);
     }
     if let Some(node) = node.get("release") {
         monitor.release = Some(release(&node)?);
@@ -308,67 +311,67 @@ fn features(node: &Node<'_>) -> Result<Option<Features>, DocError> {
         return Ok(None);
     }
     let known: Vec<&str> = FEATURES.iter().map(|feature| feature.name).chain([NO_FEATURES]).collect();
-    let mut all = Features::NONE;
+    let mut combined = Features::NONE;
     for name in node.items_or_one() {
-        if let Some(feature) = FEATURES.get(name.word(Phrase::DocFeature, &known)?) {
-            all = all.or(feature.bit);
+        if let Some(feature) = FEATURES.get(name.choice_index(Phrase::DocFeature, &known)?) {
+            combined = combined.or(feature.bit);
         }
     }
-    Ok(Some(all))
+    Ok(Some(combined))
 }
 
 /// Reads the per-monitor monmaps. They are read last, because they can refer to any monitor.
-fn own_maps(doc: &Node<'_>, list: &mut [MonSpec], order: RankOrder) -> Result<(), DocError> {
+fn read_own_maps(doc: &Node<'_>, list: &mut [MonSpec], order: RankOrder) -> Result<(), DocError> {
     let by_rank = rank_order(list, order);
-    let mut found: Vec<(MonId, Vec<MonId>)> = Vec::new();
+    let mut maps: Vec<(MonId, Vec<MonId>)> = Vec::new();
     let mons = Mons::new(list, &by_rank);
-    let mut read = |of: MonId, node: &Node<'_>| {
+    let mut read = |owner: MonId, node: &Node<'_>| {
         for name in ["seed_map", "monmap"] {
             if let Some(map) = node.get(name)
                 && !is_empty(&map)
             {
-                found.push((of, mons.mons(&map)?));
+                maps.push((owner, mons.mons(&map)?));
             }
         }
         Ok(())
     };
-    if let Some(listed) = doc.get("monitors").filter(Node::is_list) {
-        for (place, node) in listed.items()?.enumerate() {
-            read(MonId(place as u8), &node)?;
+    if let Some(entries) = doc.get("monitors").filter(Node::is_list) {
+        for (index, node) in entries.items()?.enumerate() {
+            read(MonId(index as u8), &node)?;
         }
     }
-    if let Some(extra) = doc.get("mon") {
-        for node in extra.items()? {
-            read(mons.mon(&node.need("mon")?)?, &node)?;
+    if let Some(overrides) = doc.get("mon") {
+        for node in overrides.items()? {
+            read(mons.mon(&node.require("mon")?)?, &node)?;
         }
     }
-    for (of, map) in found {
-        list[of.index()].own_map = map;
+    for (owner, map) in maps {
+        list[owner.index()].own_map = map;
     }
     Ok(())
 }
 
 /// Applies the per-monitor fields of `mon` lines. Entries with an address are applied first, because addresses
 /// determine the ranks that the other entries refer to.
-fn single_fields(extra: &Node<'_>, list: &mut [MonSpec], order: RankOrder) -> Result<(), DocError> {
-    let in_place: Vec<MonId> = (0..list.len()).map(|place| MonId(place as u8)).collect();
+fn apply_overrides(overrides: &Node<'_>, list: &mut [MonSpec], order: RankOrder) -> Result<(), DocError> {
+    let list_order: Vec<MonId> = (0..list.len()).map(|index| MonId(index as u8)).collect();
     for with_addr in [true, false] {
-        let by_rank = if with_addr { in_place.clone() } else { rank_order(list, order) };
-        for item in extra.items()? {
-            item.only(Phrase::DocMonField, &with_field("mon"))?;
+        let by_rank = if with_addr { list_order.clone() } else { rank_order(list, order) };
+        for item in overrides.items()? {
+            item.check_fields(Phrase::DocMonField, &allowed_fields("mon"))?;
             if item.get("addr").is_some() == with_addr {
-                let id = Mons::new(list, &by_rank).mon(&item.need("mon")?)?;
-                fields(&item, &mut list[id.index()])?;
+                let id = Mons::new(list, &by_rank).mon(&item.require("mon")?)?;
+                read_fields(&item, &mut list[id.index()])?;
             }
         }
     }
     let by_rank = rank_order(list, order);
-    for item in extra.items()? {
-        let mon = item.need("mon")?;
+    for item in overrides.items()? {
+        let mon = item.require("mon")?;
         if item.get("addr").is_some() && mon.as_number().is_some() {
-            let meant = Mons::new(list, &in_place).mon(&mon)?;
-            if by_rank[meant.index()] != meant {
-                let name = list[meant.index()].name.as_str();
+            let id = Mons::new(list, &list_order).mon(&mon)?;
+            if by_rank[id.index()] != id {
+                let name = list[id.index()].name.as_str();
                 return Err(mon.error(Phrase::DocOtherRank.with("name", name)));
             }
         }

@@ -10,12 +10,12 @@ pub enum Kind {
     Bare,
     Quoted,
     /// `->`, `-`, `|`, `*`, `>=`, `<=`, `==`.
-    Sign,
+    Operator,
 }
 
 #[derive(Clone, Debug)]
 pub struct Token {
-    pub at: Place,
+    pub position: Place,
     pub end_column: u32,
     pub kind: Kind,
     pub text: String,
@@ -35,43 +35,43 @@ pub struct Line {
     next: usize,
     end: Place,
     /// Monitor names that do not end a list, even though they are also keywords.
-    names: Vec<String>,
+    monitor_names: Vec<String>,
     /// Each request with the index of its token, if requests are being recorded.
     requests: Option<Vec<(usize, Request)>>,
 }
 
-const SIGNS: &[&str] = &["->", ">=", "<=", "==", "|", "*"];
+const OPERATORS: &[&str] = &["->", ">=", "<=", "==", "|", "*"];
 
 impl Line {
     /// Tokenizes the current line, and leaves the cursor at its end.
-    pub fn split(cursor: &mut Cursor<'_>) -> Result<Self, DocError> {
+    pub fn tokenize(cursor: &mut Cursor<'_>) -> Result<Self, DocError> {
         let mut tokens = Vec::new();
         loop {
             cursor.take_while(|c| c != '\n' && c.is_whitespace());
-            let at = cursor.place;
+            let position = cursor.position;
             let (kind, text) = match cursor.peek() {
                 None | Some('\n') => break,
-                Some('#') if counts(&tokens, cursor.rest) => {
-                    cursor.take('#');
-                    let (kind, digits) = bare(cursor);
+                Some('#') if starts_ordinal(&tokens, cursor.rest) => {
+                    cursor.eat('#');
+                    let (kind, digits) = parse_bare(cursor);
                     (kind, ["#", digits.as_str()].concat())
                 }
                 Some('#') => {
                     cursor.take_while(|c| c != '\n');
                     break;
                 }
-                Some('"') => (Kind::Quoted, quoted(cursor)?),
-                Some(_) => match SIGNS.iter().find(|sign| cursor.take_str(sign)) {
-                    Some(sign) => (Kind::Sign, (*sign).to_owned()),
-                    None => bare(cursor),
+                Some('"') => (Kind::Quoted, parse_quoted(cursor)?),
+                Some(_) => match OPERATORS.iter().find(|operator| cursor.eat_str(operator)) {
+                    Some(operator) => (Kind::Operator, (*operator).to_owned()),
+                    None => parse_bare(cursor),
                 },
             };
-            tokens.push(Token { at, end_column: cursor.place.column, kind, text });
+            tokens.push(Token { position, end_column: cursor.position.column, kind, text });
         }
-        Ok(Self { tokens, end: cursor.place, ..Self::default() })
+        Ok(Self { tokens, end: cursor.position, ..Self::default() })
     }
 
-    pub(super) fn recording(self) -> Self {
+    pub(super) fn with_recording(self) -> Self {
         Self { requests: Some(Vec::new()), ..self }
     }
 
@@ -81,9 +81,9 @@ impl Line {
 
     pub(super) fn requests_at(&self, index: usize) -> impl Iterator<Item = Request> {
         let requests = self.requests.as_deref().unwrap_or_default();
-        requests[requests.partition_point(|(at, _)| *at < index)..]
+        requests[requests.partition_point(|(i, _)| *i < index)..]
             .iter()
-            .take_while(move |(at, _)| *at == index)
+            .take_while(move |(i, _)| *i == index)
             .map(|(_, request)| *request)
     }
 
@@ -94,20 +94,20 @@ impl Line {
     }
 
     /// Makes lists treat these words as monitor names, even if they are also keywords.
-    pub fn know(&mut self, names: Vec<String>) {
-        self.names = names;
+    pub fn set_monitor_names(&mut self, names: Vec<String>) {
+        self.monitor_names = names;
     }
 
     pub fn place(&self) -> Place {
-        self.peek().map_or(self.end, |token| token.at)
+        self.peek().map_or(self.end, |token| token.position)
     }
 
     pub fn peek(&self) -> Option<&Token> {
         self.tokens.get(self.next)
     }
 
-    pub fn sign_follows(&self) -> bool {
-        self.tokens.get(self.next + 1).is_some_and(|token| token.kind == Kind::Sign)
+    pub fn is_operator_second(&self) -> bool {
+        self.tokens.get(self.next + 1).is_some_and(|token| token.kind == Kind::Operator)
     }
 
     pub fn at_end(&self) -> bool {
@@ -126,37 +126,37 @@ impl Line {
     }
 
     /// Consumes the next token if it is `literal` and is not quoted.
-    pub fn take(&mut self, wanted: &'static str) -> bool {
-        self.record(Request::Literal(wanted));
-        self.skip(wanted)
+    pub fn eat(&mut self, literal: &'static str) -> bool {
+        self.record(Request::Literal(literal));
+        self.skip(literal)
     }
 
     /// Like [`Self::eat`], but the word is not offered for completion.
-    pub fn skip(&mut self, wanted: &str) -> bool {
-        let is = self.peek().is_some_and(|token| token.kind != Kind::Quoted && token.text == wanted);
-        self.next += usize::from(is);
-        is
+    pub fn skip(&mut self, literal: &str) -> bool {
+        let is_match = self.peek().is_some_and(|token| token.kind != Kind::Quoted && token.text == literal);
+        self.next += usize::from(is_match);
+        is_match
     }
 
-    pub fn need(&mut self, wanted: &'static str) -> Result<(), DocError> {
-        if self.take(wanted) { Ok(()) } else { Err(self.expected(quoted_word(wanted))) }
+    pub fn require(&mut self, literal: &'static str) -> Result<(), DocError> {
+        if self.eat(literal) { Ok(()) } else { Err(self.expected(quoted_word(literal))) }
     }
 
     pub fn finish(&self) -> Result<(), DocError> {
         if self.at_end() { Ok(()) } else { Err(self.expected(Phrase::DocLineEnd)) }
     }
 
-    pub fn expected(&self, what: impl Into<Said>) -> DocError {
+    pub fn expected(&self, label: impl Into<Said>) -> DocError {
         match self.peek() {
-            Some(token) => token.expected(what),
-            None => DocError::expected(self.end, Phrase::DocLineEnd, what),
+            Some(token) => token.expected(label),
+            None => DocError::expected(self.end, Phrase::DocLineEnd, label),
         }
     }
 
     /// Parses a time into a value in milliseconds.
-    pub fn time(&mut self, what: Phrase) -> Result<Value, DocError> {
+    pub fn time(&mut self, label: Phrase) -> Result<Value, DocError> {
         let time = self.peek().and_then(|token| token.time(&token.text, 0));
-        let time = time.ok_or_else(|| self.expected(Phrase::DocTimeSuch.with("what", what)))?;
+        let time = time.ok_or_else(|| self.expected(Phrase::DocTimeSuch.with("what", label)))?;
         self.next += 1;
         Ok(time)
     }
@@ -166,40 +166,40 @@ impl Line {
         let token = self.word(Phrase::DocOffsetSuch)?;
         let micros = parse_time(token.text.strip_prefix(['+', '-']).unwrap_or(&token.text));
         let micros = micros.filter(|_| token.kind == Kind::Bare);
-        let size = Number::thousandths(micros.ok_or_else(|| token.expected(Phrase::DocOffsetSuch))?);
-        let number = if token.text.starts_with('-') { size.negated() } else { size };
-        Ok(token.value(Data::Number(number)).typed(&token.text))
+        let magnitude = Number::thousandths(micros.ok_or_else(|| token.expected(Phrase::DocOffsetSuch))?);
+        let number = if token.text.starts_with('-') { magnitude.negated() } else { magnitude };
+        Ok(token.value(Data::Number(number)).with_source_text(&token.text))
     }
 
     /// Parses a time range (`20ms..60ms`) or a single time into values in milliseconds.
-    pub fn range(&mut self, what: Phrase) -> Result<(Value, Option<Value>), DocError> {
-        let refuse = || self.expected(Phrase::DocRangeSuch.with("what", what));
-        let token = self.peek().ok_or_else(refuse)?;
-        let part = |text: &str, skipped: usize| {
-            let at = token.place_at(skipped);
-            token.time(text, skipped).ok_or_else(|| refuse().at(at))
+    pub fn range(&mut self, label: Phrase) -> Result<(Value, Option<Value>), DocError> {
+        let error = || self.expected(Phrase::DocRangeSuch.with("what", label));
+        let token = self.peek().ok_or_else(error)?;
+        let parse_bound = |text: &str, offset: usize| {
+            let position = token.place_at(offset);
+            token.time(text, offset).ok_or_else(|| error().at(position))
         };
-        let ends = match token.text.split_once("..") {
+        let bounds = match token.text.split_once("..") {
             Some((from, to)) => {
-                let to = part(to, from.chars().count() + 2)?;
-                (part(from, 0)?, Some(to))
+                let to = parse_bound(to, from.chars().count() + 2)?;
+                (parse_bound(from, 0)?, Some(to))
             }
-            None => (part(&token.text, 0)?, None),
+            None => (parse_bound(&token.text, 0)?, None),
         };
         self.next += 1;
-        Ok(ends)
+        Ok(bounds)
     }
 
     /// Parses a monitor reference. An unquoted number is an initial rank, and anything else is a name.
     pub fn mon(&mut self) -> Result<Value, DocError> {
-        self.mon_or(Phrase::DocMonSuch)
+        self.mon_expecting(Phrase::DocMonSuch)
     }
 
     /// Like [`Self::mon`], but errors describe the input as `expected`.
-    pub fn mon_or(&mut self, expected: Phrase) -> Result<Value, DocError> {
+    pub fn mon_expecting(&mut self, expected: Phrase) -> Result<Value, DocError> {
         let token = self.word(expected)?;
         match token.kind {
-            Kind::Sign => Err(token.expected(expected)),
+            Kind::Operator => Err(token.expected(expected)),
             Kind::Bare if Number::parse(&token.text).is_some() => Ok(token.scalar()),
             _ => Ok(token.text_value()),
         }
@@ -208,24 +208,25 @@ impl Line {
     /// Parses zero or more items, up to an operator or one of `stop_words`.
     pub fn list(
         &mut self,
-        stops: &[&str],
-        take: fn(&mut Self) -> Result<Value, DocError>,
+        stop_words: &[&str],
+        parse_item: fn(&mut Self) -> Result<Value, DocError>,
     ) -> Result<Vec<Value>, DocError> {
-        let mut all = Vec::new();
+        let mut items = Vec::new();
         while let Some(token) = self.peek() {
-            let ends =
-                token.kind == Kind::Bare && stops.contains(&token.text.as_str()) && !self.names.contains(&token.text);
-            if token.kind == Kind::Sign || ends {
+            let is_stop_word = token.kind == Kind::Bare
+                && stop_words.contains(&token.text.as_str())
+                && !self.monitor_names.contains(&token.text);
+            if token.kind == Kind::Operator || is_stop_word {
                 break;
             }
-            all.push(take(self)?);
+            items.push(parse_item(self)?);
         }
-        Ok(all)
+        Ok(items)
     }
 
     /// Parses one or more monitors.
-    pub fn some_mons(&mut self, stops: &[&str]) -> Result<Vec<Value>, DocError> {
-        let mons = self.list(stops, Self::mon)?;
+    pub fn non_empty_mons(&mut self, stop_words: &[&str]) -> Result<Vec<Value>, DocError> {
+        let mons = self.list(stop_words, Self::mon)?;
         if mons.is_empty() {
             return Err(self.expected(Phrase::DocMonSuch));
         }
@@ -234,12 +235,12 @@ impl Line {
 }
 
 impl Token {
-    pub fn expected(&self, what: impl Into<Said>) -> DocError {
-        DocError::expected(self.at, quoted_word(&self.text), what)
+    pub fn expected(&self, label: impl Into<Said>) -> DocError {
+        DocError::expected(self.position, quoted_word(&self.text), label)
     }
 
     pub const fn value(&self, data: Data) -> Value {
-        Value::new(self.at, data)
+        Value::new(self.position, data)
     }
 
     pub fn text_value(&self) -> Value {
@@ -258,18 +259,18 @@ impl Token {
     }
 
     /// Parses `part`, which starts `offset` characters into the token, as a time.
-    fn time(&self, part: &str, skipped: usize) -> Option<Value> {
+    fn time(&self, part: &str, offset: usize) -> Option<Value> {
         let micros = parse_time(part).filter(|_| self.kind == Kind::Bare)?;
-        Some(Value::new(self.place_at(skipped), Data::Number(Number::thousandths(micros))).typed(part))
+        Some(Value::new(self.place_at(offset), Data::Number(Number::thousandths(micros))).with_source_text(part))
     }
 
-    const fn place_at(&self, skipped: usize) -> Place {
-        Place { line: self.at.line, column: self.at.column + skipped as u32 }
+    const fn place_at(&self, offset: usize) -> Place {
+        Place { line: self.position.line, column: self.position.column + offset as u32 }
     }
 }
 
 /// Returns whether the `#` at the start of `rest` begins a message number (`drop propose 2 -> 4 #3`), not a comment.
-fn counts(tokens: &[Token], rest: &str) -> bool {
+fn starts_ordinal(tokens: &[Token], rest: &str) -> bool {
     let [.., verb, _, _, arrow, _] = tokens else {
         return false;
     };
@@ -279,35 +280,35 @@ fn counts(tokens: &[Token], rest: &str) -> bool {
 }
 
 /// Consumes an unquoted word, up to whitespace, a quote, a comment or an operator.
-fn bare(cursor: &mut Cursor<'_>) -> (Kind, String) {
+fn parse_bare(cursor: &mut Cursor<'_>) -> (Kind, String) {
     let mut text = String::new();
     while let Some(c) = cursor.peek() {
-        let sign = SIGNS.iter().any(|sign| cursor.rest.starts_with(sign));
-        if c.is_whitespace() || matches!(c, '"' | '#') || sign {
+        let operator = OPERATORS.iter().any(|operator| cursor.rest.starts_with(operator));
+        if c.is_whitespace() || matches!(c, '"' | '#') || operator {
             break;
         }
         text.push(c);
         cursor.next();
     }
-    let kind = if text == "-" { Kind::Sign } else { Kind::Bare };
+    let kind = if text == "-" { Kind::Operator } else { Kind::Bare };
     (kind, text)
 }
 
 /// Parses a quoted string with the escapes `\"`, `\\`, `\n` and `\t`.
-pub fn quoted(cursor: &mut Cursor<'_>) -> Result<String, DocError> {
-    let start = cursor.place;
+pub fn parse_quoted(cursor: &mut Cursor<'_>) -> Result<String, DocError> {
+    let start = cursor.position;
     let mut text = String::new();
     cursor.next();
     loop {
         text.push_str(cursor.take_while(|c| !matches!(c, '"' | '\\' | '\n')));
-        let at = cursor.place;
+        let position = cursor.position;
         match cursor.next() {
             Some('"') => return Ok(text),
             Some('\\') => match cursor.next() {
                 Some(c @ ('"' | '\\')) => text.push(c),
                 Some('n') => text.push('\n'),
                 Some('t') => text.push('\t'),
-                _ => return Err(DocError::new(at, Phrase::DocQuoteEscape)),
+                _ => return Err(DocError::new(position, Phrase::DocQuoteEscape)),
             },
             _ => return Err(DocError::new(start, Phrase::DocOpenQuote)),
         }

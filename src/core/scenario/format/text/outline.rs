@@ -5,20 +5,20 @@
 use std::ops::Range;
 
 use super::line::Request;
-use super::{Kind, Line, STATEMENTS, statements, title};
+use super::{Kind, Line, STATEMENTS, parse_title, statements};
 use crate::mon::release::feature::RELEASES;
 use crate::mon::release::options::OPTIONS;
 use crate::mon::{Kind as MessageKind, LeaseState};
 use crate::scenario::format::grammar::conditions::CONDITIONS;
 use crate::scenario::format::grammar::{actions, changes};
-use crate::scenario::format::keywords::{MON_FIELDS, bare, whole};
+use crate::scenario::format::keywords::{MON_FIELDS, disambiguate, escape_name};
 use crate::scenario::lesson_spec::QuestionKind;
 use crate::scenario::syntax::Cursor;
 use crate::scenario::{Edition, Overlay, RankOrder, Scenario, Session, Starts, StateName, Strategy};
 use crate::text::Phrase;
 
 /// Statements that monscope writes into saved runs. They are not offered to authors.
-const GENERATED: [&str; 4] = ["imported", "engine", "as_now", "monscope"];
+const GENERATED_STATEMENTS: [&str; 4] = ["imported", "engine", "as_now", "monscope"];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TokenRole {
@@ -34,15 +34,15 @@ pub enum TokenRole {
 /// Returns the byte range and role of each word of a line, even if the line is invalid.
 pub(crate) fn tokens(text: &str) -> Vec<(Range<usize>, TokenRole)> {
     let mut cursor = Cursor::new(text);
-    cursor.skip_blanks();
+    cursor.skip_whitespace();
     let indent = text.len() - cursor.rest.len();
     let mut tokens = Vec::new();
-    if !matches!(title(&mut cursor), Ok(None)) {
+    if !matches!(parse_title(&mut cursor), Ok(None)) {
         let after_keyword = indent + "title".len();
         tokens.push((indent..after_keyword, TokenRole::Keyword));
         tokens.push((after_keyword..text.len() - cursor.rest.len(), TokenRole::Text));
     } else {
-        let line = record(text);
+        let line = record_requests(text);
         let offsets: Vec<usize> = text.char_indices().map(|(offset, _)| offset).chain([text.len()]).collect();
         for (index, token) in line.tokens().iter().enumerate() {
             let role = match line.requests_at(index).last() {
@@ -50,10 +50,10 @@ pub(crate) fn tokens(text: &str) -> Vec<(Range<usize>, TokenRole)> {
                 Some(Request::Literal(word)) if word == token.text => TokenRole::Keyword,
                 Some(Request::Word(Phrase::DocStatement)) => TokenRole::Keyword,
                 Some(Request::Word(Phrase::DocMonSuch)) => TokenRole::Monitor,
-                Some(Request::Word(what)) if !names(what).is_empty() => TokenRole::Name,
+                Some(Request::Word(expected)) if !names(expected).is_empty() => TokenRole::Name,
                 _ => TokenRole::Value,
             };
-            tokens.push((offsets[token.at.column as usize - 1]..offsets[token.end_column as usize - 1], role));
+            tokens.push((offsets[token.position.column as usize - 1]..offsets[token.end_column as usize - 1], role));
         }
     }
     let rest = text[tokens.last().map_or(0, |(range, _)| range.end)..].trim_start();
@@ -66,20 +66,24 @@ pub(crate) fn tokens(text: &str) -> Vec<(Range<usize>, TokenRole)> {
 pub(crate) fn next_words(start: &str, scenario: &Scenario) -> Vec<String> {
     // Parse with and without a dummy word: a list requests an item only if one is present, and otherwise the next
     // argument.
-    let (ended, continued) = (record(start), record(&format!("{start} x")));
-    let index = ended.tokens().len();
-    if continued.tokens().len() == index {
+    let (line, extended_line) = (record_requests(start), record_requests(&format!("{start} x")));
+    let index = line.tokens().len();
+    if extended_line.tokens().len() == index {
         // The position is in a comment or between quotes.
         return Vec::new();
     }
-    let previous = ended.tokens().last().map_or("", |token| &token.text);
+    let previous = line.tokens().last().map_or("", |token| &token.text);
     let mut words = Vec::new();
-    for request in continued.requests_at(index).chain(ended.requests_at(index)) {
+    for request in extended_line.requests_at(index).chain(line.requests_at(index)) {
         let options: Vec<String> = match request {
             Request::Literal(word) => vec![word.to_owned()],
-            Request::Word(Phrase::DocMonSuch) => scenario.monitors.iter().map(|mon| bare(&whole(&mon.name))).collect(),
-            Request::Word(Phrase::DocActionSuch) => actions::names().into_iter().map(actions::spoken).collect(),
-            Request::Word(what) => names(what).iter().chain(values(what, previous)).map(|it| (*it).into()).collect(),
+            Request::Word(Phrase::DocMonSuch) => {
+                scenario.monitors.iter().map(|mon| disambiguate(&escape_name(&mon.name))).collect()
+            }
+            Request::Word(Phrase::DocActionSuch) => actions::names().into_iter().map(actions::text_name).collect(),
+            Request::Word(expected) => {
+                names(expected).iter().chain(values(expected, previous)).map(|word| (*word).into()).collect()
+            }
         };
         for word in options {
             if !words.contains(&word) {
@@ -90,21 +94,21 @@ pub(crate) fn next_words(start: &str, scenario: &Scenario) -> Vec<String> {
     words
 }
 
-fn record(text: &str) -> Line {
-    let split = |text| Line::split(&mut Cursor::new(text));
+fn record_requests(text: &str) -> Line {
+    let split = |text| Line::tokenize(&mut Cursor::new(text));
     let before_quote = text.split('"').next().unwrap_or_default();
-    let mut line = split(text).or_else(|_| split(before_quote)).unwrap_or_default().recording();
+    let mut line = split(text).or_else(|_| split(before_quote)).unwrap_or_default().with_recording();
     let keyword = line.word(Phrase::DocStatement).map(|word| word.text).unwrap_or_default();
-    if let Some(statement) = STATEMENTS.iter().find(|statement| statement.word == keyword) {
+    if let Some(statement) = STATEMENTS.iter().find(|statement| statement.keyword == keyword) {
         // The requests up to an error are still valid.
-        let _ = statement.syntax.take(&mut line);
+        let _ = statement.syntax.parse(&mut line);
     }
     line
 }
 
-fn names(what: Phrase) -> Vec<&'static str> {
-    match what {
-        Phrase::DocStatement => statements().into_iter().filter(|word| !GENERATED.contains(word)).collect(),
+fn names(expected: Phrase) -> Vec<&'static str> {
+    match expected {
+        Phrase::DocStatement => statements().into_iter().filter(|word| !GENERATED_STATEMENTS.contains(word)).collect(),
         Phrase::DocAction | Phrase::DocActionSuch => actions::names(),
         Phrase::DocExitOrEnter => actions::names().iter().filter_map(|name| name.strip_prefix("quorum_")).collect(),
         Phrase::DocConditionSuch => CONDITIONS.to_vec(),
@@ -115,8 +119,8 @@ fn names(what: Phrase) -> Vec<&'static str> {
     }
 }
 
-fn values(what: Phrase, previous: &str) -> &'static [&'static str] {
-    match (what, previous) {
+fn values(expected: Phrase, previous: &str) -> &'static [&'static str] {
+    match (expected, previous) {
         (Phrase::DocStateSuch, _) => &StateName::NAMES,
         (Phrase::DocKindSuch, _) => &MessageKind::NAMES,
         (Phrase::DocLeaseStateSuch, _) => &LeaseState::NAMES,

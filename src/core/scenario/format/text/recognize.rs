@@ -3,15 +3,15 @@
 //! A line resembles a statement if it consists of keywords and values, even if it has an error. The parser then accepts
 //! it or reports the error. The first word alone is not enough, because many keywords also begin sentences.
 
-use super::suggest::{is_action, is_time, parses, similar_action};
-use super::{Kind, Line, STATEMENTS, adds_to_line_above, statements};
+use super::suggest::{has_valid_syntax, is_action, is_time, similar_action};
+use super::{Kind, Line, STATEMENTS, is_continuation, statements};
 use crate::mon::Kind as MessageKind;
 use crate::mon::release::feature::RELEASES;
 use crate::mon::release::options::OPTIONS;
 use crate::scenario::format::grammar::Form;
 use crate::scenario::format::grammar::conditions::CONDITIONS;
 use crate::scenario::format::keywords;
-use crate::scenario::syntax::{Cursor, Number, nearest};
+use crate::scenario::syntax::{Cursor, Number, closest_match};
 use crate::scenario::{Edition, How, Overlay, Session, Starts, StateName, Strategy, limits};
 
 /// Common English words that the grammar does not use. One of them marks a line as a sentence.
@@ -76,8 +76,8 @@ impl Features {
     }
 
     /// Whether the line would parse if `start` replaced its first word.
-    fn parses_after(&self, start: &str) -> bool {
-        parses(&[start, &self.words[1..].join(" ")].join(" "))
+    fn parses_with_keyword(&self, start: &str) -> bool {
+        has_valid_syntax(&[start, &self.words[1..].join(" ")].join(" "))
     }
 }
 
@@ -104,7 +104,7 @@ impl Recognizer {
         ];
         terms.extend(names.into_iter().flatten());
         let mut recognizer = Self { keywords: statements(), terms, monitors: Vec::new(), has_question: false };
-        let lines: Vec<Features> = lines.iter().filter_map(|(typed, line)| recognizer.features(typed, line)).collect();
+        let lines: Vec<Features> = lines.iter().filter_map(|(raw, line)| recognizer.features(raw, line)).collect();
         recognizer.has_question =
             lines.iter().any(|line| matches!(&line.words[..], [ask, time, ..] if ask == "ask" && is_time(time)));
         // Any words can be names, so "Monitors keep flapping" counts only if there is no better line.
@@ -115,14 +115,15 @@ impl Recognizer {
     }
 
     /// Classifies a line, given its `raw` text and its `normalized` spelling.
-    pub fn classify(&self, typed: &str, normalized: &str) -> LineKind {
-        let Some(line) = self.features(typed, normalized) else { return LineKind::Prose };
+    pub fn classify(&self, raw: &str, normalized: &str) -> LineKind {
+        let Some(line) = self.features(raw, normalized) else { return LineKind::Prose };
         let first = line.words[0].as_str();
         let is_command = self.keywords.contains(&first) || is_action(&line.words);
         let is_statement = if strsim::osa_distance(first, "title") <= 1 {
             // Any text can follow, so only a complete sentence such as "Title says it all." is prose.
-            let continues = typed.split_whitespace().nth(1).is_some_and(|word| word.starts_with(char::is_lowercase));
-            !(line.is_capitalized && !line.is_labeled && continues && line.has_final_punctuation)
+            let continues_lowercase =
+                raw.split_whitespace().nth(1).is_some_and(|word| word.starts_with(char::is_lowercase));
+            !(line.is_capitalized && !line.is_labeled && continues_lowercase && line.has_final_punctuation)
         } else if is_command {
             has_timed_action(&line) || self.has_arguments(&line)
         } else {
@@ -133,7 +134,7 @@ impl Recognizer {
         let is_typed_as_prose = line.is_capitalized || line.has_final_punctuation;
         let is_prose = if line.is_sentence {
             is_typed_as_prose || !is_command
-        } else if is_command && !self.is_lesson_word(first) {
+        } else if is_command && !self.is_orphan_keyword(first) {
             false
         } else {
             is_typed_as_prose && (line.unknown_words() > 0 || !line.classes.contains(&Class::Value))
@@ -146,22 +147,22 @@ impl Recognizer {
     }
 
     /// Whether `word` is a keyword that extends a question (`on`, `only`, `because`), in a text without questions.
-    fn is_lesson_word(&self, word: &str) -> bool {
-        !self.has_question && adds_to_line_above(word)
+    fn is_orphan_keyword(&self, word: &str) -> bool {
+        !self.has_question && is_continuation(word)
     }
 
-    fn features(&self, typed: &str, normalized: &str) -> Option<Features> {
+    fn features(&self, raw: &str, normalized: &str) -> Option<Features> {
         let words = split(normalized);
-        let typed = typed.split(" #").next().unwrap_or(typed).trim_end();
-        let first = typed.split_whitespace().next()?;
-        let is_capitalized = first.starts_with(char::is_uppercase) && typed.contains(char::is_lowercase);
-        let introduces_or_asks = typed.ends_with([':', '?', '：', '？']);
-        let has_final_punctuation = introduces_or_asks || typed.ends_with(['.', '!', ',', '。', '！', '，']);
-        let is_written_out = is_capitalized && has_final_punctuation;
+        let raw = raw.split(" #").next().unwrap_or(raw).trim_end();
+        let first = raw.split_whitespace().next()?;
+        let is_capitalized = first.starts_with(char::is_uppercase) && raw.contains(char::is_lowercase);
+        let is_intro_or_question = raw.ends_with([':', '?', '：', '？']);
+        let has_final_punctuation = is_intro_or_question || raw.ends_with(['.', '!', ',', '。', '！', '，']);
+        let has_sentence_form = is_capitalized && has_final_punctuation;
         let mut classes: Vec<Class> = words.iter().map(|word| self.class(word)).collect();
         for (index, pair) in words.windows(2).enumerate() {
             // In "Expect a delay.", `a` is not a monitor.
-            let is_noun = classes[index + 1] == Class::Other || is_written_out && classes[index + 1] != Class::Value;
+            let is_noun = classes[index + 1] == Class::Other || has_sentence_form && classes[index + 1] != Class::Value;
             if pair[0] == "a" && is_noun && (is_capitalized || has_final_punctuation) {
                 classes[index] = Class::Prose;
             }
@@ -173,7 +174,7 @@ impl Recognizer {
         let is_labeled = first.contains([':', '：']);
         let has_several_unknown = count_unknown(&classes) >= 2 && !(is_labeled && words[0] == "monitors");
         Some(Features {
-            is_sentence: has_prose_word || introduces_or_asks || is_written_out && has_several_unknown,
+            is_sentence: has_prose_word || is_intro_or_question || has_sentence_form && has_several_unknown,
             is_labeled,
             words,
             classes,
@@ -201,8 +202,8 @@ impl Recognizer {
     /// Whether the words after a keyword or action look like its arguments.
     fn has_arguments(&self, line: &Features) -> bool {
         let first = line.words[0].as_str();
-        let statement = STATEMENTS.iter().find(|statement| statement.word == first);
-        if self.is_lesson_word(first) {
+        let statement = STATEMENTS.iter().find(|statement| statement.keyword == first);
+        if self.is_orphan_keyword(first) {
             let has_text = line.words.iter().any(|word| word.starts_with('"'));
             return !line.is_sentence && (has_text || line.has_only_known_words());
         }
@@ -217,7 +218,7 @@ impl Recognizer {
         }
         let is_complete = match statement {
             Some(_) if first == "monitors" && line.is_capitalized => false,
-            Some(_) => line.parses_after(first) && (line.is_labeled || !line.has_final_punctuation),
+            Some(_) => line.parses_with_keyword(first) && (line.is_labeled || !line.has_final_punctuation),
             None => line.classes.is_empty(),
         };
         is_complete
@@ -236,13 +237,13 @@ impl Recognizer {
         if first.starts_with("mon.") {
             return line.has_only_known_words();
         }
-        let keyword = nearest(first, &self.keywords).map(str::to_owned);
+        let keyword = closest_match(first, &self.keywords).map(str::to_owned);
         let action = similar_action(first).map(|action| format!("at 1s {action}"));
         keyword.iter().chain(&action).any(|start| {
             if line.is_capitalized || line.has_final_punctuation {
-                line.has_only_known_words() && line.parses_after(start)
+                line.has_only_known_words() && line.parses_with_keyword(start)
             } else {
-                line.has_only_known_words() || line.parses_after(start)
+                line.has_only_known_words() || line.parses_with_keyword(start)
             }
         })
     }
@@ -293,7 +294,7 @@ pub(super) fn is_prose_word(word: &str) -> bool {
 fn split(line: &str) -> Vec<String> {
     const MAX_WORDS: usize = 64;
     let before_quote = line.split('"').next().unwrap_or(line);
-    let Ok(mut tokens) = Line::split(&mut Cursor::new(line)) else {
+    let Ok(mut tokens) = Line::tokenize(&mut Cursor::new(line)) else {
         return split(before_quote).into_iter().chain(["\"\"".to_owned()]).collect();
     };
     let word = |token: super::line::Token| match token.kind {

@@ -6,24 +6,24 @@ use super::{Kind, Line, STATEMENTS, quote, statements};
 use crate::mon::release::options::OPTIONS;
 use crate::scenario::format::grammar::actions;
 use crate::scenario::format::grammar::conditions::CONDITIONS;
-use crate::scenario::syntax::{Cursor, DocError, nearest, parse_time, shorten};
+use crate::scenario::syntax::{Cursor, DocError, closest_match, parse_time, shorten};
 use crate::text::{Phrase, Said, Strings};
 
 fn words(line: &Line) -> Vec<String> {
-    let spell = |token: &Token| if token.kind == Kind::Quoted { quote(&token.text) } else { token.text.clone() };
-    line.tokens().iter().map(spell).collect()
+    let to_source = |token: &Token| if token.kind == Kind::Quoted { quote(&token.text) } else { token.text.clone() };
+    line.tokens().iter().map(to_source).collect()
 }
 
 /// Builds a suggestion. Its `near` argument is shortened for display, and `statement` is the complete replacement line,
 /// if there is one.
 fn suggest(phrase: Phrase, replacement: String) -> Said {
-    let said = phrase.with("near", shorten(&replacement));
-    if replacement.contains(' ') { said.with("statement", replacement) } else { said }
+    let message = phrase.with("near", shorten(&replacement));
+    if replacement.contains(' ') { message.with("statement", replacement) } else { message }
 }
 
 /// Returns the keyword that a line begins with, even if it is misspelled.
 pub(crate) fn intended_keyword(line: &str) -> Option<&'static str> {
-    nearest(line.split_whitespace().next().filter(|word| !word.starts_with('#'))?, &statements())
+    closest_match(line.split_whitespace().next().filter(|word| !word.starts_with('#'))?, &statements())
 }
 
 /// Returns the error for a keyword in the position of an action, as in `at 12s note "…"`.
@@ -35,26 +35,27 @@ pub(super) fn misplaced_keyword(line: &Line) -> Option<DocError> {
         ("at", "expect") => "expect at",
         _ => return None,
     };
-    let said = suggest(Phrase::DocUnknownNear, [start, time, &rest.join(" ")].join(" "));
-    is_time(time)
-        .then(|| DocError::new(line.tokens()[2].at, said.with("word", keyword).with("kind", Phrase::DocAction)))
+    let message = suggest(Phrase::DocUnknownNear, [start, time, &rest.join(" ")].join(" "));
+    is_time(time).then(|| {
+        DocError::new(line.tokens()[2].position, message.with("word", keyword).with("kind", Phrase::DocAction))
+    })
 }
 
 /// Returns the error for a line whose `first` word is not a keyword.
 pub(super) fn unknown_statement(first: &Token, line: &Line) -> DocError {
-    let said = match suggestion(&words(line)) {
+    let message = match suggestion(&words(line)) {
         Some((phrase, replacement)) => suggest(phrase, replacement),
         None => Strings::DocNoStatement.into(),
     };
-    DocError::new(first.at, said.with("word", shorten(&first.text)).with("kind", Phrase::DocStatement))
+    DocError::new(first.position, message.with("word", shorten(&first.text)).with("kind", Phrase::DocStatement))
 }
 
 fn suggestion(words: &[String]) -> Option<(Phrase, String)> {
     let (first, line) = (words[0].as_str(), words.join(" "));
-    let instead = |statement: String| Some((Phrase::DocUnknownNear, statement));
-    if let Some(time) = time_in(first) {
+    let replace_with = |statement: String| Some((Phrase::DocUnknownNear, statement));
+    if let Some(time) = extract_time(first) {
         let keyword = if words.get(1).is_some_and(|word| word.starts_with('"')) { "note" } else { "at" };
-        return instead([keyword, time, &words[1..].join(" ")].join(" ").trim_end().to_owned());
+        return replace_with([keyword, time, &words[1..].join(" ")].join(" ").trim_end().to_owned());
     }
     if is_action(words) {
         return Some((Strings::DocNeedsTime, timed_action(words, 0)));
@@ -63,42 +64,42 @@ fn suggestion(words: &[String]) -> Option<(Phrase, String)> {
         return Some((Strings::DocNeedsExpect, format!("expect by 30s {line}")));
     }
     if OPTIONS.iter().any(|option| option.name == first) {
-        return instead(format!("option {line}"));
+        return replace_with(format!("option {line}"));
     }
-    if parses(&format!("expect {line}")) {
-        return instead(format!("expect {line}"));
+    if has_valid_syntax(&format!("expect {line}")) {
+        return replace_with(format!("expect {line}"));
     }
-    if let Some(keyword) = nearest(first, &statements()).filter(|_| !is_prose_word(&first.to_lowercase())) {
-        return instead(keyword.to_owned());
+    if let Some(keyword) = closest_match(first, &statements()).filter(|_| !is_prose_word(&first.to_lowercase())) {
+        return replace_with(keyword.to_owned());
     }
     if let Some(start) = (1..words.len().min(8)).find(|start| is_action(&words[*start..])) {
-        return instead(timed_action(words, start));
+        return replace_with(timed_action(words, start));
     }
     let action = similar_action(first)?;
     // The rank may be attached to the action, as in `kill0`.
-    let joined = first.strip_prefix(action).filter(|rest| rest.parse::<u8>().is_ok());
-    let words = [action].into_iter().chain(joined).map(str::to_owned).chain(words[1..].iter().cloned());
-    instead(timed_action(&words.collect::<Vec<_>>(), 0))
+    let attached_rank = first.strip_prefix(action).filter(|rest| rest.parse::<u8>().is_ok());
+    let words = [action].into_iter().chain(attached_rank).map(str::to_owned).chain(words[1..].iter().cloned());
+    replace_with(timed_action(&words.collect::<Vec<_>>(), 0))
 }
 
 /// Builds an `at` statement for the action that begins at `start`, using the line's time or else an example time.
 fn timed_action(words: &[String], start: usize) -> String {
     let (time, action) = match &words[start..] {
-        [action @ .., at, time] if at == "at" && is_time(time) => (time_in(time), action),
-        action => (words[..start].iter().find_map(|word| time_in(word)), action),
+        [action @ .., at, time] if at == "at" && is_time(time) => (extract_time(time), action),
+        action => (words[..start].iter().find_map(|word| extract_time(word)), action),
     };
     format!("at {} {}", time.unwrap_or("10s"), action.join(" "))
 }
 
 /// Extracts the time from `12s`, `at12s`, `12s:`, `t=12s`, `@12s` or `[12s]`.
-fn time_in(word: &str) -> Option<&str> {
+fn extract_time(word: &str) -> Option<&str> {
     let time = ["at", "t="].iter().find_map(|prefix| word.strip_prefix(prefix)).unwrap_or(word);
     let time = time.trim_matches(['@', '+', '-', '[', ']', ':', ',']);
     parse_time(time).map(|_| time)
 }
 
 pub(super) fn is_time(word: &str) -> bool {
-    time_in(word).is_some()
+    extract_time(word).is_some()
 }
 
 /// Whether the words begin with the name of an action.
@@ -113,12 +114,12 @@ pub(crate) fn begins_with_action(line: &str) -> bool {
 }
 
 pub(super) fn similar_action(word: &str) -> Option<&'static str> {
-    nearest(word, &actions::names())
+    closest_match(word, &actions::names())
 }
 
 /// Whether a line has the syntax of a statement. Its values may still be invalid.
-pub(crate) fn parses(line: &str) -> bool {
-    let Ok(mut line) = Line::split(&mut Cursor::new(line)) else { return false };
-    let statement = STATEMENTS.iter().find(|statement| line.take(statement.word));
-    statement.is_some_and(|statement| statement.syntax.take(&mut line).is_ok() && line.at_end())
+pub(crate) fn has_valid_syntax(line: &str) -> bool {
+    let Ok(mut line) = Line::tokenize(&mut Cursor::new(line)) else { return false };
+    let statement = STATEMENTS.iter().find(|statement| line.eat(statement.keyword));
+    statement.is_some_and(|statement| statement.syntax.parse(&mut line).is_ok() && line.at_end())
 }

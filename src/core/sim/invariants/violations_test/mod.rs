@@ -1,7 +1,7 @@
 //! Tests that the checker detects a violation of each property. Each test runs a normal simulation, corrupts one
 //! monitor, and checks the reported property and the event that it contradicts.
 
-mod kept;
+mod stored_state;
 mod votes;
 
 use std::num::NonZeroU32;
@@ -35,23 +35,23 @@ struct Setup<'a> {
     /// The rules for the modern elector, or `None` for Luminous.
     rules: Option<Rules>,
     /// Later actions, with their times in seconds.
-    then: &'a [(u64, Action)],
+    actions: &'a [(u64, Action)],
 }
 
 /// A stable quorum of three, led by mon.a.
-const SETTLED: Setup<'_> = booted(3, &[]);
+const SETTLED: Setup<'_> = setup_with(3, &[]);
 /// mon.a has three of five votes and waits for its timer.
-const CANDIDATE: Setup<'_> = booted(5, &[0, 1, 2]);
+const CANDIDATE: Setup<'_> = setup_with(5, &[0, 1, 2]);
 /// mon.c voted for mon.b, which waits for mon.a's vote.
-const VOTED: Setup<'_> = booted(3, &[1, 2]);
-const SCORED: Setup<'_> = SETTLED.by(Strategy::Connectivity);
+const VOTED: Setup<'_> = setup_with(3, &[1, 2]);
+const CONNECTIVITY: Setup<'_> = SETTLED.with_strategy(Strategy::Connectivity);
 
-const fn booted(monitors: usize, boot: &[u8]) -> Setup<'_> {
-    Setup { monitors, boot, rules: None, then: &[] }
+const fn setup_with(monitors: usize, boot: &[u8]) -> Setup<'_> {
+    Setup { monitors, boot, rules: None, actions: &[] }
 }
 
 impl<'a> Setup<'a> {
-    const fn by(self, strategy: Strategy) -> Self {
+    const fn with_strategy(self, strategy: Strategy) -> Self {
         let rules = Some(Rules {
             strategy,
             disallowed: NameSet::EMPTY,
@@ -63,8 +63,8 @@ impl<'a> Setup<'a> {
         Self { rules, ..self }
     }
 
-    const fn then(self, then: &'a [(u64, Action)]) -> Self {
-        Self { then, ..self }
+    const fn actions(self, actions: &'a [(u64, Action)]) -> Self {
+        Self { actions, ..self }
     }
 }
 
@@ -77,29 +77,30 @@ struct Run {
 }
 
 fn run(setup: Setup<'_>, ms: u64, mon: MonId) -> Run {
-    let (world, trace) = played(setup, ms);
+    let (world, trace) = simulate(setup, ms);
     assert_eq!(world.violations(), []);
-    let next = NonZeroU32::new(world.last_event() + 1).expect("more than none");
-    let draft = world.draft(EventKind::Timer, Some(mon));
+    let next_id = NonZeroU32::new(world.last_event() + 1).expect("more than none");
+    let draft = world.draft_event(EventKind::Timer, Some(mon));
     Run {
         monitor: world.monitor(mon).clone(),
-        event: Event { id: EventId(next), ..draft },
+        event: Event { id: EventId(next_id), ..draft },
         outcome: Outcome::default(),
         world,
         trace,
     }
 }
 
-fn played(setup: Setup<'_>, ms: u64) -> (World, Trace) {
-    let mut cluster = Cluster::of(setup.monitors, setup.rules.map_or(Edition::Luminous, |_| Edition::Modern));
+fn simulate(setup: Setup<'_>, ms: u64) -> (World, Trace) {
+    let mut cluster =
+        Cluster::with_monitors(setup.monitors, setup.rules.map_or(Edition::Luminous, |_| Edition::Modern));
     cluster.rules = setup.rules.unwrap_or(cluster.rules);
     cluster.network.latency = (Span::from_ms(20), Span::from_ms(20));
     let (mut world, mut trace) = (World::new(&cluster), Trace::default());
     let boot = Action::Boot(setup.boot.iter().copied().map(MonId).collect());
-    for ((second, action), place) in [(0, boot)].iter().chain(setup.then).zip(0..) {
+    for ((second, action), index) in [(0, boot)].iter().chain(setup.actions).zip(0..) {
         world.run_until(Time::from_ms(second * 1_000), &mut trace);
-        let done = world.act(action, place, &mut trace);
-        done.expect("what is written can be done");
+        let result = world.act(action, index, &mut trace);
+        result.expect("what is written can be done");
     }
     world.run_until(Time::from_ms(ms), &mut trace);
     (world, trace)
@@ -115,7 +116,7 @@ impl Run {
 
     fn logic(&mut self) -> &mut ElectionLogic {
         match &mut self.monitor.elector {
-            AnyElector::Modern(owner) => &mut owner.logic,
+            AnyElector::Modern(elector) => &mut elector.logic,
             AnyElector::Luminous(_) => panic!("this run is modern"),
         }
     }
@@ -124,86 +125,87 @@ impl Run {
         self.outcome.effects.push(effect);
     }
 
-    fn victory(&mut self, epoch: u32, quorum: &[u8]) {
+    fn push_victory(&mut self, epoch: u32, quorum: &[u8]) {
         self.effect(Effect::Victory { epoch, quorum: quorum.iter().copied().map(Rank).collect() });
     }
 
-    fn says(&mut self, op: ElectionOp, epoch: u32) {
+    fn push_election_message(&mut self, op: ElectionOp, epoch: u32) {
         let election = Election { op, epoch, mon_features: 1, monmap: Arc::clone(&self.monitor.monmap), scoring: None };
         self.effect(Effect::Send { to: self.monitor.addr, body: Body::Election(election) });
     }
 
     /// Returns the latest event that matches `predicate`. Panics if there is none.
-    fn latest(&self, which: impl Fn(&Event) -> bool) -> Option<EventId> {
-        let found = self.trace.events().iter().rev().find(|event| which(event));
+    fn last_event(&self, predicate: impl Fn(&Event) -> bool) -> Option<EventId> {
+        let found = self.trace.events().iter().rev().find(|event| predicate(event));
         assert!(found.is_some(), "there is such an event");
         found.map(|event| event.id)
     }
 
-    fn reached_by(&self, mon: MonId) -> Option<EventId> {
-        self.latest(|e| e.mon == Some(mon) && e.kind.is_handled() && e.epoch != e.epoch_before)
+    fn last_epoch_change(&self, mon: MonId) -> Option<EventId> {
+        self.last_event(|e| e.mon == Some(mon) && e.kind.is_handled() && e.epoch != e.epoch_before)
     }
 
-    fn reported(&mut self) -> Vec<Broken> {
+    fn violations(&mut self) -> Vec<Broken> {
         let epoch = self.monitor.elector.epoch();
         self.event.epoch = epoch;
         self.event.state = self.monitor.state;
         let mut checker = self.world.checker.clone();
-        let mut broken = Vec::new();
-        checker.observe(&self.monitor, &self.event, &self.outcome, &mut broken);
-        broken
+        let mut violations = Vec::new();
+        checker.observe(&self.monitor, &self.event, &self.outcome, &mut violations);
+        violations
     }
 
-    fn reports(&mut self, property: Property, against: Option<EventId>) {
-        let reported = self.reported();
-        assert!(!reported.is_empty(), "{} is not seen", property.id());
+    fn assert_violation(&mut self, property: Property, against: Option<EventId>) {
+        let violations = self.violations();
+        assert!(!violations.is_empty(), "{} is not seen", property.id());
         assert!(
-            reported.iter().all(|each| *each == Broken { property, against }),
-            "{} against {against:?} is what is broken, not {reported:?}",
+            violations.iter().all(|violation| *violation == Broken { property, against }),
+            "{} against {against:?} is what is broken, not {violations:?}",
             property.id()
         );
     }
 
-    fn finds_nothing(&mut self) {
-        assert_eq!(self.reported(), []);
+    fn assert_no_violations(&mut self) {
+        assert_eq!(self.violations(), []);
     }
 }
 
 #[test]
-fn nothing_is_broken_in_what_monitors_do() {
-    for (setup, ms) in [(SETTLED, 9_000), (CANDIDATE, 2_000), (VOTED, 2_000), (SCORED, 9_000)] {
+fn normal_runs_have_no_violations() {
+    for (setup, ms) in [(SETTLED, 9_000), (CANDIDATE, 2_000), (VOTED, 2_000), (CONNECTIVITY, 9_000)] {
         for mon in [A, B, C] {
-            run(setup, ms, mon).finds_nothing();
+            run(setup, ms, mon).assert_no_violations();
         }
     }
 }
 
 #[test]
-fn an_assertion_that_fails() {
+fn an_unexpected_abort_is_a_violation() {
     let mut run = run(SETTLED, 9_000, C);
     run.elector().epoch -= 1;
     run.effect(Effect::Abort(Branch::Bump1));
-    let reported = run.reported();
-    assert!(reported.contains(&Broken { property: Property::Assertion, against: None }));
+    let violations = run.violations();
+    assert!(violations.contains(&Broken { property: Property::Assertion, against: None }));
     run.world.checker.distrust_sessions();
-    let reported = run.reported();
-    let failed = |each: &Broken| each.property == Property::Assertion;
-    assert!(!reported.iter().any(failed), "a message may be doubled");
+    let violations = run.violations();
+    let is_assertion = |violation: &Broken| violation.property == Property::Assertion;
+    assert!(!violations.iter().any(is_assertion), "a message may be doubled");
     run = self::run(SETTLED, 9_000, C);
     run.effect(Effect::Abort(Branch::C3));
-    run.finds_nothing();
+    run.assert_no_violations();
 }
 
 #[test]
-fn a_violation_is_recorded_with_the_events_that_it_is_about() {
-    let (mut world, mut trace) = played(SETTLED, 9_000);
+fn a_violation_event_links_the_conflicting_events() {
+    let (mut world, mut trace) = simulate(SETTLED, 9_000);
     world.monitors[2].leader = Some(Rank(1));
-    let handled = world.handle(C, Input::Timer(Timer::Ping), world.draft(EventKind::Timer, Some(C)), &mut trace);
+    let input_event =
+        world.handle(C, Input::Timer(Timer::Ping), world.draft_event(EventKind::Timer, Some(C)), &mut trace);
     let [(event, Property::OneLeaderFollowed)] = *world.violations() else {
         panic!("one is broken: {:?}", world.violations());
     };
     let event = trace.get(event).expect("it is recorded");
-    assert_eq!((event.kind, event.mon, event.cause), (EventKind::Violation, Some(C), Some(handled)));
+    assert_eq!((event.kind, event.mon, event.cause), (EventKind::Violation, Some(C), Some(input_event)));
     let against = event.missing.and_then(|id| trace.get(id)).expect("it names the other one");
     assert_eq!((against.mon, against.message), (Some(C), Some(Kind::Victory)));
 }

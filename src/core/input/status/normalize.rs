@@ -3,19 +3,19 @@
 use crate::scenario::syntax::Number;
 
 pub(super) fn first_word(line: &str) -> String {
-    let line: String = line.chars().take(40).map(narrow).collect();
+    let line: String = line.chars().take(40).map(to_half_width).collect();
     let word = line.split([' ', '\t', ':', '=']).next().unwrap_or_default();
     word.to_ascii_lowercase()
 }
 
 /// Maps the full-width characters and punctuation of East Asian keyboards to ASCII, and Greek mu to the micro sign.
-fn narrow(sign: char) -> char {
-    match sign {
-        '\u{ff01}'..='\u{ff5e}' => char::from_u32(sign as u32 - 0xfee0).unwrap_or(sign),
+fn to_half_width(c: char) -> char {
+    match c {
+        '\u{ff01}'..='\u{ff5e}' => char::from_u32(c as u32 - 0xfee0).unwrap_or(c),
         '、' => ',',
         '。' => '.',
         'μ' => 'µ',
-        _ => sign,
+        _ => c,
     }
 }
 
@@ -36,64 +36,65 @@ const QUOTES: [(char, &str); 12] = [
 ];
 
 /// Normalizes one line. Only the first word, times and `keywords` are converted to lowercase.
-pub(super) fn normalize(line: &str, words: &[&str]) -> String {
+pub(super) fn normalize(line: &str, keywords: &[&str]) -> String {
     let mut out = String::new();
     let mut rest = line;
     let is_title = first_word(line) == "title";
     // Remember unclosed quote characters to avoid rescanning: a later occurrence cannot be closed either.
-    let mut endless = String::new();
+    let mut unclosed_quotes = String::new();
     while !rest.is_empty() {
-        let is_opening = |at: usize| at == 0 || rest[..at].ends_with([' ', '\t', ':', '：']);
-        let quoted = rest.char_indices().find_map(|(at, sign)| {
-            let (_, closing) = QUOTES.iter().find(|(open, _)| *open == sign && is_opening(at))?;
-            let inside = &rest[at + sign.len_utf8()..];
-            let end = if endless.contains(sign) { None } else { end_of(inside, sign, closing) };
-            if end.is_none() && !endless.contains(sign) {
-                endless.push(sign);
+        let is_opening = |offset: usize| offset == 0 || rest[..offset].ends_with([' ', '\t', ':', '：']);
+        let quoted = rest.char_indices().find_map(|(offset, c)| {
+            let (_, closing) = QUOTES.iter().find(|(open, _)| *open == c && is_opening(offset))?;
+            let content = &rest[offset + c.len_utf8()..];
+            let end = if unclosed_quotes.contains(c) { None } else { find_closing_quote(content, c, closing) };
+            if end.is_none() && !unclosed_quotes.contains(c) {
+                unclosed_quotes.push(c);
             }
-            Some((at, inside, end?))
+            Some((offset, content, end?))
         });
-        let (before, inside) = match quoted {
-            Some((at, inside, end)) => (&rest[..at], Some(&inside[..end])),
+        let (before, content) = match quoted {
+            Some((offset, content, end)) => (&rest[..offset], Some(&content[..end])),
             None => (rest, None),
         };
         if is_title && out.is_empty() {
-            let name = before.find([' ', '\t', ':', '：']).unwrap_or(before.len());
+            let keyword_end = before.find([' ', '\t', ':', '：']).unwrap_or(before.len());
             out.push_str("title ");
-            out.push_str(before[name..].trim_start_matches([' ', '\t', ':', '：']));
+            out.push_str(before[keyword_end..].trim_start_matches([' ', '\t', ':', '：']));
         } else {
-            out.push_str(&plain(before, words, out.is_empty()));
+            out.push_str(&normalize_words(before, keywords, out.is_empty()));
         }
-        let Some(text) = inside else { break };
-        let is_plain = quoted.is_some_and(|(_, inside, _)| rest[..rest.len() - inside.len()].ends_with('"'));
-        let text = if is_plain { text.to_owned() } else { text.trim().replace('\\', "\\\\").replace('"', "\\\"") };
+        let Some(text) = content else { break };
+        let is_ascii_quoted = quoted.is_some_and(|(_, content, _)| rest[..rest.len() - content.len()].ends_with('"'));
+        let text =
+            if is_ascii_quoted { text.to_owned() } else { text.trim().replace('\\', "\\\\").replace('"', "\\\"") };
         if !out.ends_with(' ') && !out.is_empty() {
             out.push(' ');
         }
         out.extend(["\"", &text, "\" "]);
-        let after = quoted.map_or("", |(_, inside, end)| &inside[end..]);
+        let after = quoted.map_or("", |(_, content, end)| &content[end..]);
         rest = after.strip_prefix(|_: char| true).unwrap_or_default().trim_start_matches(['.', ';', ',']);
     }
     out.trim_end().to_owned()
 }
 
 /// Returns the offset of the closing quote. Except in a `"` string, a quote before a letter or digit is an apostrophe.
-fn end_of(inside: &str, open: char, closing: &str) -> Option<usize> {
+fn find_closing_quote(content: &str, open: char, closing: &str) -> Option<usize> {
     let mut is_escaped = false;
-    for (at, sign) in inside.char_indices() {
-        let next = inside[at + sign.len_utf8()..].chars().next();
-        let is_end = closing.contains(sign) && (open == '"' || next.is_none_or(|next| !next.is_alphanumeric()));
+    for (offset, c) in content.char_indices() {
+        let next = content[offset + c.len_utf8()..].chars().next();
+        let is_end = closing.contains(c) && (open == '"' || next.is_none_or(|next| !next.is_alphanumeric()));
         if is_end && !is_escaped {
-            return Some(at);
+            return Some(offset);
         }
-        is_escaped = sign == '\\' && !is_escaped;
+        is_escaped = c == '\\' && !is_escaped;
     }
     None
 }
 
 /// Normalizes the words outside quotes.
-fn plain(text: &str, known: &[&str], is_first: bool) -> String {
-    let text: String = text.chars().map(narrow).collect();
+fn normalize_words(text: &str, keywords: &[&str], is_first: bool) -> String {
+    let text: String = text.chars().map(to_half_width).collect();
     let text = text.replace('→', " -> ").replace(['–', '—'], "-");
     let mut words: Vec<String> = Vec::new();
     let mut parts = text.split_whitespace().peekable();
@@ -112,43 +113,43 @@ fn plain(text: &str, known: &[&str], is_first: bool) -> String {
         // Join a number and its unit, as in `12 s`.
         if part.ends_with(|c: char| c.is_ascii_digit())
             && let Some(unit) = parts.peek().map(|next| next.trim_end_matches(['.', ';', ',', ':']).to_lowercase())
-            && unit_of(&unit).is_some()
-            && let Some(time) = times(&[lower.as_str(), &unit].concat())
+            && unit_micros(&unit).is_some()
+            && let Some(time) = normalize_range(&[lower.as_str(), &unit].concat())
         {
             words.push(time);
             parts.next();
             continue;
         }
-        let bare = lower.trim_end_matches(['.', ';', ',']);
-        if let Some(time) = times(bare.trim_end_matches(':')) {
+        let trimmed = lower.trim_end_matches(['.', ';', ',']);
+        if let Some(time) = normalize_range(trimmed.trim_end_matches(':')) {
             words.push(time);
-        } else if known.contains(&bare) {
-            words.push(bare.to_owned());
+        } else if keywords.contains(&trimmed) {
+            words.push(trimmed.to_owned());
         } else {
             // Split comma-separated lists, as in `quorum 1,2,3`.
             let part = part.trim_end_matches(['.', ';', ',']);
             words.extend(part.split(',').filter(|word| !word.is_empty()).map(str::to_owned));
         }
     }
-    let mut said: Vec<String> = Vec::with_capacity(words.len());
+    let mut merged: Vec<String> = Vec::with_capacity(words.len());
     for word in words {
         // Join a time range, as in `20ms - 60ms`.
-        if let [.., from, dash] = said.as_slice()
+        if let [.., from, dash] = merged.as_slice()
             && dash == "-"
-            && [from, &word].iter().all(|end| time(end).is_some())
+            && [from, &word].iter().all(|end| normalize_time(end).is_some())
         {
             let range = [from, "..", &word].concat();
-            said.truncate(said.len() - 2);
-            said.push(range);
+            merged.truncate(merged.len() - 2);
+            merged.push(range);
         } else {
-            said.push(word);
+            merged.push(word);
         }
     }
-    said.join(" ") + if said.is_empty() { "" } else { " " }
+    merged.join(" ") + if merged.is_empty() { "" } else { " " }
 }
 
 /// Returns the length of a time unit in microseconds.
-fn unit_of(unit: &str) -> Option<u32> {
+fn unit_micros(unit: &str) -> Option<u32> {
     Some(match unit {
         "us" | "µs" | "usec" => 1,
         "ms" | "msec" | "millisecond" | "milliseconds" => 1_000,
@@ -160,24 +161,24 @@ fn unit_of(unit: &str) -> Option<u32> {
 }
 
 /// Normalizes a time or a time range: `12sec`, `1m30s`, `20-60ms`.
-fn times(text: &str) -> Option<String> {
+fn normalize_range(text: &str) -> Option<String> {
     let Some((from, to)) = text.split_once("...").or_else(|| text.split_once("..")).or_else(|| text.split_once('-'))
     else {
-        return time(text);
+        return normalize_time(text);
     };
     let unit = to.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.' || c == ',');
-    let from = time(from).or_else(|| time(&[from, unit].concat()))?;
-    Some([&from, "..", &time(to)?].concat())
+    let from = normalize_time(from).or_else(|| normalize_time(&[from, unit].concat()))?;
+    Some([&from, "..", &normalize_time(to)?].concat())
 }
 
-fn time(text: &str) -> Option<String> {
+fn normalize_time(text: &str) -> Option<String> {
     let mut micros = 0_u64;
     let mut rest = text;
     while !rest.is_empty() {
-        let digits = rest.find(|c: char| !c.is_ascii_digit() && c != '.' && c != ',')?;
-        let end = rest[digits..].find(|c: char| c.is_ascii_digit()).map_or(rest.len(), |end| digits + end);
-        let number = Number::parse(&rest[..digits].replace(',', "."))?;
-        let part = number.scaled(unit_of(&rest[digits..end])?)?;
+        let unit_start = rest.find(|c: char| !c.is_ascii_digit() && c != '.' && c != ',')?;
+        let end = rest[unit_start..].find(|c: char| c.is_ascii_digit()).map_or(rest.len(), |end| unit_start + end);
+        let number = Number::parse(&rest[..unit_start].replace(',', "."))?;
+        let part = number.scaled(unit_micros(&rest[unit_start..end])?)?;
         micros = micros.checked_add(part)?;
         rest = &rest[end..];
     }
@@ -192,8 +193,8 @@ mod tests {
     use crate::scenario::format::keywords::words;
 
     #[test]
-    fn a_line_becomes_what_it_was_meant_to_be() {
-        for (typed, written) in [
+    fn normalizes_loosely_written_statements() {
+        for (input, expected) in [
             ("Monitors 5", "monitors 5"),
             ("AT 12S KILL 0", "at 12s kill 0"),
             ("at 12 s kill 0.", "at 12s kill 0"),
@@ -216,7 +217,7 @@ mod tests {
             ("at 1s cut 0 - 1", "at 1s cut 0 - 1"),
             ("at 1s cut 0 → 1", "at 1s cut 0 -> 1"),
         ] {
-            assert_eq!(normalize(typed, &words()), written, "{typed}");
+            assert_eq!(normalize(input, &words()), expected, "{input}");
         }
     }
 }

@@ -7,9 +7,9 @@ use crate::scenario::{Scenario, Strategy};
 use crate::text::{Phrase, Said};
 
 /// An option's name, the inclusive range of stored values that Ceph accepts, and those bounds as display text.
-type Range = (&'static str, (u64, u64), [&'static str; 2]);
+type OptionRange = (&'static str, (u64, u64), [&'static str; 2]);
 
-const RANGES: &[Range] = &[
+const RANGES: &[OptionRange] = &[
     ("mon_lease_renew_interval_factor", (0, 999), ["", "1"]),
     ("mon_lease_ack_timeout_factor", (1_001, 100_000), ["1.0001", "100"]),
     ("mon_con_tracker_score_halflife", (60_000_000, u64::MAX), ["60", ""]),
@@ -21,33 +21,33 @@ const RANGES: &[Range] = &[
 #[doc(hidden)]
 impl Scenario {
     pub fn refused_by_ceph(&self) -> Vec<Said> {
-        let mut refused = Vec::new();
+        let mut warnings = Vec::new();
         if self.tiebreaker.is_some() && self.strategy != Strategy::Connectivity {
             let strategy = self.strategy.name();
-            refused.push(Phrase::CephRefusesStretch.with("strategy", strategy));
+            warnings.push(Phrase::CephRefusesStretch.with("strategy", strategy));
         }
         for range in RANGES {
             let option = OPTIONS.iter().find(|option| option.name == range.0);
-            refused.extend(option.and_then(|option| refuses(range, option, self)));
+            warnings.extend(option.and_then(|option| range_warning(range, option, self)));
         }
-        refused
+        warnings
     }
 }
 
-fn refuses((name, (least, most), says): &Range, option: &OptionInfo, of: &Scenario) -> Option<Said> {
-    let stored = option.get(&of.options);
-    if (*least..=*most).contains(&stored) {
+fn range_warning((name, (min, max), bounds): &OptionRange, option: &OptionInfo, scenario: &Scenario) -> Option<Said> {
+    let stored = option.get(&scenario.options);
+    if (*min..=*max).contains(&stored) {
         return None;
     }
-    let (scale, _) = crate::scenario::limits::of_option(option.unit);
+    let (scale, _) = crate::scenario::limits::option_scale_and_range(option.unit);
     let value = Number::millionths(stored * u64::from(1_000_000 / scale)).to_string();
-    let [lowest, highest] = *says;
-    let range = match (lowest, highest) {
+    let [min_text, max_text] = *bounds;
+    let range = match (min_text, max_text) {
         ("", _) => Phrase::CephBelow,
         (_, "") => Phrase::CephAtLeast,
         _ => Phrase::CephBetween,
     };
-    let range = range.with("lowest", lowest).with("highest", highest);
+    let range = range.with("lowest", min_text).with("highest", max_text);
     Some(Phrase::CephRefusesOption.with("value", value).with("name", *name).with("range", range))
 }
 
@@ -56,15 +56,15 @@ mod tests {
     use crate::scenario::read;
     use crate::text::Lang;
 
-    fn refused(document: &str) -> Vec<String> {
-        let said = read(document).expect("a scenario").refused_by_ceph();
-        said.iter().map(|said| said.text(Lang::En)).collect()
+    fn warnings_for(document: &str) -> Vec<String> {
+        let warnings = read(document).expect("a scenario").refused_by_ceph();
+        warnings.iter().map(|warning| warning.text(Lang::En)).collect()
     }
 
     #[test]
-    fn a_value_that_ceph_refuses_runs_and_is_told() {
-        let all = "the simulation uses this value anyway.";
-        for (line, says) in [
+    fn out_of_range_option_parses_with_warning() {
+        let suffix = "the simulation uses this value anyway.";
+        for (line, expected) in [
             ("mon_lease_renew_interval_factor 0.999", ""),
             (
                 "mon_lease_renew_interval_factor 1",
@@ -92,21 +92,21 @@ mod tests {
                 "Ceph would reject 0.5 for mon_stretch_recovery_min_wait, which must be at least 1.",
             ),
         ] {
-            let said = refused(&["monitors 3\nedition modern\noption ", line].concat());
-            if says.is_empty() {
-                assert!(said.is_empty(), "{line}: {said:?}");
+            let warnings = warnings_for(&["monitors 3\nedition modern\noption ", line].concat());
+            if expected.is_empty() {
+                assert!(warnings.is_empty(), "{line}: {warnings:?}");
             } else {
-                assert_eq!(said.len(), 1, "{line}");
-                assert!(said[0].starts_with(says), "{line}: {said:?}");
-                assert!(said[0].to_lowercase().ends_with(all), "{line}: {said:?}");
+                assert_eq!(warnings.len(), 1, "{line}");
+                assert!(warnings[0].starts_with(expected), "{line}: {warnings:?}");
+                assert!(warnings[0].to_lowercase().ends_with(suffix), "{line}: {warnings:?}");
             }
         }
     }
 
     #[test]
-    fn a_stretch_cluster_elects_by_its_scores() {
+    fn stretch_mode_warns_without_connectivity_strategy() {
         let stretch = "monitors 3\nedition modern\ntiebreaker 2\n";
-        assert_eq!(refused(stretch).len(), 1);
-        assert_eq!(refused(&[stretch, "strategy connectivity"].concat()).len(), 0);
+        assert_eq!(warnings_for(stretch).len(), 1);
+        assert_eq!(warnings_for(&[stretch, "strategy connectivity"].concat()).len(), 0);
     }
 }

@@ -8,7 +8,7 @@ use crate::mon::{Kind, MonId, Monitor, RankSet, Span, State, Time};
 use crate::sim::World;
 
 /// A late message from an election can undo its quorum within this time, plus a round trip.
-const ELECTION_RACE: Span = Span::from_secs(1);
+const ELECTION_RACE_WINDOW: Span = Span::from_secs(1);
 
 /// If the same quorum is elected again more often than this, that is an election storm and not startup.
 const MAX_STARTUP_REPEATS: u8 = 3;
@@ -35,20 +35,20 @@ pub(crate) struct Outages {
     /// The longest finished outage since the last [`Self::reset_recent`].
     longest_recent: Span,
     /// The total duration of finished outages.
-    before: Span,
+    finished_total: Span,
 }
 
 /// A run starts in an outage.
 impl Default for Outages {
     fn default() -> Self {
-        Self { since: Some(Time::ZERO), longest: Span::ZERO, longest_recent: Span::ZERO, before: Span::ZERO }
+        Self { since: Some(Time::ZERO), longest: Span::ZERO, longest_recent: Span::ZERO, finished_total: Span::ZERO }
     }
 }
 
 impl Outages {
-    fn note(&mut self, missing: bool, now: Time) {
-        if !missing {
-            (self.longest, self.before) = (self.longest(now), self.all(now));
+    fn update(&mut self, is_outage: bool, now: Time) {
+        if !is_outage {
+            (self.longest, self.finished_total) = (self.longest(now), self.total(now));
             self.longest_recent = self.longest_recent(now);
             self.since = None;
         } else if self.since.is_none() {
@@ -56,51 +56,54 @@ impl Outages {
         }
     }
 
-    fn running(&self, at: Time) -> Span {
+    fn current_duration(&self, at: Time) -> Span {
         self.since.map_or(Span::ZERO, |since| at.since(since))
     }
 
     pub(super) fn longest(&self, at: Time) -> Span {
-        self.longest.max(self.running(at))
+        self.longest.max(self.current_duration(at))
     }
 
     pub(super) fn longest_recent(&self, at: Time) -> Span {
-        self.longest_recent.max(self.running(at))
+        self.longest_recent.max(self.current_duration(at))
     }
 
-    const fn restart_count(&mut self) {
+    const fn reset_recent(&mut self) {
         self.longest_recent = Span::ZERO;
     }
 
-    pub(crate) fn all(&self, at: Time) -> Span {
-        self.before + self.running(at)
+    pub(crate) fn total(&self, at: Time) -> Span {
+        self.finished_total + self.current_duration(at)
     }
 }
 
 impl World {
     /// Recomputes the leader after a monitor's state or epoch changes.
-    pub(super) fn find_leader(&mut self) {
-        self.leader = self.monitors.iter().find(|m| self.leads(m)).map(|m| m.id);
-        self.leaderless.note(self.leader.is_none(), self.now);
-        self.find_serving();
+    pub(super) fn update_leader(&mut self) {
+        self.leader =
+            self.monitors.iter().find(|monitor| self.is_established_leader(monitor)).map(|monitor| monitor.id);
+        self.leaderless.update(self.leader.is_none(), self.now);
+        self.update_serving_leader();
     }
 
-    pub(in crate::sim) fn find_serving(&mut self) {
-        let serves = |m: &&Monitor| self.leads(m) && self.has_quorum_in_reach(m);
-        let was_serving = self.serving.is_some();
-        self.serving = self.monitors.iter().find(serves).map(|m| m.id);
-        self.unwritable.note(self.serving.is_none(), self.now);
-        if self.startup.is_none_or(|startup| !startup.is_final && was_serving != self.serving.is_some()) {
+    pub(in crate::sim) fn update_serving_leader(&mut self) {
+        let is_serving = |monitor: &&Monitor| self.is_established_leader(monitor) && self.can_reach_quorum(monitor);
+        let was_serving = self.serving_leader.is_some();
+        self.serving_leader = self.monitors.iter().find(is_serving).map(|monitor| monitor.id);
+        self.unwritable.update(self.serving_leader.is_none(), self.now);
+        if self.startup.is_none_or(|startup| !startup.is_final && was_serving != self.serving_leader.is_some()) {
             self.track_startup();
         }
     }
 
     fn track_startup(&mut self) {
         // A new cluster commits its first monmap, and then holds another election.
-        let Some(leader) = self.serving.map(|leader| self.monitor(leader)).filter(|it| it.monmap.epoch > 0) else {
-            let race = ELECTION_RACE + self.wire.latency.1.times_milli(2_000);
+        let Some(leader) =
+            self.serving_leader.map(|leader| self.monitor(leader)).filter(|leader| leader.monmap.epoch > 0)
+        else {
+            let race_window = ELECTION_RACE_WINDOW + self.wire.latency.1.times_milli(2_000);
             if let Some(startup) = &mut self.startup {
-                startup.was_brief = self.now.since(startup.end) < race;
+                startup.was_brief = self.now.since(startup.end) < race_window;
             }
             return;
         };
@@ -117,7 +120,7 @@ impl World {
             repeats: previous.repeats + u8::from(is_repeat),
             ..Startup::default()
         });
-        self.unwritable.restart_count();
+        self.unwritable.reset_recent();
     }
 
     /// Ends the startup period, provided that a quorum has formed.
@@ -129,7 +132,7 @@ impl World {
 
     /// Whether the election in progress may still be part of the startup.
     pub(crate) fn is_starting(&self) -> bool {
-        self.startup.is_none_or(|startup| !startup.is_final && self.serving.is_none())
+        self.startup.is_none_or(|startup| !startup.is_final && self.serving_leader.is_none())
     }
 
     fn followers<'a>(&'a self, leader: &'a Monitor) -> impl Iterator<Item = Option<&'a Monitor>> {
@@ -137,25 +140,27 @@ impl World {
         others.map(|rank| Some(self.monitor(self.owner(leader.monmap.addr(rank)?)?)))
     }
 
-    fn leads(&self, leader: &Monitor) -> bool {
-        let follows = |peon: &Monitor| {
+    fn is_established_leader(&self, leader: &Monitor) -> bool {
+        let is_following = |peon: &Monitor| {
             peon.state == State::Peon && peon.leader == leader.rank && peon.elector.epoch() == leader.elector.epoch()
         };
         leader.state == State::Leader
-            && self.followers(leader).all(|peon| peon.is_some_and(follows))
-            && leader.quorum.len() >= self.most
+            && self.followers(leader).all(|peon| peon.is_some_and(is_following))
+            && leader.quorum.len() >= self.min_quorum_size
             && leader.monmap.fsid == FSID
     }
 
-    fn has_quorum_in_reach(&self, leader: &Monitor) -> bool {
-        let runs = |mon: MonId| self.process(mon).paused_by.is_none();
-        let open = |from, to, kind| {
+    fn can_reach_quorum(&self, leader: &Monitor) -> bool {
+        let is_running = |mon: MonId| self.process(mon).paused_by.is_none();
+        let can_deliver = |from, to, kind| {
             let link = self.wire.link(from, to);
             link.cut_by.is_none() && !link.loses(kind)
         };
-        let in_reach = |peon: &Monitor| {
-            runs(peon.id) && open(leader.id, peon.id, Kind::Begin) && open(peon.id, leader.id, Kind::Accept)
+        let is_reachable = |peon: &Monitor| {
+            is_running(peon.id)
+                && can_deliver(leader.id, peon.id, Kind::Begin)
+                && can_deliver(peon.id, leader.id, Kind::Accept)
         };
-        runs(leader.id) && self.followers(leader).flatten().all(in_reach)
+        is_running(leader.id) && self.followers(leader).flatten().all(is_reachable)
     }
 }

@@ -8,45 +8,45 @@ use crate::scenario::syntax::Node;
 pub(crate) struct Location {
     pairs: Vec<(String, String)>,
     /// Whether the location was present but in an unrecognized format.
-    unread: bool,
+    is_malformed: bool,
 }
 
 impl Location {
     /// Parses `{datacenter=dc1,rack=r2}`, the format of text output, and of JSON before 19.2.4 and 20.2.3.
-    pub(super) fn of_text(printed: &str) -> Self {
-        let inside = printed.trim().trim_start_matches('{').trim_end_matches('}');
-        let trimmed = |(kind, name): (&str, &str)| (kind.trim().to_owned(), name.trim().to_owned());
-        let pairs: Vec<_> = inside.split([',', ' ']).filter_map(|pair| pair.split_once('=').map(trimmed)).collect();
-        Self { unread: pairs.is_empty() && !inside.trim().is_empty(), pairs }
+    pub(super) fn from_text(printed: &str) -> Self {
+        let inner = printed.trim().trim_start_matches('{').trim_end_matches('}');
+        let trim_pair = |(kind, name): (&str, &str)| (kind.trim().to_owned(), name.trim().to_owned());
+        let pairs: Vec<_> = inner.split([',', ' ']).filter_map(|pair| pair.split_once('=').map(trim_pair)).collect();
+        Self { is_malformed: pairs.is_empty() && !inner.trim().is_empty(), pairs }
     }
 
     /// Parses either a string in the text format, or a list of `{"key": "datacenter", "val": "dc1"}`.
-    pub(super) fn of_json(node: &Node<'_>) -> Self {
+    pub(super) fn from_json(node: &Node<'_>) -> Self {
         if let Some(text) = node.as_text() {
-            return Self::of_text(text);
+            return Self::from_text(text);
         }
         let text = |item: &Node<'_>, name: &str| Some(item.get(name)?.as_text()?.to_owned());
         let pair = |item: Node<'_>| text(&item, "key").zip(text(&item, "val"));
         let pairs: Option<Vec<_>> = node.items().ok().and_then(|items| items.map(pair).collect());
-        Self { unread: pairs.is_none(), pairs: pairs.unwrap_or_default() }
+        Self { is_malformed: pairs.is_none(), pairs: pairs.unwrap_or_default() }
     }
 
     /// Returns the site name: the data center, which is the usual dividing bucket in stretch mode, or else the first
     /// bucket.
     pub(crate) fn site(&self) -> Option<String> {
         let mut pairs = self.pairs.iter();
-        let centre = pairs.find(|(kind, _)| kind == "datacenter");
-        let (kind, name) = centre.or_else(|| self.pairs.first())?;
+        let datacenter = pairs.find(|(kind, _)| kind == "datacenter");
+        let (kind, name) = datacenter.or_else(|| self.pairs.first())?;
         if name.is_empty() {
             return None;
         }
-        let found = if check_location(name).is_ok() { name.clone() } else { [kind, "-", name].concat() };
-        check_location(&found).is_ok().then_some(found)
+        let site = if check_location(name).is_ok() { name.clone() } else { [kind, "-", name].concat() };
+        check_location(&site).is_ok().then_some(site)
     }
 
     /// Returns whether a location is present but no site can be derived from it.
-    pub(crate) fn is_lost(&self) -> bool {
-        self.unread || !self.pairs.is_empty() && self.site().is_none()
+    pub(crate) fn is_unusable(&self) -> bool {
+        self.is_malformed || !self.pairs.is_empty() && self.site().is_none()
     }
 }
 
@@ -56,8 +56,8 @@ mod tests {
     use crate::scenario::syntax::json::parse;
 
     #[test]
-    fn a_location_is_a_site() {
-        for (printed, name, lost) in [
+    fn derives_site_from_text_location() {
+        for (printed, name, is_unusable) in [
             ("{datacenter=dc1}", Some("dc1"), false),
             ("{rack=r2,datacenter=dc1}", Some("dc1"), false),
             ("{rack=r2,room=x}", Some("r2"), false),
@@ -69,15 +69,15 @@ mod tests {
             ("{dc1}", None, true),
             ("{datacenter=a b}", Some("a"), false),
         ] {
-            let location = Location::of_text(printed);
+            let location = Location::from_text(printed);
             assert_eq!(location.site().as_deref(), name, "{printed}");
-            assert_eq!(location.is_lost(), lost, "{printed}");
+            assert_eq!(location.is_unusable(), is_unusable, "{printed}");
         }
     }
 
     #[test]
-    fn both_forms_of_json_are_read_and_others_are_told() {
-        for (printed, name, lost) in [
+    fn parses_both_json_formats_and_flags_others() {
+        for (printed, name, is_unusable) in [
             (r#""{datacenter=dc1}""#, Some("dc1"), false),
             (r#"[{"key": "datacenter", "val": "dc1"}]"#, Some("dc1"), false),
             (r#"[{"key": "rack", "val": "r2"}, {"key": "datacenter", "val": "dc1"}]"#, Some("dc1"), false),
@@ -86,9 +86,9 @@ mod tests {
             (r#"["datacenter=dc1"]"#, None, true),
             ("7", None, true),
         ] {
-            let location = Location::of_json(&Node::root(&parse(printed).expect("it is JSON")));
+            let location = Location::from_json(&Node::root(&parse(printed).expect("it is JSON")));
             assert_eq!(location.site().as_deref(), name, "{printed}");
-            assert_eq!(location.is_lost(), lost, "{printed}");
+            assert_eq!(location.is_unusable(), is_unusable, "{printed}");
         }
     }
 }

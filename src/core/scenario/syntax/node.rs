@@ -2,18 +2,18 @@
 
 use super::error::DocError;
 use super::value::{Data, Field, Number, Value};
-use crate::scenario::limits::in_words;
+use crate::scenario::limits::describe_time_limit;
 use crate::text::{Phrase, Said};
 
 #[derive(Clone, Copy)]
 pub(crate) struct Node<'a> {
     pub(crate) value: &'a Value,
-    up: Option<&'a Node<'a>>,
-    step: Step<'a>,
+    parent: Option<&'a Node<'a>>,
+    segment: PathSegment<'a>,
 }
 
 #[derive(Clone, Copy)]
-enum Step<'a> {
+enum PathSegment<'a> {
     Root,
     Field(&'a str),
     Item(usize),
@@ -21,25 +21,25 @@ enum Step<'a> {
 
 impl<'a> Node<'a> {
     pub(crate) const fn root(value: &'a Value) -> Self {
-        Self { value, up: None, step: Step::Root }
+        Self { value, parent: None, segment: PathSegment::Root }
     }
 
     /// Returns the node's path in the document, such as `script[3].mon`.
     fn path(&self) -> String {
-        self.up.map_or_else(String::new, |up| up.path_to(self.step))
+        self.parent.map_or_else(String::new, |parent| parent.path_to(self.segment))
     }
 
-    fn path_to(&self, step: Step<'_>) -> String {
+    fn path_to(&self, segment: PathSegment<'_>) -> String {
         let mut path = self.path();
-        match step {
-            Step::Root => {}
-            Step::Field(name) => {
+        match segment {
+            PathSegment::Root => {}
+            PathSegment::Field(name) => {
                 if !path.is_empty() {
                     path.push('.');
                 }
                 path.push_str(name);
             }
-            Step::Item(index) => path.extend(["[", index.to_string().as_str(), "]"]),
+            PathSegment::Item(index) => path.extend(["[", index.to_string().as_str(), "]"]),
         }
         path
     }
@@ -48,12 +48,12 @@ impl<'a> Node<'a> {
         error.at(self.value.at).with_path(self.path())
     }
 
-    pub(crate) fn error(&self, said: impl Into<Said>) -> DocError {
-        self.locate(DocError::new(self.value.at, said))
+    pub(crate) fn error(&self, message: impl Into<Said>) -> DocError {
+        self.locate(DocError::new(self.value.at, message))
     }
 
-    pub(crate) fn expected(&self, what: impl Into<Said>) -> DocError {
-        self.locate(DocError::expected(self.value.at, self.value.describe(), what))
+    pub(crate) fn expected(&self, label: impl Into<Said>) -> DocError {
+        self.locate(DocError::expected(self.value.at, self.value.describe(), label))
     }
 
     pub(crate) fn unknown(&self, kind: impl Into<Said>, word: &str, known: &[&str]) -> DocError {
@@ -65,23 +65,23 @@ impl<'a> Node<'a> {
     }
 
     /// Checks that this is an object whose fields are all known, each at most once.
-    pub(crate) fn only(&self, kind: Phrase, known: &[&str]) -> Result<(), DocError> {
-        self.only_known(kind, "", known)
+    pub(crate) fn check_fields(&self, kind: Phrase, known: &[&str]) -> Result<(), DocError> {
+        self.check_known_fields(kind, "", known)
     }
 
     /// Like [`Self::check_fields`], but errors refer to the object by its keyword, `name`.
-    pub(crate) fn only_of(&self, name: &str, known: &[&str]) -> Result<(), DocError> {
-        self.only_known(Phrase::DocFieldOf, name, known)
+    pub(crate) fn check_fields_of(&self, name: &str, known: &[&str]) -> Result<(), DocError> {
+        self.check_known_fields(Phrase::DocFieldOf, name, known)
     }
 
-    fn only_known(&self, kind: Phrase, of: &str, known: &[&str]) -> Result<(), DocError> {
+    fn check_known_fields(&self, kind: Phrase, owner: &str, known: &[&str]) -> Result<(), DocError> {
         let fields = self.fields()?;
         #[cfg(test)]
-        crate::scenario::format::samples_test::note_fields(&kind.with("name", of), known, fields);
+        crate::scenario::format::samples_test::record_fields(&kind.with("name", owner), known, fields);
         for (i, field) in fields.iter().enumerate() {
             let node = self.child(field);
             if !known.contains(&field.name.as_str()) {
-                return Err(node.unknown(kind.with("name", of), &field.name, known).at(field.at));
+                return Err(node.unknown(kind.with("name", owner), &field.name, known).at(field.at));
             }
             if fields[..i].iter().any(|other| other.name == field.name) {
                 return Err(node.error(Phrase::DocTwice.with("name", field.name.as_str())).at(field.at));
@@ -91,7 +91,7 @@ impl<'a> Node<'a> {
     }
 
     fn child<'b>(&'b self, field: &'b Field) -> Node<'b> {
-        Node { value: &field.value, up: Some(self), step: Step::Field(&field.name) }
+        Node { value: &field.value, parent: Some(self), segment: PathSegment::Field(&field.name) }
     }
 
     pub(crate) fn get<'b>(&'b self, name: &str) -> Option<Node<'b>> {
@@ -105,9 +105,10 @@ impl<'a> Node<'a> {
         Some(self.child(fields.iter().find(|field| field.name == name)?))
     }
 
-    pub(crate) fn need<'b>(&'b self, name: &str) -> Result<Node<'b>, DocError> {
-        self.get(name)
-            .ok_or_else(|| self.error(Phrase::DocMissing.with("name", name)).with_path(self.path_to(Step::Field(name))))
+    pub(crate) fn require<'b>(&'b self, name: &str) -> Result<Node<'b>, DocError> {
+        self.get(name).ok_or_else(|| {
+            self.error(Phrase::DocMissing.with("name", name)).with_path(self.path_to(PathSegment::Field(name)))
+        })
     }
 
     pub(crate) fn is_list(&self) -> bool {
@@ -122,15 +123,19 @@ impl<'a> Node<'a> {
     }
 
     pub(crate) fn items_or_one<'b>(&'b self) -> impl Iterator<Item = Node<'b>> {
-        let (items, one): (&[Value], _) = match &self.value.data {
+        let (items, single): (&[Value], _) = match &self.value.data {
             Data::List(items) => (items, None),
             _ => (&[], Some(*self)),
         };
-        self.nodes(items).chain(one)
+        self.nodes(items).chain(single)
     }
 
     fn nodes<'b>(&'b self, items: &'b [Value]) -> impl Iterator<Item = Node<'b>> {
-        items.iter().enumerate().map(move |(index, value)| Node { value, up: Some(self), step: Step::Item(index) })
+        items.iter().enumerate().map(move |(index, value)| Node {
+            value,
+            parent: Some(self),
+            segment: PathSegment::Item(index),
+        })
     }
 
     pub(crate) fn text(&self) -> Result<&'a str, DocError> {
@@ -142,11 +147,11 @@ impl<'a> Node<'a> {
     }
 
     pub(crate) fn bool(&self) -> Result<bool, DocError> {
-        if let Data::Bool(yes) = self.value.data { Ok(yes) } else { Err(self.expected(Phrase::DocFlag)) }
+        if let Data::Bool(flag) = self.value.data { Ok(flag) } else { Err(self.expected(Phrase::DocFlag)) }
     }
 
     /// Reads an optional boolean field, which defaults to false.
-    pub(crate) fn yes(&self, name: &str) -> Result<bool, DocError> {
+    pub(crate) fn flag(&self, name: &str) -> Result<bool, DocError> {
         self.get(name).map_or(Ok(false), |field| field.bool())
     }
 
@@ -154,29 +159,30 @@ impl<'a> Node<'a> {
         if let Data::Number(number) = self.value.data { Some(number) } else { None }
     }
 
-    pub(crate) fn whole(&self, what: Phrase, lowest: u64, highest: u64) -> Result<u64, DocError> {
-        self.as_number().and_then(Number::as_whole).filter(|n| (lowest..=highest).contains(n)).ok_or_else(|| {
-            self.expected(Phrase::DocWhole.with("what", what).with("lowest", lowest).with("highest", highest))
-        })
+    pub(crate) fn integer(&self, label: Phrase, min: u64, max: u64) -> Result<u64, DocError> {
+        self.as_number()
+            .and_then(Number::as_whole)
+            .filter(|n| (min..=max).contains(n))
+            .ok_or_else(|| self.expected(Phrase::DocWhole.with("what", label).with("lowest", min).with("highest", max)))
     }
 
     /// Reads a number of milliseconds, and returns it in microseconds. `max` is in microseconds.
-    pub(crate) fn micros(&self, what: Phrase, highest: u64) -> Result<u64, DocError> {
+    pub(crate) fn micros(&self, label: Phrase, max: u64) -> Result<u64, DocError> {
         let Some(number) = self.as_number() else {
-            return Err(self.expected(Phrase::DocMillis.with("what", what)));
+            return Err(self.expected(Phrase::DocMillis.with("what", label)));
         };
         match number.scaled(1_000) {
-            Some(micros) if micros <= highest => Ok(micros),
-            Some(_) => Err(self.expected(Phrase::DocAtMost.with("what", what).with("most", in_words(highest)))),
-            None => Err(self.expected(Phrase::DocMillisFine.with("what", what))),
+            Some(micros) if micros <= max => Ok(micros),
+            Some(_) => Err(self.expected(Phrase::DocAtMost.with("what", label).with("most", describe_time_limit(max)))),
+            None => Err(self.expected(Phrase::DocMillisFine.with("what", label))),
         }
     }
 
     /// Returns the index of this string in `known`.
-    pub(crate) fn word(&self, kind: Phrase, known: &[&str]) -> Result<usize, DocError> {
+    pub(crate) fn choice_index(&self, kind: Phrase, known: &[&str]) -> Result<usize, DocError> {
         let text = self.text()?;
         #[cfg(test)]
-        crate::scenario::format::samples_test::note_word(&kind.into(), known, text);
-        known.iter().position(|one| *one == text).ok_or_else(|| self.unknown(kind, text, known))
+        crate::scenario::format::samples_test::record_word(&kind.into(), known, text);
+        known.iter().position(|choice| *choice == text).ok_or_else(|| self.unknown(kind, text, known))
     }
 }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::start::FSID;
-use super::{Arming, Process, Startup, Watched};
+use super::{ArmedTimer, Process, Startup, Watched};
 use crate::mon::{Addr, Branch, MonId, MonMap, Monitor, Rank, Span, Time, Timer};
 use crate::sim::network::{Flight, Wire};
 use crate::sim::{EventId, Property, World};
@@ -25,19 +25,19 @@ impl World {
 
     /// Returns the monitor that listens on `addr`, if any.
     pub fn owner(&self, addr: Addr) -> Option<MonId> {
-        let usual = self.owners.get(addr.0 as usize).copied().filter(|id| self.monitor(*id).addr == addr);
+        let expected = self.addr_owners.get(addr.0 as usize).copied().filter(|id| self.monitor(*id).addr == addr);
         // A monitor can listen on a different address from the one in its peers' monmaps.
-        usual.or_else(|| self.monitors.iter().find(|m| m.addr == addr).map(|m| m.id))
+        expected.or_else(|| self.monitors.iter().find(|monitor| monitor.addr == addr).map(|monitor| monitor.id))
     }
 
     pub fn by_addr(&self) -> impl Iterator<Item = MonId> + '_ {
-        self.owners.iter().copied()
+        self.addr_owners.iter().copied()
     }
 
     /// Returns this cluster's newest monmap on any monitor, up or down, preferring monitors that have joined a quorum.
     pub fn newest_map(&self) -> Option<&Arc<MonMap>> {
-        let key = |m: &&Monitor| (m.monmap.fsid == FSID, m.has_ever_joined, m.monmap.epoch);
-        self.monitors.iter().max_by_key(key).map(|m| &m.monmap)
+        let key = |monitor: &&Monitor| (monitor.monmap.fsid == FSID, monitor.has_ever_joined, monitor.monmap.epoch);
+        self.monitors.iter().max_by_key(key).map(|monitor| &monitor.monmap)
     }
 
     /// Returns a monitor's starting rank, which never changes. Non-members are numbered after the members.
@@ -70,12 +70,13 @@ impl World {
 
     /// Returns the groups of the latest partition, or an empty slice if any link between them was healed.
     pub fn partition(&self) -> &[Vec<MonId>] {
-        let cut = |a: MonId, b: MonId| self.wire.link(a, b).cut_by.is_some();
-        let holds = self.groups.iter().enumerate().all(|(i, group)| {
-            let others = || self.groups.iter().enumerate().filter(|(j, _)| *j != i).flat_map(|(_, other)| other);
-            group.iter().all(|a| others().all(|b| cut(*a, *b)))
+        let is_cut = |a: MonId, b: MonId| self.wire.link(a, b).cut_by.is_some();
+        let is_intact = self.partition_groups.iter().enumerate().all(|(i, group)| {
+            let others =
+                || self.partition_groups.iter().enumerate().filter(|(j, _)| *j != i).flat_map(|(_, other)| other);
+            group.iter().all(|a| others().all(|b| is_cut(*a, *b)))
         });
-        if holds { &self.groups } else { &[] }
+        if is_intact { &self.partition_groups } else { &[] }
     }
 
     /// Returns the leader whose whole quorum is following it in its epoch.
@@ -94,7 +95,7 @@ impl World {
 
     /// Returns the leader if it can update maps: its whole quorum is running, reachable and following it.
     pub const fn serving(&self) -> Option<MonId> {
-        self.serving
+        self.serving_leader
     }
 
     pub const fn unwritable_since(&self) -> Option<Time> {
@@ -109,7 +110,7 @@ impl World {
 
     /// Returns the total time with map updates blocked.
     pub fn unwritable(&self) -> Span {
-        self.unwritable.all(self.now)
+        self.unwritable.total(self.now)
     }
 
     /// Returns the startup statistics, or `None` until the first quorum has formed.
@@ -136,7 +137,7 @@ impl World {
 
     /// Returns the script index of the last action other than a boot, and the time with map updates blocked since then.
     pub fn last_deed(&self) -> Option<(u32, Span)> {
-        self.last_deed.map(|(index, before)| (index, self.unwritable() - before))
+        self.last_action.map(|(index, baseline)| (index, self.unwritable() - baseline))
     }
 
     pub const fn victories(&self) -> u32 {
@@ -150,16 +151,16 @@ impl World {
 
     /// Returns whether all members of this monitor's monmap are running, participating and connected, and no message is
     /// late.
-    pub(in crate::sim) fn is_calm(&self, mon: MonId) -> bool {
+    pub(in crate::sim) fn is_fault_free(&self, mon: MonId) -> bool {
         let map = &self.monitor(mon).monmap;
         let ids = || map.members.iter().filter_map(|member| self.owner(member.addr));
-        let here = |id: MonId| {
+        let is_participating = |id: MonId| {
             let process = self.process(id);
             process.up && process.paused_by.is_none() && self.monitor(id).elector.participating()
         };
-        let cut = |from, to| self.wire.link(from, to).cut_by.is_some();
-        ids().all(here)
-            && !ids().any(|from| ids().any(|to| cut(from, to)))
+        let is_cut = |from, to| self.wire.link(from, to).cut_by.is_some();
+        ids().all(is_participating)
+            && !ids().any(|from| ids().any(|to| is_cut(from, to)))
             && !self.wire.flights().any(|flight| self.is_late(flight))
     }
 
@@ -171,8 +172,11 @@ impl World {
 
     pub fn has_taken(&self, branch: Branch, mon: Option<MonId>) -> bool {
         let (word, bit) = (branch as usize / 64, branch as usize % 64);
-        let took = |process: &Process| process.taken[word] >> bit & 1 == 1;
-        mon.map_or_else(|| self.processes.iter().any(took), |mon| self.processes.get(mon.index()).is_some_and(took))
+        let has_taken = |process: &Process| process.taken_branches[word] >> bit & 1 == 1;
+        mon.map_or_else(
+            || self.processes.iter().any(has_taken),
+            |mon| self.processes.get(mon.index()).is_some_and(has_taken),
+        )
     }
 
     /// Returns the rolling hash of all events so far, which identifies the run.
@@ -187,34 +191,36 @@ impl World {
 
     /// Requests that the details of a future event be captured. Used on a clone that replays up to that event.
     pub fn watch(&mut self, event: EventId) {
-        self.watch = Some(event);
+        self.watched_event = Some(event);
     }
 
     /// Returns the details requested with [`Self::watch`].
     pub fn watched(self) -> Option<Watched> {
-        self.watched.map(|watched| *watched)
+        self.capture.map(|watched| *watched)
     }
 
-    pub(in crate::sim) fn arming(&self, mon: MonId, timer: Timer) -> Option<Arming> {
+    pub(in crate::sim) fn armed_timer(&self, mon: MonId, timer: Timer) -> Option<ArmedTimer> {
         self.processes[mon.index()].timers[timer as usize]
     }
 
     /// Returns the event that explains why `mon` received nothing from `peer` after `since`: a crash, pause or cut,
     /// even one that has ended, or the peer's exit from the quorum or return to probing.
-    pub(in crate::sim) fn silence_of(&self, mon: MonId, peer: MonId, since: (EventId, Time)) -> Option<EventId> {
+    pub(in crate::sim) fn silence_cause(&self, mon: MonId, peer: MonId, since: (EventId, Time)) -> Option<EventId> {
         let process = self.process(peer);
-        let lately = |past: Option<(EventId, Time)>| past.filter(|(_, end)| *end > since.1).map(|(by, _)| by);
-        let dead = process.ended_by.filter(|_| !process.up || process.since > since.1);
-        let paused = || process.paused_by.or(lately(process.last_pause));
-        let cut = |from, to| {
+        let if_recent =
+            |fault: Option<(EventId, Time)>| fault.filter(|(_, end)| *end > since.1).map(|(event, _)| event);
+        let ended_by = process.ended_by.filter(|_| !process.up || process.since > since.1);
+        let paused_by = || process.paused_by.or(if_recent(process.last_pause));
+        let cut_by = |from, to| {
             let link = self.wire.link(from, to);
-            link.cut_by.or(lately(link.last_cut))
+            link.cut_by.or(if_recent(link.last_cut))
         };
-        let gave_up = || process.gave_up_by.filter(|by| *by > since.0);
-        dead.or_else(paused)
-            .or_else(|| cut(peer, mon))
-            .or_else(|| cut(mon, peer))
+        let timed_out_by = || process.gave_up_by.filter(|event| *event > since.0);
+        ended_by
+            .or_else(paused_by)
+            .or_else(|| cut_by(peer, mon))
+            .or_else(|| cut_by(mon, peer))
             .or(process.exited_by)
-            .or_else(gave_up)
+            .or_else(timed_out_by)
     }
 }

@@ -5,41 +5,41 @@ use monscope_core::view::draw::svg::element;
 use web_sys::Element;
 
 /// Appends a new SVG element to `parent`. Returns `None` on a DOM error.
-pub fn svg(parent: &Element, tag: &str, class: &str) -> Option<Element> {
+pub fn append_svg(parent: &Element, tag: &str, class: &str) -> Option<Element> {
     let document = parent.owner_document()?;
     let element = document.create_element_ns(Some("http://www.w3.org/2000/svg"), tag).ok()?;
-    set(&element, "class", class);
+    set_attr(&element, "class", class);
     parent.append_child(&element).ok()?;
     Some(element)
 }
 
-pub fn set(element: &Element, name: &str, value: &str) {
+pub fn set_attr(element: &Element, name: &str, value: &str) {
     // Fails only for an invalid attribute name.
     let _ = element.set_attribute(name, value);
 }
 
 /// An SVG group with one element per shape. Only changed shapes are replaced, so that a click is not lost while a label
 /// counts down.
-pub struct Drawn {
+pub struct ShapeGroup {
     group: Element,
     shapes: Vec<Shape>,
 }
 
-impl Drawn {
+impl ShapeGroup {
     pub fn new(parent: &Element) -> Option<Self> {
-        let group = svg(parent, "g", "")?;
+        let group = append_svg(parent, "g", "")?;
         let shapes = Vec::new();
         Some(Self { group, shapes })
     }
 
     /// Updates the group to contain exactly `shapes`.
-    pub fn show(&mut self, shapes: Vec<Shape>) {
+    pub fn update(&mut self, shapes: Vec<Shape>) {
         let children = self.group.children();
-        for (place, shape) in shapes.iter().enumerate() {
-            if self.shapes.get(place) == Some(shape) {
+        for (index, shape) in shapes.iter().enumerate() {
+            if self.shapes.get(index) == Some(shape) {
                 continue;
             }
-            match children.item(place as u32) {
+            match children.item(index as u32) {
                 Some(old) => old.set_outer_html(&element(shape)),
                 // Cannot fail, because the core generates valid SVG.
                 None => drop(self.group.insert_adjacent_html("beforeend", &element(shape))),

@@ -5,7 +5,7 @@ use memchr::memchr2;
 pub(super) const ESCAPE: u8 = 0x1b;
 
 /// Removes escape sequences, and color codes whose escape character was lost in a paste: `[01;31m`.
-pub(in crate::input) fn strip_colours(text: &str) -> String {
+pub(in crate::input) fn strip_colors(text: &str) -> String {
     // Only ASCII is removed, so the rest is still UTF-8.
     String::from_utf8(strip(text.as_bytes())).unwrap_or_default()
 }
@@ -38,16 +38,16 @@ fn sequence_length(bytes: &[u8]) -> Option<usize> {
 
 #[cfg(test)]
 mod tests {
-    use super::strip_colours;
+    use super::strip_colors;
 
     #[test]
-    fn only_the_text_remains() {
-        for (coloured, text) in [
+    fn escape_sequences_are_removed() {
+        for (colored, text) in [
             ("a \x1b[01;31m\x1b[Kcalling\x1b[m\x1b[K b \x1b= c\x1b[0\nd\x1b", "a calling b = c\nd"),
             ("[1;32mHEALTH_OK[0m", "HEALTH_OK"),
             ("[mon] [0,1] [v2:10.0.0.1] \x1b[主", "[mon] [0,1] [v2:10.0.0.1] 主"),
         ] {
-            assert_eq!(strip_colours(coloured), text);
+            assert_eq!(strip_colors(colored), text);
         }
     }
 }

@@ -12,14 +12,14 @@ use crate::scenario::{
 use crate::text::{Lang, Phrase};
 
 /// The simulated time of the first incident. The monitors have elected a leader by then.
-const SETTLED: i64 = 12_000_000;
+const FIRST_INCIDENT_US: i64 = 12_000_000;
 /// The first major release with the modern election logic.
-const MODERN: u32 = 15;
+const FIRST_MODERN_RELEASE: u32 = 15;
 /// How long a crash-looping monitor stays down each time.
-const GONE: Span = Span::from_ms(1_400);
+const CRASH_LOOP_DOWNTIME: Span = Span::from_ms(1_400);
 /// Long enough for all lease timeouts to fire.
-const BUSY: i64 = 11_000_000;
-const ACTIONS_MAX: usize = 500;
+const SLOW_STORE_PAUSE_US: i64 = 11_000_000;
+const MAX_ACTIONS: usize = 500;
 
 /// Returns a scenario that replays the run's incidents on the same monitors, or `None` if they cannot be simulated.
 pub fn like_this(run: &Run) -> Option<Scenario> {
@@ -28,40 +28,41 @@ pub fn like_this(run: &Run) -> Option<Scenario> {
         return None;
     }
     let mut scenario = Scenario::of(mons.len());
-    for (place, (spec, mon)) in scenario.monitors.iter_mut().zip(&mons).enumerate() {
+    for (index, (spec, mon)) in scenario.monitors.iter_mut().zip(&mons).enumerate() {
         let name = run.name(*mon).to_owned();
-        *spec = MonSpec { name, addr: default_addr(place), ..MonSpec::nth(place) };
+        *spec = MonSpec { name, addr: default_addr(index), ..MonSpec::nth(index) };
     }
     let major = |release: &str| release.split('.').next().and_then(|major| major.parse::<u32>().ok());
     let releases = run.files.iter().map(|file| file.since).chain(run.release.as_deref());
     // Ceph added time zones to its timestamps in the same release as the modern election logic.
     let has_zones = run.files.iter().any(|file| file.entries > 0 && !file.lacks_zone && !file.lacks_year);
-    if has_zones || releases.filter_map(major).any(|major| major >= MODERN) {
+    if has_zones || releases.filter_map(major).any(|major| major >= FIRST_MODERN_RELEASE) {
         scenario.edition = Edition::Modern;
-        scenario.strategy = strategy(run);
+        scenario.strategy = infer_strategy(run);
     }
     scenario.rank_order = scenario.usual_rank_order();
     scenario.network.session = Session::Messenger;
     scenario.title = Phrase::LogsLikeThis.with("mons", mons.len() as u64).text(Lang::En);
-    let played: Vec<&Incident> = run.episodes.iter().filter(|it| is_played(it.kind)).take(ACTIONS_MAX).collect();
-    let mut play = Play { mons: &mons, begin: played.first()?.when.from, script: Vec::new(), every: Vec::new() };
-    for incident in &played {
-        play.incident(incident, &played);
+    let incidents: Vec<&Incident> = run.episodes.iter().filter(|it| is_replayable(it.kind)).take(MAX_ACTIONS).collect();
+    let mut builder =
+        ScriptBuilder { mons: &mons, start: incidents.first()?.when.from, script: Vec::new(), repeats: Vec::new() };
+    for incident in &incidents {
+        builder.incident(incident, &incidents);
     }
-    play.script.retain(|scripted| scripted.at.0 <= limits::TIME_MAX);
-    play.every.retain(|every| every.to.0.saturating_add(every.period.0) <= limits::TIME_MAX);
-    if play.script.is_empty() && play.every.is_empty() {
+    builder.script.retain(|scripted| scripted.at.0 <= limits::TIME_MAX);
+    builder.repeats.retain(|repeat| repeat.to.0.saturating_add(repeat.period.0) <= limits::TIME_MAX);
+    if builder.script.is_empty() && builder.repeats.is_empty() {
         return None;
     }
-    play.script.sort_by_key(|scripted| scripted.at);
-    play.script.truncate(ACTIONS_MAX);
-    (scenario.script, scenario.every) = (play.script, play.every);
+    builder.script.sort_by_key(|scripted| scripted.at);
+    builder.script.truncate(MAX_ACTIONS);
+    (scenario.script, scenario.every) = (builder.script, builder.repeats);
     // Validate by parsing, because a name from a log may be invalid in a scenario.
     read(&scenario.to_text()).ok()
 }
 
 /// Infers the election strategy. With `classic`, the lowest rank of a quorum always leads.
-fn strategy(run: &Run) -> Strategy {
+fn infer_strategy(run: &Run) -> Strategy {
     let is_lowest = |election: &super::Election| {
         let rank = |mon: &usize| run.monitors[*mon].rank;
         let lowest = election.quorum.as_ref().and_then(|quorum| quorum.iter().filter_map(rank).min());
@@ -70,7 +71,7 @@ fn strategy(run: &Run) -> Strategy {
     if run.elections.iter().all(is_lowest) { Strategy::Classic } else { Strategy::Connectivity }
 }
 
-const fn is_played(kind: Kind) -> bool {
+const fn is_replayable(kind: Kind) -> bool {
     matches!(
         kind,
         Kind::CrashLoop
@@ -91,62 +92,63 @@ const fn is_played(kind: Kind) -> bool {
     )
 }
 
-struct Play<'a> {
+struct ScriptBuilder<'a> {
     mons: &'a [usize],
-    begin: Instant,
+    start: Instant,
     script: Vec<Scripted>,
-    every: Vec<Every>,
+    repeats: Vec<Every>,
 }
 
-impl Play<'_> {
+impl ScriptBuilder<'_> {
     fn time(&self, at: Instant) -> Time {
-        Time(u64::try_from(at.since(self.begin) + SETTLED).unwrap_or_default())
+        Time(u64::try_from(at.since(self.start) + FIRST_INCIDENT_US).unwrap_or_default())
     }
 
     fn push(&mut self, at: Instant, action: Action) {
         self.script.push(Scripted { at: self.time(at), action, by: By::Author });
     }
 
-    fn incident(&mut self, incident: &Incident, all: &[&Incident]) {
+    fn incident(&mut self, incident: &Incident, incidents: &[&Incident]) {
         let id = |mon: &usize| Some(MonId(self.mons.iter().position(|known| known == mon)? as u8));
         let Some(ids) = incident.monitors.iter().map(id).collect::<Option<Vec<MonId>>>() else { return };
         let Some(first) = ids.first().copied() else { return };
-        let at = middle(incident.when);
+        let at = midpoint(incident.when);
         match incident.kind {
             Kind::CrashLoop => {
-                let pauses = u64::from(incident.number.max(2)) - 1;
+                let intervals = u64::from(incident.number.max(2)) - 1;
                 let (from, to) = (self.time(incident.when.from), self.time(incident.when.to));
-                let period = Span((to.since(from).0 / pauses).max(limits::PERIOD_MIN));
-                let then = vec![Then { after: GONE, action: Action::Restart(ids.clone()) }];
-                self.every.push(Every { period, from, to, action: Action::Kill(ids), then });
+                let period = Span((to.since(from).0 / intervals).max(limits::PERIOD_MIN));
+                let then = vec![Then { after: CRASH_LOOP_DOWNTIME, action: Action::Restart(ids.clone()) }];
+                self.repeats.push(Every { period, from, to, action: Action::Kill(ids), then });
             }
             Kind::ComesAndGoes => {
                 let rounds = u64::from(incident.number.max(1));
                 let (from, to) = (self.time(incident.when.from), self.time(incident.when.to));
                 let period = Span((to.since(from).0 / rounds).max(30_000_000));
                 let then = vec![Then { after: Span(period.0 / 2), action: Action::Restart(ids.clone()) }];
-                self.every.push(Every { period, from, to: to.max(from), action: Action::Kill(ids), then });
+                self.repeats.push(Every { period, from, to: to.max(from), action: Action::Kill(ids), then });
             }
             Kind::BrokenLink if ids.len() == 2 => {
                 self.push(at, Action::Cut { from: first, to: ids[1], both: true, how: How::Drop });
             }
             Kind::CutOff => {
-                let all = (0..self.mons.len()).map(|place| MonId(place as u8));
-                let rest = all.filter(|mon| !ids.contains(mon)).collect();
+                let all_mons = (0..self.mons.len()).map(|index| MonId(index as u8));
+                let rest = all_mons.filter(|mon| !ids.contains(mon)).collect();
                 self.push(at, Action::Partition { groups: vec![rest, ids], how: How::Drop });
             }
             Kind::Freeze => self.push(at, Action::Pause(ids)),
             Kind::SlowStore => {
-                self.push(incident.when.from.plus(-BUSY), Action::Pause(ids.clone()));
+                self.push(incident.when.from.plus(-SLOW_STORE_PAUSE_US), Action::Pause(ids.clone()));
                 self.push(incident.when.from, Action::Resume(ids));
             }
             Kind::Stop | Kind::Crash | Kind::DiskFull | Kind::Lost => self.push(at, Action::Kill(ids)),
             Kind::Shutdown => self.push(at, Action::Terminate(ids)),
             Kind::Restart => self.push(at, Action::Restart(ids)),
             Kind::Back => {
-                let gone = |other: &&&Incident| other.kind != Kind::Back && other.monitors == incident.monitors;
-                let before = all.iter().filter(gone).filter(|other| other.when.from <= incident.when.to);
-                let action = match before.max_by_key(|other| other.when.from).map(|other| other.kind) {
+                let is_departure = |other: &&&Incident| other.kind != Kind::Back && other.monitors == incident.monitors;
+                let departures =
+                    incidents.iter().filter(is_departure).filter(|other| other.when.from <= incident.when.to);
+                let action = match departures.max_by_key(|other| other.when.from).map(|other| other.kind) {
                     Some(Kind::BrokenLink) if ids.len() == 2 => {
                         Action::Heal(Some(HealLink { from: first, to: ids[1], both: true }))
                     }
@@ -164,6 +166,6 @@ impl Play<'_> {
     }
 }
 
-fn middle(when: When) -> Instant {
+fn midpoint(when: When) -> Instant {
     when.from.plus(when.to.since(when.from) / 2)
 }

@@ -11,62 +11,62 @@ use wasm_bindgen::prelude::*;
 /// Serializes to a JSON-compatible value: maps become plain objects, and `None` becomes `null`.
 pub fn to_js(value: &impl Serialize) -> JsValue {
     // Serialization fails only for maps with non-string keys, which these values do not have.
-    let made = value.serialize(&Serializer::json_compatible());
-    made.unwrap_or(JsValue::NULL)
+    let result = value.serialize(&Serializer::json_compatible());
+    result.unwrap_or(JsValue::NULL)
 }
 
 /// Converts a JavaScript value to a document value. Serde is not used because it treats `undefined` (an omitted field)
 /// as `null` (an explicit "none").
 pub fn from_js(value: &JsValue) -> Result<Value, DocError> {
-    read(value, "", 0)
+    convert(value, "", 0)
 }
 
-fn read(value: &JsValue, path: &str, depth: usize) -> Result<Value, DocError> {
-    let refuse = |said| DocError::new(Place::NOWHERE, said).with_path(path.to_owned());
+fn convert(value: &JsValue, path: &str, depth: usize) -> Result<Value, DocError> {
+    let error = |message| DocError::new(Place::NOWHERE, message).with_path(path.to_owned());
     if depth > DEPTH_MAX {
-        return Err(refuse(Phrase::DocTooDeep.with("most", DEPTH_MAX as u64)));
+        return Err(error(Phrase::DocTooDeep.with("most", DEPTH_MAX as u64)));
     }
     if let Some(text) = value.as_string() {
         return Ok(Data::Text(text).into());
     }
-    if let Some(yes) = value.as_bool() {
-        return Ok(Data::Bool(yes).into());
+    if let Some(flag) = value.as_bool() {
+        return Ok(Data::Bool(flag).into());
     }
     if let Some(number) = value.as_f64() {
         // Round to the six decimal places that documents support.
         let number = js_sys::Number::from((number * 1e6).round() / 1e6);
         // Format in JavaScript, because Rust's float formatting adds 5 kB to the wasm.
         let number = number.to_string_with_radix(10).map(String::from).unwrap_or_default();
-        let read = Number::parse(&number).map(Value::from);
-        return read.ok_or_else(|| refuse(Phrase::CallNumber.with("number", number)));
+        let parsed = Number::parse(&number).map(Value::from);
+        return parsed.ok_or_else(|| error(Phrase::CallNumber.with("number", number)));
     }
     if let Some(number) = value.dyn_ref::<BigInt>() {
         let digits = number.to_string(10).map(String::from).unwrap_or_default();
-        let read = Number::parse(&digits).map(Data::Number);
-        return Ok(read.unwrap_or(Data::Digits(digits)).into());
+        let parsed = Number::parse(&digits).map(Data::Number);
+        return Ok(parsed.unwrap_or(Data::Digits(digits)).into());
     }
     if value.is_null() {
         return Ok(Data::Null.into());
     }
     if let Some(list) = value.dyn_ref::<Array>() {
-        let item = |(place, item): (usize, JsValue)| {
+        let item = |(index, item): (usize, JsValue)| {
             let item = if item.is_undefined() { JsValue::NULL } else { item };
-            read(&item, &format!("{path}[{place}]"), depth + 1)
+            convert(&item, &format!("{path}[{index}]"), depth + 1)
         };
         let items: Result<Vec<Value>, DocError> = list.iter().enumerate().map(item).collect();
         return items.map(Value::from);
     }
     if !value.is_object() || value.is_function() {
         let kind = value.js_typeof().as_string().unwrap_or_default();
-        return Err(refuse(Phrase::CallPlain.with("kind", kind)));
+        return Err(error(Phrase::CallPlain.with("kind", kind)));
     }
     let mut fields = Vec::new();
     for entry in Object::entries(value.unchecked_ref()).iter() {
         let entry: Array = entry.unchecked_into();
         let (name, value) = (entry.get(0).as_string().unwrap_or_default(), entry.get(1));
         if !value.is_undefined() {
-            let below = if path.is_empty() { name.clone() } else { format!("{path}.{name}") };
-            fields.push(Field::new(&name, read(&value, &below, depth + 1)?));
+            let field_path = if path.is_empty() { name.clone() } else { format!("{path}.{name}") };
+            fields.push(Field::new(&name, convert(&value, &field_path, depth + 1)?));
         }
     }
     Ok(fields.into())

@@ -21,9 +21,9 @@ impl Real {
     /// -1: the score of a monitor that must not lead.
     pub const DISALLOWED: Self = Self((-1.0_f64).to_bits());
 
-    pub const fn of(double: f64) -> Self {
+    pub const fn of(value: f64) -> Self {
         // Adding 0.0 normalizes negative zero, and leaves all other values unchanged.
-        Self((double + 0.0).to_bits())
+        Self((value + 0.0).to_bits())
     }
 
     pub const fn get(self) -> f64 {
@@ -36,8 +36,8 @@ impl Real {
     }
 
     /// Creates a value from a fraction. `parts(5, 10_000)` has exactly the same bits as Ceph's 0.0005.
-    pub const fn parts(some: u64, all: u64) -> Self {
-        Self::of(some as f64 / all as f64)
+    pub const fn parts(numerator: u64, denominator: u64) -> Self {
+        Self::of(numerator as f64 / denominator as f64)
     }
 
     /// Returns the value in billionths, rounded, for traces and for display.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::event::{Event, EventKind, MonitorRef};
 use super::instant::{HOUR, Instant};
-use super::kept::Kept;
+use super::line_store::LineStore;
 use super::names::Names;
 use super::timebase::{LineTime, Timebase};
 use crate::input::logs::reader::Window;
@@ -12,14 +12,14 @@ use crate::input::logs::reader::Window;
 const MAX_EVENTS: usize = 500_000;
 const MAX_TEXT_BYTES: usize = 48 << 20;
 /// The furthest that a corrected zone moves a time.
-const MAX_ZONE_CORRECTION: i64 = 27 * HOUR;
+const MAX_ZONE_CORRECTION_US: i64 = 27 * HOUR;
 
 #[derive(Default)]
 pub(in crate::input) struct EventStore {
     /// The events in the order read, with provisional times. Each has its line in `lines`.
     pub events: Vec<Event>,
     pub names: Names,
-    pub kept: Kept,
+    pub lines: LineStore,
     pub timebase: Timebase,
     /// The period that each monitor's own log covers in each segment.
     pub coverage: BTreeMap<(u32, MonitorRef), (Instant, Instant)>,
@@ -32,20 +32,20 @@ pub(in crate::input) struct EventStore {
 
 impl EventStore {
     /// Notes that a monitor's own log has a line at this time.
-    pub fn cover(&mut self, who: MonitorRef, LineTime { at, segment }: LineTime) {
-        if who != MonitorRef::Nobody {
-            let (from, to) = self.coverage.entry((segment, who)).or_insert((at, at));
+    pub fn extend_coverage(&mut self, mon: MonitorRef, LineTime { at, segment }: LineTime) {
+        if mon != MonitorRef::Unknown {
+            let (from, to) = self.coverage.entry((segment, mon)).or_insert((at, at));
             (*from, *to) = (at.min(*from), at.max(*to));
         }
     }
 
     /// Returns whether the event was kept. Ranks are needed however old they are.
-    pub fn push(&mut self, event: Event, file: usize, number: u64, text: &[u8]) -> bool {
+    pub fn push(&mut self, event: Event, file: usize, line_number: u64, text: &[u8]) -> bool {
         let is_dropped = self.dropped_until.is_some_and(|until| event.at <= until);
-        if event.what != EventKind::Ranked && (is_dropped || self.is_outside_window(&event)) {
+        if event.kind != EventKind::RankAssigned && (is_dropped || self.is_outside_window(&event)) {
             return false;
         }
-        let line = self.kept.keep(file, number, text);
+        let line = self.lines.push(file, line_number, text);
         self.events.push(Event { line, ..event });
         true
     }
@@ -53,20 +53,20 @@ impl EventStore {
     /// True only if no later correction can move the event into the window.
     fn is_outside_window(&self, event: &Event) -> bool {
         let Some(segment) = self.timebase.segments.get(event.segment as usize) else { return false };
-        let margin = if segment.lacks_zone { MAX_ZONE_CORRECTION } else { 0 };
+        let margin = if segment.lacks_zone { MAX_ZONE_CORRECTION_US } else { 0 };
         !segment.lacks_year
             && (self.window.since.is_some_and(|since| event.at.plus(margin) < since)
                 || self.window.until.is_some_and(|until| event.at.plus(-margin) > until))
     }
 
     pub fn is_full(&self) -> bool {
-        self.events.len() >= MAX_EVENTS || self.kept.text_bytes() >= MAX_TEXT_BYTES
+        self.events.len() >= MAX_EVENTS || self.lines.text_bytes() >= MAX_TEXT_BYTES
     }
 
     /// Drops the oldest fifth of the events of all files, and adjusts the given indices into `events`.
     pub fn drop_oldest(&mut self, indices: [&mut usize; 2]) {
         let mut times: Vec<Instant> =
-            self.events.iter().filter(|it| it.what != EventKind::Ranked).map(|it| it.at).collect();
+            self.events.iter().filter(|it| it.kind != EventKind::RankAssigned).map(|it| it.at).collect();
         // Only damaged input changes ranks this often.
         let keeps_ranks = 2 * times.len() > self.events.len();
         if !keeps_ranks {
@@ -75,11 +75,11 @@ impl EventStore {
         let fifth = times.len() / 5;
         let until = *times.select_nth_unstable(fifth).1;
         self.dropped_until = self.dropped_until.max(Some(until));
-        let is_kept = |event: &Event| event.at > until || keeps_ranks && event.what == EventKind::Ranked;
+        let is_kept = |event: &Event| event.at > until || keeps_ranks && event.kind == EventKind::RankAssigned;
         for index in indices {
             *index = self.events.iter().take(*index).filter(|event| is_kept(event)).count();
         }
         self.events.retain(is_kept);
-        self.kept.retain(self.events.iter_mut().map(|event| &mut event.line));
+        self.lines.retain(self.events.iter_mut().map(|event| &mut event.line));
     }
 }

@@ -9,20 +9,20 @@ use crate::page::state::{Change, use_page};
 use monscope_core::view::wording::Phrase;
 
 #[derive(PartialEq, Properties)]
-pub struct WindowProps {
+pub struct ModalProps {
     pub title: &'static str,
     /// Whether a click on the backdrop leaves the dialog open, to protect typed input.
-    pub keeps: bool,
+    pub is_sticky: bool,
     pub children: Html,
 }
 
 /// A native `<dialog>`, for which the browser traps the focus and handles Escape.
 #[component]
-pub fn Window(props: &WindowProps) -> Html {
+pub fn Modal(props: &ModalProps) -> Html {
     let page = &use_page();
-    let WindowProps { title, keeps, .. } = props;
+    let ModalProps { title, is_sticky, .. } = props;
     let node = use_node_ref();
-    let pressed_beside = use_mut_ref(|| false);
+    let pressed_backdrop = use_mut_ref(|| false);
     {
         let node = node.clone();
         use_effect_with((), move |()| {
@@ -35,27 +35,27 @@ pub fn Window(props: &WindowProps) -> Html {
     }
     // A text selection that ends on the backdrop must not count as a click on it.
     let onmousedown = {
-        let pressed = pressed_beside.clone();
-        Callback::from(move |event: MouseEvent| *pressed.borrow_mut() = is_beside(&event))
+        let pressed = pressed_backdrop.clone();
+        Callback::from(move |event: MouseEvent| *pressed.borrow_mut() = is_on_backdrop(&event))
     };
-    let keeps = *keeps;
-    let onclick = page.on(move |page, event: MouseEvent| {
-        if pressed_beside.take() && is_beside(&event) && !keeps {
+    let is_sticky = *is_sticky;
+    let onclick = page.callback(move |page, event: MouseEvent| {
+        if pressed_backdrop.take() && is_on_backdrop(&event) && !is_sticky {
             page.dispatch(Change::CloseDialog);
         }
     });
     // `close` fires later, when the next key may already have asked for a dialog. A file input's `cancel` bubbles here.
-    let oncancel = page.on(|page, event: Event| {
+    let oncancel = page.callback(|page, event: Event| {
         if event.target_dyn_into::<HtmlDialogElement>().is_some() {
             page.dispatch(Change::CloseDialog);
         }
     });
     html! {
         <dialog ref={node} aria-label={*title} {onmousedown} {onclick} {oncancel}
-            onclose={page.on(|page, _: Event| page.dispatch(Change::CloseDialog))}>
+            onclose={page.callback(|page, _: Event| page.dispatch(Change::CloseDialog))}>
             <div class="head">
                 <h2>{ *title }</h2>
-                { icon_button(icon::CROSS, page.lang.say(Phrase::PageClose), page.press(Change::CloseDialog)) }
+                { icon_button(icon::CROSS, page.lang.say(Phrase::PageClose), page.on_click(Change::CloseDialog)) }
             </div>
             { props.children.clone() }
         </dialog>
@@ -63,11 +63,11 @@ pub fn Window(props: &WindowProps) -> Html {
 }
 
 /// Whether the event occurred on the dialog's backdrop.
-fn is_beside(event: &MouseEvent) -> bool {
-    let Some(window) = event.target_dyn_into::<HtmlDialogElement>() else {
+fn is_on_backdrop(event: &MouseEvent) -> bool {
+    let Some(dialog) = event.target_dyn_into::<HtmlDialogElement>() else {
         return false;
     };
-    let bounds = window.get_bounding_client_rect();
+    let bounds = dialog.get_bounding_client_rect();
     let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
     !(bounds.left()..bounds.right()).contains(&x) || !(bounds.top()..bounds.bottom()).contains(&y)
 }

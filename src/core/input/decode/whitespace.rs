@@ -1,24 +1,24 @@
 //! Normalizes line breaks, Unicode spaces and invisible characters.
 
 /// Converts line breaks to `\n` and spaces and hyphens to ASCII, and removes invisible characters.
-pub(in crate::input) fn plain(text: &str) -> String {
+pub(in crate::input) fn normalize(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
-    while let Some(at) = rest.find(|sign: char| instead_of(sign).is_some()) {
-        let (before, from) = rest.split_at(at);
+    while let Some(offset) = rest.find(|c: char| replacement(c).is_some()) {
+        let (before, tail) = rest.split_at(offset);
         out.push_str(before);
-        let sign = from.chars().next().unwrap_or_default();
-        rest = &from[sign.len_utf8()..];
+        let c = tail.chars().next().unwrap_or_default();
+        rest = &tail[c.len_utf8()..];
         // Treat CRLF as one line break.
-        let is_half = sign == '\r' && rest.starts_with('\n');
-        out.push_str(instead_of(sign).filter(|_| !is_half).unwrap_or_default());
+        let is_crlf = c == '\r' && rest.starts_with('\n');
+        out.push_str(replacement(c).filter(|_| !is_crlf).unwrap_or_default());
     }
     out.push_str(rest);
     out
 }
 
-const fn instead_of(sign: char) -> Option<&'static str> {
-    match sign {
+const fn replacement(c: char) -> Option<&'static str> {
+    match c {
         '\n' | ' '..='~' => None,
         '\r' | '\u{b}' | '\u{c}' | '\u{85}' | '\u{2028}' | '\u{2029}' => Some("\n"),
         '\t' | '\u{a0}' | '\u{1680}' | '\u{2000}'..='\u{200a}' | '\u{202f}' | '\u{205f}' | '\u{3000}' => Some(" "),
@@ -31,18 +31,18 @@ const fn instead_of(sign: char) -> Option<&'static str> {
 
 #[cfg(test)]
 mod tests {
-    use super::plain;
+    use super::normalize;
 
     #[test]
-    fn lines_end_alike_and_blanks_are_blanks() {
-        for (text, same) in [
+    fn line_breaks_and_spaces_are_normalized() {
+        for (text, expected) in [
             ("a\r\nb\rc\u{2028}d\u{c}e", "a\nb\nc\nd\ne"),
             ("a\u{a0}b\u{3000}c", "a b c"),
             ("\u{feff}a\u{200b}b\u{ad}", "ab"),
             ("node\u{2011}1", "node-1"),
             ("tab\there, ü and 主", "tab here, ü and 主"),
         ] {
-            assert_eq!(plain(text), same);
+            assert_eq!(normalize(text), expected);
         }
     }
 }

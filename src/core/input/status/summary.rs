@@ -1,7 +1,7 @@
 //! Builds the result for output that names the monitors, but may omit their addresses, ranks or states.
 
-use super::commands::{Found, Parsed};
-use super::facts::{self, observed};
+use super::commands::{ParseResult, Parsed};
+use super::facts::{self, new_observation};
 use crate::input::observation::{Fact, Monmap, Observation, Quorum, Source};
 use crate::input::status::import::{Listing, Member, plain_addr};
 use crate::mon::{Rank, RankSet};
@@ -10,7 +10,7 @@ use crate::scenario::{Edition, addr_key, limits};
 use crate::text::{Phrase, Said};
 
 #[derive(Default)]
-pub(super) struct Named {
+pub(super) struct Summary {
     /// The command that printed the output, such as `ceph status`.
     pub(super) command: &'static str,
     pub(super) mons: Vec<Mon>,
@@ -44,7 +44,7 @@ impl Mon {
     }
 
     /// Sets the address, adding the default port if it has none.
-    pub(super) fn at(mut self, addr: &str) -> Self {
+    pub(super) fn with_addr(mut self, addr: &str) -> Self {
         let has_port = addr_key(&Member::new("", addr).addr).1 != u128::MAX;
         let addr = if has_port || addr.is_empty() {
             addr.to_owned()
@@ -58,8 +58,8 @@ impl Mon {
     }
 }
 
-impl Named {
-    pub(super) fn finish(mut self) -> Option<Found> {
+impl Summary {
+    pub(super) fn finish(mut self) -> Option<ParseResult> {
         if self.mons.is_empty() {
             return None;
         }
@@ -88,7 +88,7 @@ impl Named {
             remarks,
             ..Listing::default()
         };
-        Some(Parsed::of(listing, |error| error).map(|parsed| Parsed { facts, ..parsed }))
+        Some(Parsed::from_listing(listing, |error| error).map(|parsed| Parsed { facts, ..parsed }))
     }
 
     fn facts(&self) -> Vec<Observation> {
@@ -99,9 +99,11 @@ impl Named {
         }
         // Lists of processes, hosts and endpoints need not match the monmap.
         if self.is_quorum_assumed || self.command == "microceph status" {
-            let listed = |mon: &&Mon| mon.is_running.map_or(Fact::Listed, |is_running| Fact::Process { is_running });
-            let named = mons.iter().filter(|mon| !mon.name.starts_with("rank-"));
-            return named.map(|mon| Observation::new(listed(mon), vec![mon.name.clone()], mon.row.clone())).collect();
+            let to_fact = |mon: &&Mon| mon.is_running.map_or(Fact::Listed, |is_running| Fact::Process { is_running });
+            let named_mons = mons.iter().filter(|mon| !mon.name.starts_with("rank-"));
+            return named_mons
+                .map(|mon| Observation::new(to_fact(mon), vec![mon.name.clone()], mon.row.clone()))
+                .collect();
         }
         let member = |mon: &&Mon| facts::member(&mon.name, &plain_addr(mon.addr.as_deref().unwrap_or_default()));
         let monmap = Monmap {
@@ -113,11 +115,11 @@ impl Named {
             ..Monmap::default()
         };
         if mons.iter().any(|mon| mon.is_up.is_none()) || mons.iter().all(|mon| mon.is_up == Some(false)) {
-            return vec![observed(Fact::Monmap(monmap), Vec::new())];
+            return vec![new_observation(Fact::Monmap(monmap), Vec::new())];
         }
         let members = mons.iter().filter(|mon| mon.is_up == Some(true)).map(|mon| mon.name.clone());
         let quorum = Quorum { monmap: Some(monmap), ..self.quorum(mons.len()) };
-        vec![observed(Fact::Quorum(quorum), members.collect())]
+        vec![new_observation(Fact::Quorum(quorum), members.collect())]
     }
 
     fn quorum(&self, size: usize) -> Quorum {
@@ -133,39 +135,39 @@ impl Named {
 
     /// Returns the observation for output that names only the quorum members, out of `size` monitors.
     pub(super) fn partial_quorum(&self, size: usize) -> Observation {
-        observed(Fact::Quorum(self.quorum(size)), self.mons.iter().map(|mon| mon.name.clone()).collect())
+        new_observation(Fact::Quorum(self.quorum(size)), self.mons.iter().map(|mon| mon.name.clone()).collect())
     }
 
     /// If the quorum's ranks follow the numbers in the names, the other ranks probably do too.
     fn sort_naturally(&mut self) {
         let is_up = |mon: &&Mon| mon.is_up == Some(true);
-        let is_unsaid = self.mons.iter().all(|mon| mon.rank.is_none() && mon.addr.is_none());
-        if is_unsaid && self.mons.iter().filter(is_up).is_sorted_by_key(|mon| numbered(&mon.name)) {
-            self.mons.sort_by_cached_key(|mon| numbered(&mon.name));
+        let has_only_names = self.mons.iter().all(|mon| mon.rank.is_none() && mon.addr.is_none());
+        if has_only_names && self.mons.iter().filter(is_up).is_sorted_by_key(|mon| natural_sort_key(&mon.name)) {
+            self.mons.sort_by_cached_key(|mon| natural_sort_key(&mon.name));
         }
     }
 
     /// Sorts the monitors by rank. Monitors without a known rank fill the gaps.
     fn sort_by_rank(&mut self) {
-        let mut places: Vec<Option<Mon>> = vec![None; self.mons.len()];
-        let mut others = Vec::new();
+        let mut slots: Vec<Option<Mon>> = vec![None; self.mons.len()];
+        let mut unranked = Vec::new();
         for mon in self.mons.drain(..) {
-            match mon.rank.and_then(|rank| places.get_mut(rank)).filter(|place| place.is_none()) {
-                Some(place) => *place = Some(mon),
-                None => others.push(mon),
+            match mon.rank.and_then(|rank| slots.get_mut(rank)).filter(|slot| slot.is_none()) {
+                Some(slot) => *slot = Some(mon),
+                None => unranked.push(mon),
             }
         }
-        let mut others = others.into_iter();
-        self.mons = places.into_iter().filter_map(|place| place.or_else(|| others.next())).collect();
+        let mut unranked = unranked.into_iter();
+        self.mons = slots.into_iter().filter_map(|slot| slot.or_else(|| unranked.next())).collect();
     }
 }
 
 /// Returns a key that sorts `node2` before `node10`.
-fn numbered(name: &str) -> Vec<(u64, String)> {
-    let parts = name.split_inclusive(|sign: char| !sign.is_ascii_digit());
+fn natural_sort_key(name: &str) -> Vec<(u64, String)> {
+    let parts = name.split_inclusive(|c: char| !c.is_ascii_digit());
     parts
         .map(|part| {
-            let text = part.trim_start_matches(|sign: char| sign.is_ascii_digit());
+            let text = part.trim_start_matches(|c: char| c.is_ascii_digit());
             (part[..part.len() - text.len()].parse().unwrap_or_default(), text.to_owned())
         })
         .collect()

@@ -23,7 +23,7 @@ pub(in crate::input) const MAX_MONTH_BYTES: usize = 6;
 
 /// A timestamp as written in a log, before any correction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::input) struct Stamp {
+pub(in crate::input) struct LogTimestamp {
     /// The time in UTC if the zone is known, or else in the host's local time.
     pub(in crate::input) at: Instant,
     pub(in crate::input) has_zone: bool,
@@ -37,40 +37,41 @@ pub(in crate::input) struct Stamp {
 /// Parses a leading timestamp: `2026-11-23T03:24:04.374524+0000`, `2017-09-02 15:17:13.687831`, `Oct 03 23:16:21` or
 /// `1795404296.454687`.
 #[inline]
-pub(in crate::input) fn read(bytes: &[u8]) -> Option<Stamp> {
-    full(bytes).or_else(|| unix(bytes)).or_else(|| syslog(bytes))
+pub(in crate::input) fn parse(bytes: &[u8]) -> Option<LogTimestamp> {
+    parse_iso(bytes).or_else(|| parse_unix(bytes)).or_else(|| parse_syslog(bytes))
 }
 
-fn pair(bytes: &[u8], at: usize) -> Option<i64> {
-    let (tens, ones) = (bytes.get(at)?.wrapping_sub(b'0'), bytes.get(at + 1)?.wrapping_sub(b'0'));
+fn two_digits(bytes: &[u8], offset: usize) -> Option<i64> {
+    let (tens, ones) = (bytes.get(offset)?.wrapping_sub(b'0'), bytes.get(offset + 1)?.wrapping_sub(b'0'));
     (tens < 10 && ones < 10).then(|| i64::from(tens * 10 + ones))
 }
 
 /// Parses `23:16:21` into microseconds since midnight.
-fn clock(bytes: &[u8], at: usize) -> Option<i64> {
-    let (hours, minutes, seconds) = (pair(bytes, at)?, pair(bytes, at + 3)?, pair(bytes, at + 6)?);
-    let is_clock = bytes[at + 2] == b':' && bytes[at + 5] == b':' && hours < 24 && minutes < 60 && seconds < 61;
-    is_clock.then_some((hours * 3_600 + minutes * 60 + seconds) * SECOND)
+fn parse_time(bytes: &[u8], offset: usize) -> Option<i64> {
+    let (hours, minutes, seconds) =
+        (two_digits(bytes, offset)?, two_digits(bytes, offset + 3)?, two_digits(bytes, offset + 6)?);
+    let is_valid = bytes[offset + 2] == b':' && bytes[offset + 5] == b':' && hours < 24 && minutes < 60 && seconds < 61;
+    is_valid.then_some((hours * 3_600 + minutes * 60 + seconds) * SECOND)
 }
 
 #[inline]
-fn full(bytes: &[u8]) -> Option<Stamp> {
+fn parse_iso(bytes: &[u8]) -> Option<LogTimestamp> {
     let (start, rest) = bytes.split_first_chunk()?;
-    let second = date_and_time(start)?;
-    let (micros, digits) = fraction(rest);
+    let second = parse_date_time(start)?;
+    let (micros, digits) = parse_fraction(rest);
     let mut at = second.0 + micros;
     let mut length = 19 + digits;
-    let zone = zone(&bytes[length..]);
-    if let Some((minutes, more)) = zone {
+    let zone = parse_zone(&bytes[length..]);
+    if let Some((minutes, zone_length)) = zone {
         at -= minutes * MINUTE;
-        length += more;
+        length += zone_length;
     }
-    Some(Stamp { at: Instant(at), has_zone: zone.is_some(), has_year: true, has_fraction: digits > 0, length })
+    Some(LogTimestamp { at: Instant(at), has_zone: zone.is_some(), has_year: true, has_fraction: digits > 0, length })
 }
 
 /// Parses `2026-11-23T03:24:04`. The last result is cached, because a busy log has many lines in each second.
 #[inline]
-fn date_and_time(text: &[u8; 19]) -> Option<Instant> {
+fn parse_date_time(text: &[u8; 19]) -> Option<Instant> {
     thread_local!(static LAST: Cell<([u8; 19], Instant)> = const { Cell::new((*b"1970-01-01T00:00:00", Instant(0))) });
     let (last, at) = LAST.get();
     if last == *text {
@@ -79,25 +80,29 @@ fn date_and_time(text: &[u8; 19]) -> Option<Instant> {
     if text[4] != b'-' || text[7] != b'-' || !matches!(text[10], b' ' | b'T') {
         return None;
     }
-    let date = Instant::from_date(pair(text, 0)? * 100 + pair(text, 2)?, pair(text, 5)?, pair(text, 8)?)?;
-    let at = date.plus(clock(text, 11)?);
+    let date = Instant::from_date(
+        two_digits(text, 0)? * 100 + two_digits(text, 2)?,
+        two_digits(text, 5)?,
+        two_digits(text, 8)?,
+    )?;
+    let at = date.plus(parse_time(text, 11)?);
     LAST.set((*text, at));
     Some(at)
 }
 
 /// Parses the format of `journalctl -o short-unix`.
-pub(in crate::input) fn unix(bytes: &[u8]) -> Option<Stamp> {
+pub(in crate::input) fn parse_unix(bytes: &[u8]) -> Option<LogTimestamp> {
     if bytes.get(10) != Some(&b'.') || bytes.get(17) != Some(&b' ') {
         return None;
     }
-    let seconds = (0..5).try_fold(0, |seconds, index| Some(seconds * 100 + pair(bytes, 2 * index)?))?;
-    let (micros, 7) = fraction(&bytes[10..]) else { return None };
+    let seconds = (0..5).try_fold(0, |seconds, index| Some(seconds * 100 + two_digits(bytes, 2 * index)?))?;
+    let (micros, 7) = parse_fraction(&bytes[10..]) else { return None };
     let at = Instant(seconds * SECOND + micros);
-    Some(Stamp { at, has_zone: true, has_year: true, has_fraction: true, length: 17 })
+    Some(LogTimestamp { at, has_zone: true, has_year: true, has_fraction: true, length: 17 })
 }
 
 /// Parses `.374524`. Returns the microseconds and the bytes consumed.
-fn fraction(bytes: &[u8]) -> (i64, usize) {
+fn parse_fraction(bytes: &[u8]) -> (i64, usize) {
     let [b'.' | b',', rest @ ..] = bytes else { return (0, 0) };
     const SCALES: [i64; 7] = [1_000_000, 100_000, 10_000, 1_000, 100, 10, 1];
     let digits = &rest[..rest.iter().take_while(|byte| byte.is_ascii_digit()).count()];
@@ -107,7 +112,7 @@ fn fraction(bytes: &[u8]) -> (i64, usize) {
 }
 
 /// Parses `+0200`, `-05:00` or `Z`. Returns the minutes east of UTC and the bytes consumed.
-pub(super) fn zone(bytes: &[u8]) -> Option<(i64, usize)> {
+pub(super) fn parse_zone(bytes: &[u8]) -> Option<(i64, usize)> {
     let sign = match bytes.first()? {
         b'Z' => return Some((0, 1)),
         b'+' => 1,
@@ -115,26 +120,32 @@ pub(super) fn zone(bytes: &[u8]) -> Option<(i64, usize)> {
         _ => return None,
     };
     let colon = usize::from(bytes.get(3) == Some(&b':'));
-    let (hours, minutes) = (pair(bytes, 1)?, pair(bytes, 3 + colon)?);
+    let (hours, minutes) = (two_digits(bytes, 1)?, two_digits(bytes, 3 + colon)?);
     (hours < 24 && minutes < 60).then_some((sign * (hours * 60 + minutes), 5 + colon))
 }
 
-fn syslog(bytes: &[u8]) -> Option<Stamp> {
+fn parse_syslog(bytes: &[u8]) -> Option<LogTimestamp> {
     let name_length = bytes.iter().take(MAX_MONTH_BYTES + 1).position(|byte| *byte == b' ')?;
     let (name, rest) = bytes.split_at(name_length);
     let day = match rest.get(1..4)? {
         [b' ', ones @ b'1'..=b'9', b' '] => i64::from(ones - b'0'),
-        [_, _, b' '] => pair(rest, 1)?,
+        [_, _, b' '] => two_digits(rest, 1)?,
         _ => return None,
     };
-    let time = clock(rest, 4)?;
-    let (micros, digits) = fraction(&rest[12..]);
+    let time = parse_time(rest, 4)?;
+    let (micros, digits) = parse_fraction(&rest[12..]);
     // The year is a placeholder; a leap year has every date.
-    let at = Instant::from_date(2000, month(name)?, day)?.plus(time + micros);
-    Some(Stamp { at, has_zone: false, has_year: false, has_fraction: digits > 0, length: name_length + 12 + digits })
+    let at = Instant::from_date(2000, parse_month(name)?, day)?.plus(time + micros);
+    Some(LogTimestamp {
+        at,
+        has_zone: false,
+        has_year: false,
+        has_fraction: digits > 0,
+        length: name_length + 12 + digits,
+    })
 }
 
-fn month(name: &[u8]) -> Option<i64> {
+fn parse_month(name: &[u8]) -> Option<i64> {
     let name = str::from_utf8(name).ok()?.trim_end_matches('.');
     // Chinese and Japanese.
     if let Some(number) = name.strip_suffix('月') {
@@ -149,8 +160,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_release_writes_time_its_own_way() {
-        for (text, at) in [
+    fn all_timestamp_formats_are_parsed() {
+        for (text, expected) in [
             ("2026-11-23T03:24:04.374524+0000 7f", "2026-11-23T03:24:04.374524Z"),
             ("2020-07-06T05:21:54.874314+0200 mon.elm", "2020-07-06T03:21:54.874314Z"),
             ("2026-10-02T03:17:41.402-0500 7f", "2026-10-02T08:17:41.402000Z"),
@@ -165,18 +176,18 @@ mod tests {
             ("Oct  3 23:16:21 box7", "2000-10-03T23:16:21.000000Z"),
             ("Oct 03 23:16:21.220114 box7", "2000-10-03T23:16:21.220114Z"),
         ] {
-            let stamp = read(text.as_bytes()).unwrap_or_else(|| panic!("{text}"));
-            assert_eq!(stamp.at.to_string(), at, "{text}");
-            assert_eq!(text.as_bytes()[stamp.length], b' ', "{text}");
+            let timestamp = parse(text.as_bytes()).unwrap_or_else(|| panic!("{text}"));
+            assert_eq!(timestamp.at.to_string(), expected, "{text}");
+            assert_eq!(text.as_bytes()[timestamp.length], b' ', "{text}");
         }
         for text in ["", "2026-13-01 00:00:00", "2026-11-23 24:00:00", "2026-11-23", "Oct 03 23:16", "7f9 4"] {
-            assert_eq!(read(text.as_bytes()), None, "{text}");
+            assert_eq!(parse(text.as_bytes()), None, "{text}");
         }
     }
 
     #[test]
     fn a_day_can_be_moved_to_another_year() {
-        let stamp = read(b"Dec 31 23:59:59").expect("a stamp");
-        assert_eq!(stamp.at.in_year(2026).to_string(), "2026-12-31T23:59:59.000000Z");
+        let timestamp = parse(b"Dec 31 23:59:59").expect("a stamp");
+        assert_eq!(timestamp.at.in_year(2026).to_string(), "2026-12-31T23:59:59.000000Z");
     }
 }

@@ -11,7 +11,7 @@ use crate::view::timeline::scale::{SUB, ZOOM_MAX};
 use crate::view::timeline::{Landmark, Notes, Room, Scale, Strip};
 
 /// The distance between the entries of [`RecordedStrip::clock`], in pixels.
-const CLOCK_STEP: f32 = 2.0;
+const CLOCK_STEP_PX: f32 = 2.0;
 
 /// The size, zoom and scroll position of the timeline's viewport.
 #[derive(Clone, Copy, Debug, Deserialize)]
@@ -49,18 +49,18 @@ impl Recorded {
     pub fn strip(&self, window: &Window, lang: Lang) -> RecordedStrip {
         let (facts, end) = (self.states.facts(), self.end());
         let width = (window.width - GUTTER).max(60.0);
-        let room = Room { width, height: window.height, text: window.text, bare: false };
-        let filling = Scale::filling(facts.folding(), window.squeezed, width, end);
-        let zoom = window.zoom.unwrap_or(filling).clamp(filling, ZOOM_MAX);
+        let viewport = Room { width, height: window.height, text: window.text, bare: false };
+        let min_zoom = Scale::filling(facts.folding(), window.squeezed, width, end);
+        let zoom = window.zoom.unwrap_or(min_zoom).clamp(min_zoom, ZOOM_MAX);
         let scale = Scale::new(facts.folding(), window.squeezed, zoom, end);
-        let most = (scale.x(end) - (width * SUB as f32) as i64).max(0);
-        let (at, x) = window.pinned;
-        let left = (scale.x(Time::from_ms(at)) - ((x - GUTTER) * SUB as f32) as i64).clamp(0, most);
-        let strip = Strip::new(self, &facts, scale, left, room, lang);
-        let places = (0..=(width / CLOCK_STEP) as u16).map(|place| f32::from(place) * CLOCK_STEP);
+        let max_scroll = (scale.x(end) - (width * SUB as f32) as i64).max(0);
+        let (pinned_ms, x) = window.pinned;
+        let left = (scale.x(Time::from_ms(pinned_ms)) - ((x - GUTTER) * SUB as f32) as i64).clamp(0, max_scroll);
+        let timeline = Strip::new(self, &facts, scale, left, viewport, lang);
+        let offsets = (0..=(width / CLOCK_STEP_PX) as u16).map(|index| f32::from(index) * CLOCK_STEP_PX);
         RecordedStrip {
-            svg: strip.with_names(strip.draw(0.0, width, false), "panel").iter().map(svg::element).collect(),
-            clock: places.map(|x| (x + GUTTER, strip.time(x).0 / 1_000)).collect(),
+            svg: timeline.with_names(timeline.draw(0.0, width, false), "panel").iter().map(svg::element).collect(),
+            clock: offsets.map(|x| (x + GUTTER, timeline.time(x).0 / 1_000)).collect(),
             zoom,
         }
     }

@@ -1,6 +1,6 @@
 //! Lines that extend an earlier statement: translations, explanations, answer scripts and task rules.
 
-use super::{object, put_at, quote, say};
+use super::{format_statement, object, push_field, quote};
 use crate::scenario::format::grammar::{Form, find};
 use crate::scenario::syntax::{Data, DocError, Field, Place, Value};
 use crate::text::Phrase;
@@ -20,36 +20,38 @@ pub(super) enum Translatable {
 pub(super) fn attach(
     document: &mut Vec<Field>,
     word: &str,
-    at: Place,
+    position: Place,
     mut fields: Vec<Field>,
-    above: Option<Translatable>,
+    last_text: Option<Translatable>,
 ) -> Result<Option<Translatable>, DocError> {
     if word == "in" {
-        let (owner, name) = above.and_then(|above| owner_of(document, above)).ok_or_else(|| orphan(at))?;
-        add_translation(owner, name, at, &fields);
-        return Ok(above);
+        let (owner, name) =
+            last_text.and_then(|last_text| owner_of(document, last_text)).ok_or_else(|| orphan_error(position))?;
+        add_translation(owner, name, position, &fields);
+        return Ok(last_text);
     }
     if !matches!(word, "because" | "label" | "on") {
-        let no_question = || DocError::new(at, Phrase::DocNoQuestionAbove.with("word", word));
+        let no_question = || DocError::new(position, Phrase::DocNoQuestionAbove.with("word", word));
         let question = last_item(document, "ask").ok_or_else(no_question)?;
         match word {
-            "require" => push_item(question, word, object(at, fields)),
+            "require" => push_item(question, word, object(position, fields)),
             _ => question.extend(fields),
         }
         return Ok(None);
     }
     let text = fields.remove(0).value.data;
-    let (index, answer) = answer_named(document, &text).ok_or_else(|| DocError::new(at, Phrase::DocNoSuchAnswer))?;
+    let (index, answer) =
+        find_answer(document, &text).ok_or_else(|| DocError::new(position, Phrase::DocNoSuchAnswer))?;
     match word {
-        "label" => add_translation(answer, "text_in", at, &fields),
-        "on" => push_item(answer, "script", object(at, fields)),
+        "label" => add_translation(answer, "text_in", position, &fields),
+        "on" => push_item(answer, "script", object(position, fields)),
         _ => answer.extend(fields),
     }
     Ok((word == "because").then_some(Translatable::Because(index)))
 }
 
-fn orphan(at: Place) -> DocError {
-    DocError::new(at, Phrase::DocNothingToTranslate)
+fn orphan_error(position: Place) -> DocError {
+    DocError::new(position, Phrase::DocNothingToTranslate)
 }
 
 /// Returns the object that holds a text, and the name of the field for its translations.
@@ -64,26 +66,29 @@ fn owner_of(document: &mut Vec<Field>, text: Translatable) -> Option<(&mut Vec<F
     })
 }
 
-fn add_translation(owner: &mut Vec<Field>, name: &str, at: Place, line: &[Field]) {
+fn add_translation(owner: &mut Vec<Field>, name: &str, position: Place, line: &[Field]) {
     let (Some(tag), Some(text)) = (find(line, "language"), find(line, "translation")) else { return };
     if find(owner, name).is_none() {
-        put_at(owner, name, at, object(at, Vec::new()));
+        push_field(owner, name, position, object(position, Vec::new()));
     }
-    if let Some(texts) = owner.iter_mut().find(|field| field.name == name).and_then(|it| fields_mut(&mut it.value)) {
-        put_at(texts, &Form::Places.say(tag), tag.at, text.clone());
+    if let Some(texts) =
+        owner.iter_mut().find(|field| field.name == name).and_then(|field| fields_mut(&mut field.value))
+    {
+        push_field(texts, &Form::Words.format(tag), tag.at, text.clone());
     }
 }
 
 fn push_item(owner: &mut Vec<Field>, name: &str, item: Value) {
     match items_mut(owner, name) {
         Some(items) => items.push(item),
-        None => put_at(owner, name, item.at, Value::new(item.at, Data::List(vec![item]))),
+        None => push_field(owner, name, item.at, Value::new(item.at, Data::List(vec![item]))),
     }
 }
 
-fn answer_named<'a>(document: &'a mut [Field], text: &Data) -> Option<(usize, &'a mut Vec<Field>)> {
+fn find_answer<'a>(document: &'a mut [Field], text: &Data) -> Option<(usize, &'a mut Vec<Field>)> {
     let answers = items_mut(last_item(document, "ask")?, "answers")?;
-    let index = answers.iter().position(|answer| find(answer.fields(), "text").is_some_and(|own| own.data == *text))?;
+    let index =
+        answers.iter().position(|answer| find(answer.fields(), "text").is_some_and(|value| value.data == *text))?;
     Some((index, fields_mut(&mut answers[index])?))
 }
 
@@ -103,8 +108,8 @@ fn items_mut<'a>(fields: &'a mut [Field], name: &str) -> Option<&'a mut Vec<Valu
 }
 
 /// Formats an answer's text, in quotes unless it is a plain word.
-pub(super) fn answer_word(text: &Value) -> String {
-    let text = Form::Places.say(text);
+pub(super) fn format_answer(text: &Value) -> String {
+    let text = Form::Words.format(text);
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'.';
     if !text.is_empty() && text.bytes().all(is_plain) { text } else { quote(&text) }
 }
@@ -122,23 +127,25 @@ pub(super) fn lines(word: &str, fields: &[Field]) -> Vec<String> {
 fn question_lines(question: &[Field]) -> Vec<String> {
     let items = |fields, name| find(fields, name).map_or(&[][..], Value::items);
     let mut lines = translations("in", question, "question_in");
-    lines.extend(find(question, "replay_ms").map(|_| say("replay", question)));
+    lines.extend(find(question, "replay_ms").map(|_| format_statement("replay", question)));
     let rules = ["forbid", "only", "limit"].into_iter().filter(|rule| find(question, rule).is_some());
-    lines.extend(rules.map(|rule| say(rule, question)));
-    lines.extend(items(question, "require").iter().map(|action| say("require", action.fields())));
+    lines.extend(rules.map(|rule| format_statement(rule, question)));
+    lines.extend(items(question, "require").iter().map(|action| format_statement("require", action.fields())));
     for answer in items(question, "answers").iter().map(Value::fields) {
-        let name = find(answer, "text").map(answer_word).unwrap_or_default();
+        let name = find(answer, "text").map(format_answer).unwrap_or_default();
         lines.extend(translations(&format!("label {name} in"), answer, "text_in"));
         if let Some(because) = find(answer, "because") {
-            lines.push(format!("because {name} {}", quote(&Form::Places.say(because))));
+            lines.push(format!("because {name} {}", quote(&Form::Words.format(because))));
             lines.extend(translations("in", answer, "because_in"));
         }
-        lines.extend(items(answer, "script").iter().map(|line| format!("on {name} {}", say("at", line.fields()))));
+        lines.extend(
+            items(answer, "script").iter().map(|line| format!("on {name} {}", format_statement("at", line.fields()))),
+        );
     }
     lines
 }
 
 fn translations(prefix: &str, owner: &[Field], name: &str) -> Vec<String> {
     let texts = find(owner, name).map_or(&[][..], Value::fields);
-    texts.iter().map(|text| format!("{prefix} {} {}", text.name, quote(&Form::Places.say(&text.value)))).collect()
+    texts.iter().map(|text| format!("{prefix} {} {}", text.name, quote(&Form::Words.format(&text.value)))).collect()
 }

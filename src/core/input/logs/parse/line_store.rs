@@ -1,6 +1,6 @@
 //! The lines that are evidence for events: their positions and the start of their text.
 
-const LINE_MAX: usize = 400;
+const MAX_LINE_BYTES: usize = 400;
 
 /// A line of a log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -14,7 +14,7 @@ pub struct Line {
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Place {
+struct StoredLine {
     file: u32,
     length: u16,
     number: u32,
@@ -22,12 +22,12 @@ struct Place {
 }
 
 #[derive(Debug, Default)]
-pub(in crate::input) struct Kept {
+pub(in crate::input) struct LineStore {
     text: Vec<u8>,
-    lines: Vec<Place>,
+    lines: Vec<StoredLine>,
 }
 
-impl Kept {
+impl LineStore {
     pub(in crate::input) fn text_bytes(&self) -> usize {
         self.text.len()
     }
@@ -36,34 +36,34 @@ impl Kept {
     pub(in crate::input) fn retain<'a>(&mut self, indices: impl Iterator<Item = &'a mut u32>) {
         let (mut count, mut bytes) = (0, 0);
         for index in indices {
-            let place = self.lines[*index as usize];
-            let start = place.start as usize;
-            self.text.copy_within(start..start + usize::from(place.length), bytes);
-            self.lines[count] = Place { start: bytes as u32, ..place };
+            let stored = self.lines[*index as usize];
+            let start = stored.start as usize;
+            self.text.copy_within(start..start + usize::from(stored.length), bytes);
+            self.lines[count] = StoredLine { start: bytes as u32, ..stored };
             *index = count as u32;
-            (count, bytes) = (count + 1, bytes + usize::from(place.length));
+            (count, bytes) = (count + 1, bytes + usize::from(stored.length));
         }
         self.lines.truncate(count);
         self.text.truncate(bytes);
     }
 
-    pub(in crate::input) fn keep(&mut self, file: usize, number: u64, line: &[u8]) -> u32 {
-        let length = line.len().min(LINE_MAX);
-        let place = Place {
+    pub(in crate::input) fn push(&mut self, file: usize, number: u64, line: &[u8]) -> u32 {
+        let length = line.len().min(MAX_LINE_BYTES);
+        let stored = StoredLine {
             file: file as u32,
             length: length as u16,
             number: u32::try_from(number).unwrap_or(u32::MAX),
             start: self.text.len() as u32,
         };
         self.text.extend(&line[..length]);
-        self.lines.push(place);
+        self.lines.push(stored);
         self.lines.len() as u32 - 1
     }
 
-    pub(in crate::input) fn line(&self, place: u32) -> Line {
-        let Some(place) = self.lines.get(place as usize) else { return Line::default() };
-        let start = place.start as usize;
-        let text = String::from_utf8_lossy(&self.text[start..start + usize::from(place.length)]);
-        Line { file: place.file as usize, number: place.number.into(), text: text.trim().to_owned() }
+    pub(in crate::input) fn line(&self, index: u32) -> Line {
+        let Some(stored) = self.lines.get(index as usize) else { return Line::default() };
+        let start = stored.start as usize;
+        let text = String::from_utf8_lossy(&self.text[start..start + usize::from(stored.length)]);
+        Line { file: stored.file as usize, number: stored.number.into(), text: text.trim().to_owned() }
     }
 }

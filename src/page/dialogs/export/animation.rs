@@ -8,20 +8,24 @@ use web_sys::{AbortController, Blob, BlobPropertyBag, Element, HtmlElement};
 
 use super::file;
 use crate::page::browser::scripts;
-use crate::page::stage::canvas::{text_scale, theme_of};
+use crate::page::stage::canvas::{read_palette, text_scale};
 use crate::page::state::{RunHandle, UiHandle};
 
 /// Saves an animated SVG, or one PNG for each step. `None` if that fails.
-pub(super) async fn save(run: &RunHandle, ui: &UiHandle, moving: bool, page: &Element) -> Option<()> {
+pub(super) async fn save(run: &RunHandle, ui: &UiHandle, is_animated: bool, page: &Element) -> Option<()> {
     let name = run.with_player(|player| run_name(player, ui.lang));
-    let theme = theme_of(page)?;
+    let theme = read_palette(page)?;
     let run = Drawing {
         scenario: run.with_player(|player| player.document().to_text()),
         text_scale: text_scale(&theme.font),
         font: theme.font,
     };
-    let (job, extension, media_type) = if moving {
-        (Job::Animation { run, light: colours(page, "light")?, dark: colours(page, "dark")? }, "svg", "image/svg+xml")
+    let (job, extension, media_type) = if is_animated {
+        (
+            Job::Animation { run, light: scheme_colors(page, "light")?, dark: scheme_colors(page, "dark")? },
+            "svg",
+            "image/svg+xml",
+        )
     } else {
         (Job::Slides { run, colours: theme.colours, name: name.clone() }, "zip", "application/zip")
     };
@@ -34,12 +38,12 @@ pub(super) async fn save(run: &RunHandle, ui: &UiHandle, moving: bool, page: &El
 }
 
 /// Returns the colors that the page would have in the given color scheme.
-fn colours(page: &Element, scheme: &str) -> Option<Vec<String>> {
+fn scheme_colors(page: &Element, scheme: &str) -> Option<Vec<String>> {
     let probe: HtmlElement = page.owner_document()?.create_element("i").ok()?.unchecked_into();
     probe.set_hidden(true);
     probe.style().set_property("color-scheme", scheme).ok()?;
     page.append_child(&probe).ok()?;
-    let theme = theme_of(&probe);
+    let theme = read_palette(&probe);
     probe.remove();
     Some(theme?.colours)
 }

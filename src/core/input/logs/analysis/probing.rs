@@ -1,0 +1,35 @@
+//! Finds monitors that are running but keep searching for a quorum.
+
+use crate::input::logs::analysis::incidents::{Incident, SECOND};
+use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
+use crate::input::logs::parse::event::{EventKind, Provenance};
+use crate::input::logs::run::{Kind, Sure, When};
+
+/// A shorter search is normal for a monitor that has just started.
+const MIN_SEARCH_US: i64 = 20 * SECOND;
+
+pub(in crate::input) fn find(merged: &MergedLog, known: &[Incident]) -> Vec<Incident> {
+    let mut incidents: Vec<Incident> = Vec::new();
+    for mon in 0..merged.mons.len() {
+        let own_events = merged
+            .events
+            .iter()
+            .filter(|event| event.mon == mon && event.provenance == Provenance::Own && event.kind != EventKind::LogGap);
+        let own_events: Vec<&MergedEvent> = own_events.collect();
+        let runs = own_events
+            .chunk_by(|event, next| event.kind == EventKind::SeekingQuorum && next.kind == EventKind::SeekingQuorum);
+        for run in runs.filter(|run| run[0].kind == EventKind::SeekingQuorum) {
+            let when = When { from: run[0].at, to: run[run.len() - 1].at };
+            let explains = |other: &Incident| {
+                other.monitors.contains(&mon)
+                    && other.when.from <= when.to
+                    && other.until.is_none_or(|until| until >= when.from)
+            };
+            if when.to.since(when.from) >= MIN_SEARCH_US && !known.iter().any(explains) {
+                let lines = run.iter().map(|event| event.line).collect();
+                incidents.push(Incident { lines, ..Incident::new(Kind::Outside, vec![mon], when, Sure::InLog) });
+            }
+        }
+    }
+    incidents
+}

@@ -1,0 +1,145 @@
+//! Checks SAFE-6 and SAFE-7: each epoch has at most one active leader, which the election strategy permits.
+
+use std::collections::VecDeque;
+
+use super::{Observation, Reporter, push_bounded};
+use crate::mon::paxos::Phase;
+use crate::mon::{MonId, Monitor, Rank, RankSet, State, Strategy};
+use crate::sim::{EventId, Property};
+
+#[derive(Clone, Copy, Debug)]
+struct EpochEvent {
+    epoch: u32,
+    mon: MonId,
+    event: EventId,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Role {
+    epoch: u32,
+    state: State,
+    leader: Option<Rank>,
+}
+
+/// The role of a monitor that has never run.
+const INITIAL_ROLE: Role = Role { epoch: 0, state: State::Down, leader: None };
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Leadership {
+    roles: Vec<Role>,
+    followed_leaders: Vec<Option<(u32, Rank, EventId)>>,
+    activations: VecDeque<EpochEvent>,
+    victories: VecDeque<EpochEvent>,
+    rounds: VecDeque<EpochEvent>,
+    /// The latest event that may have kept an election message from its receiver.
+    last_disturbance: Option<EventId>,
+}
+
+impl Leadership {
+    pub(super) fn new(monitors: usize) -> Self {
+        Self { roles: vec![INITIAL_ROLE; monitors], followed_leaders: vec![None; monitors], ..Self::default() }
+    }
+
+    pub(super) fn forget(&mut self, mon: MonId) {
+        self.followed_leaders[mon.index()] = None;
+    }
+
+    pub(super) const fn record_disturbance(&mut self, event: EventId) {
+        self.last_disturbance = Some(event);
+    }
+
+    pub(super) fn check(&self, observation: &Observation<'_>, has_wiped_store: bool, reporter: &mut Reporter<'_>) {
+        let (monitor, epoch) = (observation.monitor, observation.epoch());
+        for (epoch, _) in observation.victories().filter(|_| !observation.is_alone()) {
+            self.check_single_victory(monitor, epoch, reporter);
+        }
+        if observation.has_exited || !monitor.state.in_quorum() {
+            return;
+        }
+        let i = monitor.id.index();
+        if let (State::Peon, Some((followed_epoch, leader, since))) = (monitor.state, self.followed_leaders[i]) {
+            reporter.ensure(
+                followed_epoch != epoch || Some(leader) == monitor.leader,
+                Property::OneLeaderFollowed,
+                Some(since),
+            );
+        }
+        if is_active_leader(monitor)
+            && !has_wiped_store
+            && let Some(other) = find_rival(&self.activations, epoch, monitor.id)
+        {
+            reporter.ensure(false, Property::OneLeaderActive, Some(other.event));
+        }
+        if role_of(monitor) != self.roles[i] && !observation.is_alone() {
+            reporter.ensure(has_valid_leader(monitor), Property::RankOrder, None);
+        }
+    }
+
+    /// Checks SAFE-6c. The world discards the violation if a fault is still in effect.
+    fn check_single_victory(&self, monitor: &Monitor, epoch: u32, reporter: &mut Reporter<'_>) {
+        let Some(other) = find_rival(&self.victories, epoch, monitor.id) else {
+            return;
+        };
+        let round = epoch.wrapping_sub(1);
+        let first = self.rounds.iter().find(|entry| entry.epoch == round);
+        // A round that is too old to be in `rounds` counts as disturbed.
+        let undisturbed = first.is_some_and(|first| Some(first.event) > self.last_disturbance);
+        reporter.ensure(!undisturbed, Property::OneVictory, Some(other.event));
+    }
+
+    pub(super) fn record(&mut self, observation: &Observation<'_>) {
+        let (monitor, event) = (observation.monitor, observation.event.id);
+        let entry = |epoch| EpochEvent { epoch, mon: monitor.id, event };
+        for (epoch, _) in observation.victories() {
+            push_bounded(&mut self.victories, entry(epoch));
+        }
+        // Record only the first proposal in each epoch.
+        let epoch = observation.epoch();
+        if monitor.elector.electing_me() && !self.rounds.iter().any(|round| round.epoch == epoch) {
+            push_bounded(&mut self.rounds, entry(epoch));
+        }
+        let role = role_of(monitor);
+        if role != self.roles[monitor.id.index()] {
+            self.roles[monitor.id.index()] = role;
+            if let (State::Peon, Some(leader)) = (monitor.state, monitor.leader) {
+                self.followed_leaders[monitor.id.index()] = Some((epoch, leader, event));
+            }
+        }
+        let is_duplicate = |entry: &EpochEvent| entry.epoch == epoch && entry.mon == monitor.id;
+        if is_active_leader(monitor) && !self.activations.iter().any(is_duplicate) {
+            push_bounded(&mut self.activations, entry(epoch));
+        }
+    }
+}
+
+fn role_of(monitor: &Monitor) -> Role {
+    Role { epoch: monitor.elector.epoch(), state: monitor.state, leader: monitor.leader }
+}
+
+fn find_rival(entries: &VecDeque<EpochEvent>, epoch: u32, mon: MonId) -> Option<EpochEvent> {
+    entries.iter().rev().find(|entry| entry.epoch == epoch && entry.mon != mon).copied()
+}
+
+/// Returns whether the monitor leads at least one peon and has finished its collect phase.
+fn is_active_leader(monitor: &Monitor) -> bool {
+    monitor.state == State::Leader && monitor.paxos.phase == Phase::Active && monitor.quorum.len() > 1
+}
+
+/// Returns whether the strategy permits this monitor's leader. The current monmap is the election's, because a new
+/// monmap ends the quorum.
+fn has_valid_leader(monitor: &Monitor) -> bool {
+    let (strategy, disallowed) = match monitor.monmap.rules.strategy {
+        Strategy::Classic => (Strategy::Classic, RankSet::EMPTY),
+        other => (other, monitor.monmap.disallowed_leaders()),
+    };
+    let (Some(own_rank), Some(leader)) = (monitor.rank, monitor.leader) else {
+        return false;
+    };
+    let may_lead = !disallowed.contains(leader);
+    match monitor.state {
+        State::Leader => may_lead && leader == own_rank,
+        State::Peon if strategy == Strategy::Connectivity => may_lead && leader != own_rank,
+        State::Peon => may_lead && (leader < own_rank || disallowed.contains(own_rank)),
+        _ => true,
+    }
+}

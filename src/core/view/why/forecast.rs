@@ -1,0 +1,113 @@
+//! Forecasts the result of the user's latest action by simulating ahead.
+
+use crate::mon::{MonId, Span, State, Time, Timer};
+use crate::player::Player;
+use crate::sim::EventKind;
+use crate::text::Strings;
+use crate::view::inspect::fields::Names;
+use crate::view::wording::{Lang, Phrase, tenths};
+
+use super::answer::{Explainer, MIN_NOTABLE_WAIT};
+
+/// How far ahead to simulate: enough for a lease timeout and two failed elections.
+const HORIZON: Span = Span::from_secs(40);
+
+/// An action older than this gets no forecast.
+const MAX_ACTION_AGE: Span = Span::from_ms(500);
+
+/// How long to show a forecast that predicts no new leader.
+const NO_CHANGE_DISPLAY_TIME: Span = Span::from_secs(8);
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Ahead {
+    /// The time at which the fault is detected, and the phrase to show until then.
+    detection: Option<(Time, Phrase)>,
+    /// The time at which the forecast expires. `phrase` is shown until then.
+    end: Time,
+    phrase: Phrase,
+    old_leader: String,
+    new_leader: String,
+    blocked_reason: String,
+}
+
+impl Ahead {
+    /// Forecasts the result of the user's latest action. Returns `None` if there is no recent action, or if a leader
+    /// resumes without an election.
+    pub fn of(player: &Player, lang: Lang) -> Option<Self> {
+        let now = player.now();
+        let action_time = player.last_by_user()?.at;
+        if now.since(action_time) > MAX_ACTION_AGE {
+            return None;
+        }
+        let mut reigns = player.reigns().iter().rev();
+        let old_leader = reigns.find(|reign| reign.at < action_time)?.leader;
+        let future = player.ahead(now + HORIZON);
+        let mut current_leader = player.world().serving();
+        let mut changes = future.reigns().iter().filter(|reign| reign.at > now);
+        let takeover = changes.find_map(|reign| {
+            let is_new = std::mem::replace(&mut current_leader, reign.leader) != reign.leader;
+            Some((reign.at, reign.leader.filter(|_| is_new)?))
+        });
+        let final_leader = future.world().serving();
+        let is_reelected = takeover.is_some_and(|(_, winner)| old_leader == Some(winner));
+        let (end, phrase) = match takeover {
+            Some((serves_at, winner)) => {
+                // The cluster view shows the winner as the leader from its victory on, before the peons follow it.
+                let mut victories = future.known_marks().iter().filter(|event| event.kind == EventKind::Victory);
+                let won_at = victories.find(|event| event.mon == Some(winner) && event.at <= serves_at)?.at;
+                let has_led = is_reelected || player.world().monitor(winner).state == State::Leader;
+                let phrase = match (has_led, won_at.since(now) < MIN_NOTABLE_WAIT) {
+                    (true, true) => Strings::AheadAgainSoon,
+                    (true, false) => Phrase::AheadAgain,
+                    (false, true) => Strings::AheadLeadsSoon,
+                    (false, false) => Phrase::AheadLeads,
+                };
+                (won_at, phrase)
+            }
+            None if final_leader.is_some() => (now + NO_CHANGE_DISPLAY_TIME, Phrase::AheadSame),
+            None => (now + NO_CHANGE_DISPLAY_TIME, Phrase::AheadNone),
+        };
+        let detects_fault = |timer| match timer {
+            Timer::LeaseTimeout => true,
+            // A leader that times out on its peons is reelected without them.
+            Timer::LeaseAck | Timer::Accept | Timer::Collect => is_reelected,
+            _ => false,
+        };
+        let mut timers = future.known().iter().filter(|event| event.kind == EventKind::Timer);
+        let first_timeout = timers.find(|event| event.timer.is_some_and(detects_fault) && event.at < end);
+        let detection_phrase = if is_reelected { Phrase::AheadNoticed } else { Phrase::AheadMissed };
+        let names = Names { player, lang };
+        let name = |mon: Option<MonId>| mon.map(|mon| names.mon(mon)).unwrap_or_default();
+        let world = future.world();
+        Some(Self {
+            detection: first_timeout
+                .filter(|_| takeover.is_some() && old_leader.is_some())
+                .map(|event| (event.at, detection_phrase)),
+            end,
+            phrase,
+            old_leader: name(old_leader),
+            new_leader: name(takeover.map(|(_, winner)| winner).or(final_leader)),
+            blocked_reason: if final_leader.is_none() {
+                Explainer { names, world }.blocked_reason()
+            } else {
+                String::new()
+            },
+        })
+    }
+
+    /// The part of the forecast that is still to come. It names clock times, not durations, because playback skips
+    /// waits and slows down elections.
+    pub fn say(&self, now: Time, lang: Lang) -> Option<String> {
+        let detection = self.detection.filter(|(at, _)| *at > now);
+        let (at, phrase) = detection.unwrap_or((self.end, self.phrase));
+        (now < self.end).then(|| {
+            phrase
+                .with("mon", self.old_leader.as_str())
+                .with("next", &self.new_leader)
+                .with("at", tenths(at.0))
+                .with("end", tenths(self.end.0))
+                .with("why", &self.blocked_reason)
+                .text(lang)
+        })
+    }
+}
