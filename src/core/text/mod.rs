@@ -12,22 +12,24 @@
 //! ```
 
 /// Defines a table of phrases. Those before `@internal` are released as constants of [`Phrase`]. New phrases follow
-/// `@internal` and become constants of [`Strings`], so that they can be renamed or removed later.
+/// `@internal` and become constants of [`Strings`], so that they can be renamed or removed later. A released phrase
+/// that only `compat` uses, or nothing does, is marked `#[deprecated]`.
 macro_rules! phrases {
-    ($($name:ident = $text:literal,)* $(@internal $($new:ident = $new_text:literal,)*)?) => {
-        phrases!(@define Phrase: $($name = $text,)*);
+    ($($(#[$attr:meta])* $name:ident = $text:literal,)* $(@internal $($new:ident = $new_text:literal,)*)?) => {
+        phrases!(@define Phrase: $($(#[$attr])* $name = $text,)*);
         phrases!(@define $crate::text::Strings: $($($new = $new_text,)*)?);
 
+        #[allow(deprecated, reason = "deprecated phrases keep their translations")]
         pub(crate) const ALL: &[Phrase] = &[$(Phrase::$name,)* $($($crate::text::Strings::$new,)*)?];
     };
-    (@define $owner:ty: $($name:ident = $text:literal,)*) => {
+    (@define $owner:ty: $($(#[$attr:meta])* $name:ident = $text:literal,)*) => {
         #[allow(
             missing_docs,
             non_upper_case_globals,
             reason = "a phrase is its own name, and is used like the variant of an enum"
         )]
         impl $owner {
-            $(pub const $name: Phrase = Phrase { id: stringify!($name), english: $text };)*
+            $($(#[$attr])* pub const $name: Phrase = Phrase { id: stringify!($name), english: $text };)*
         }
     };
 }
@@ -64,6 +66,7 @@ mod steps;
 pub(crate) mod strings;
 mod template;
 mod troubleshoot;
+pub(crate) mod xml;
 
 #[doc(hidden)]
 pub use catalog::parse_catalog;

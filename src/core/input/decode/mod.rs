@@ -11,6 +11,7 @@ mod gzip;
 mod json_records;
 pub(super) mod keys;
 mod lines;
+pub(super) mod quoted_printable;
 pub(super) mod whitespace;
 
 use archive::Archive;

@@ -2,7 +2,7 @@
 //! HTML. Line numbers are preserved where possible, so that errors point to the right line.
 
 use super::objects::has_unmatched_quote;
-use crate::input::decode::strip_colors;
+use crate::input::decode::{quoted_printable, strip_colors};
 
 /// Returns the text with all recognized formatting removed.
 pub(in crate::input) fn strip_formatting(text: &str) -> String {
@@ -10,15 +10,8 @@ pub(in crate::input) fn strip_formatting(text: &str) -> String {
     if ["&quot;", "&nbsp;", "<br", "<span", "<pre", "<td", "&#34;"].iter().any(|part| text.contains(part)) {
         text = strip_html(&text);
     }
-    // `a=203.0.113.1` is an address, not an encoded space.
-    let is_address =
-        |rest: &str| rest.split('.').take(3).filter(|octet| octet.replace('\n', "").parse::<u8>().is_ok()).count() == 3;
-    let has_code = |code: &str| {
-        text.match_indices(code)
-            .any(|(offset, _)| !is_address(&text[offset + 1..].chars().take(24).collect::<String>()))
-    };
-    if text.contains("=\n") && ["=22", "=20", "quoted-printable"].into_iter().any(has_code) || text.contains("=3D") {
-        text = decode_quoted_printable(&text);
+    if quoted_printable::is_encoded(&text) {
+        text = quoted_printable::decode(&text);
     }
     if ["\\_", "\\["].iter().any(|mark| text.contains(mark)) {
         text = unescape_markdown(&text);
@@ -69,21 +62,6 @@ fn strip_html(text: &str) -> String {
         ("&amp;", "&"),
     ];
     ENTITIES.iter().fold(out, |text, (entity, decoded)| text.replace(entity, decoded))
-}
-
-/// Decodes quoted-printable email text, in which `=22` is a quote and a trailing `=` continues the line.
-fn decode_quoted_printable(text: &str) -> String {
-    let joined = text.replace("=\r\n", "").replace("=\n", "");
-    let mut parts = joined.split('=');
-    let mut out = parts.next().unwrap_or_default().to_owned();
-    for part in parts {
-        let code = part.get(..2).and_then(|code| u8::from_str_radix(code, 16).ok()).filter(u8::is_ascii);
-        match code {
-            Some(code) => out.extend([char::from(code).to_string().as_str(), &part[2..]]),
-            None => out.extend(["=", part]),
-        }
-    }
-    out
 }
 
 /// Rejoins JSON lines that a terminal wrapped at a fixed width, possibly inside a word.

@@ -1,7 +1,8 @@
 //! Generates the snippet that embeds a simulation in another page.
 
 use super::page_options::PageOptions;
-use super::snippets::{MON_SCOPE, Snippet, escape};
+use super::snippets::{MON_SCOPE, Snippet};
+use crate::text::xml::escape_markup;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Host {
@@ -16,7 +17,7 @@ pub enum Host {
 /// of the page with these options, which only an iframe uses.
 pub fn snippet(host: Host, folder: &str, link: &str, options: &PageOptions) -> String {
     if host == Host::Frame {
-        let link = escape(link);
+        let link = escape_markup(link);
         return format!("<iframe src=\"{link}\" title=\"monscope\" width=\"100%\" height=\"440\"></iframe>\n");
     }
     Snippet { element: &MON_SCOPE, attributes: options.told(), options }.render(host, folder, true)

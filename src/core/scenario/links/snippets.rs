@@ -4,6 +4,7 @@ use super::embed::Host;
 use super::page_options::PageOptions;
 use crate::scenario::gallery;
 use crate::scenario::syntax::Number;
+use crate::text::xml::escape_markup;
 
 pub(super) struct Element {
     tag: &'static str,
@@ -44,7 +45,7 @@ pub(super) struct Snippet<'a> {
 impl Snippet<'_> {
     pub fn render(&self, host: Host, folder: &str, has_images: bool) -> String {
         match host {
-            Host::Html | Host::Frame => self.html(&escape(folder), has_images),
+            Host::Html | Host::Frame => self.html(&escape_markup(folder), has_images),
             Host::Sphinx => self.directive(),
             Host::MdBook if self.text().is_empty() => self.tag(""),
             Host::MdBook => self.fenced_block(),
@@ -58,7 +59,7 @@ impl Snippet<'_> {
     fn html(&self, folder: &str, has_images: bool) -> String {
         let Element { script, wasm, .. } = self.element;
         let fallback = self.options.scenario.and_then(gallery::find).filter(|_| has_images).map(|entry| {
-            let (slug, title) = (entry.slug, escape(entry.headline()));
+            let (slug, title) = (entry.slug, escape_markup(entry.headline()));
             // The width is an attribute, because a strict security policy blocks inline styles.
             format!("\n  <img src=\"{folder}stills/{slug}.svg\" alt=\"{title}\" width=\"100%\" loading=\"lazy\">\n")
         });
@@ -79,7 +80,7 @@ impl Snippet<'_> {
             }
         }
         let line_break = if self.text().is_empty() { "" } else { "\n" };
-        tag.extend([">", line_break, &escape(self.text()), fallback, "</", self.element.tag, ">\n"]);
+        tag.extend([">", line_break, &escape_markup(self.text()), fallback, "</", self.element.tag, ">\n"]);
         tag
     }
 
@@ -122,8 +123,4 @@ fn replace_line_breaks(line: &str) -> String {
     let is_line_break =
         |c| matches!(c, '\r' | '\u{b}' | '\u{c}' | '\u{1c}'..='\u{1e}' | '\u{85}' | '\u{2028}' | '\u{2029}');
     line.replace(is_line_break, " ")
-}
-
-pub(super) fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
 }

@@ -8,7 +8,6 @@ pub mod film;
 pub mod glyph;
 pub mod svg;
 pub mod text_width;
-pub(crate) mod xml;
 
 use std::borrow::Cow;
 

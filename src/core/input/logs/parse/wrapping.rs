@@ -5,6 +5,7 @@ use std::ops::RangeInclusive;
 use memchr::memmem;
 
 use super::header;
+use crate::input::decode::quoted_printable;
 use crate::input::detail::SlowOps;
 
 /// Mail programs wrap lines at about these lengths.
@@ -46,9 +47,7 @@ pub(super) fn join(record: &mut Vec<u8>, line: &[u8]) -> bool {
     if text.is_empty() || is_start || record.len() > MAX_JOINED_BYTES {
         return false;
     }
-    // Quoted-printable encodes a trailing space as `=20`, and a break within a line as `=`.
-    record.truncate(record.strip_suffix(b"=20").unwrap_or(record).len());
-    if record.ends_with(b"==") || record.pop_if(|last| *last == b'=').is_none() {
+    if !quoted_printable::strip_line_ending(record) {
         record.truncate(record.trim_ascii_end().len());
         record.push(b' ');
     }
