@@ -6,6 +6,7 @@ use std::fs;
 use monscope_core::text::{Lang, Phrase};
 
 #[test]
+#[allow(deprecated, reason = "`ClinicLost` is still the title of a guide")]
 fn guide_headings_match_their_phrases() {
     let path = [env!("CARGO_MANIFEST_DIR"), "/docs/troubleshooting.md"].concat();
     let text = fs::read_to_string(path).expect("the manual has it");
@@ -53,6 +54,7 @@ fn guides_that_stop_or_ping_a_monitor_warn_about_rook() {
 }
 
 #[test]
+#[allow(deprecated, reason = "`ClinicLost` is still the title of a guide")]
 fn the_exceptions_to_monmap_surgery_precede_its_first_step() {
     for lang in Lang::ALL {
         let (before, _) = guide(*lang, Phrase::ClinicLost).split_once("\n1. ").expect("steps");

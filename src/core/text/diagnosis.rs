@@ -40,6 +40,7 @@ phrases! {
     ReportObserved = "observed",
     ReportInferred = "inferred",
     ReportPossible = "possible: the evidence also fits other causes",
+    #[deprecated]
     ReportNoFault = "No fault that monscope recognizes is current in the input.",
     ReportMonitors = "Monitors",
     ReportRestartPlan = "Restart plan",
@@ -107,6 +108,7 @@ phrases! {
     ClinicRestart = "Restart, upgrade, add or remove a monitor",
     ClinicComesAndGoes = "A monitor is flapping",
     ClinicClockSkew = "Clock skew",
+    #[deprecated]
     ClinicLost = "Most monitors are permanently lost",
 
     // The page's diagnosis panel.
@@ -115,13 +117,19 @@ phrases! {
     DiagnosisStop = "Stop {mons}",
     DiagnosisWatch = "Watch {mons}",
     DiagnosisShow = "Show me",
+    #[deprecated]
     DiagnosisSimulated = "The diagram and the tabs show a simulation, based on a guess about which monitors are \
         running.",
+    #[deprecated]
     DiagnosisWhoIsOut = "Monitors out of quorum",
+    #[deprecated]
     DiagnosisCosts = "Impact of a restart",
+    #[deprecated]
     DiagnosisInstalled = "installed with",
     DiagnosisPackages = "packages",
+    #[deprecated]
     DiagnosisAtNight = "Troubleshooting",
+    #[deprecated]
     CheckTitle = "How to verify",
 
     @internal

@@ -146,6 +146,7 @@ phrases! {
     RemarkNewOnly = "{option} applies only to a cluster that is created during the simulation. For an existing \
         cluster, use `strategy`.",
     RemarkNotes = "There are several notes at {time} s; only the last one is shown.",
+    #[deprecated]
     RemarkKept = "`{word}` lines are preserved, but have no effect in this version.",
 
     // Ceph's options.

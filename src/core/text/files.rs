@@ -4,6 +4,7 @@ use super::Phrase;
 
 phrases! {
     // Choosing or pasting a scenario.
+    #[deprecated]
     PickGallery = "Gallery",
     GalleryFirstSteps = "First steps",
     GalleryFailures = "Failures",

@@ -13,6 +13,7 @@ phrases! {
     PageSwitchName = "中文",
     PageYourCluster = "Your cluster",
     PageUntitled = "Untitled",
+    #[deprecated]
     PageScenario = "Scenario",
     PageFactMonitors = "{n} monitors",
     PageFactMonitor = "1 monitor",
@@ -68,7 +69,9 @@ phrases! {
     StorySkip = "Skip ahead",
     StoryBack = "Previous step",
     StoryByItself = "autoplay",
+    #[deprecated]
     StoryShort = "In short:",
+    #[deprecated]
     StoryNext = "Try next",
     StoryLeft = "You now control the simulation, so the story is on hold.",
     StoryReturn = "Return to the story",
@@ -275,32 +278,49 @@ phrases! {
     NoticeNewer = "This run was saved by a newer version of monscope, so some details may differ.",
 
     // The tour.
+    #[deprecated]
     TourTitle = "What am I looking at?",
+    #[deprecated]
     TourMonitors = "Each circle is a monitor: a daemon that maintains the maps of a Ceph cluster. There are five, so \
         the cluster can tolerate the loss of two.",
+    #[deprecated]
     TourQuorum = "The monitors must agree on every map update: mon.a proposes a change, and the others accept it \
         (these messages are shown as diamonds). This requires a quorum: more than half of all monitors.",
+    #[deprecated]
     TourLeader = "One member of the quorum is the leader: mon.a, marked with a crown. Every 3 seconds it renews the \
         other members' leases. Each renewal also tells them that the leader is still running.",
+    #[deprecated]
     TourDeath = "What if the leader dies? Kill it and watch: each peon detects the failure 10 seconds after its last \
         lease renewal.",
+    #[deprecated]
     TourVotes = "Now they hold an election. Each monitor sends proposals (triangles). An ack (check mark) is a vote \
         for a candidate with a lower rank than the voter. The boxes next to mon.b show the votes that it has \
         received.",
+    #[deprecated]
     TourVictory = "mon.b has a majority. It sends victory messages (stars), the other monitors become its peons, and \
         map updates resume.",
+    #[deprecated]
     TourWhy = "Why mon.b? This panel shows each decision that mon.b made and traces the chain of events back to \
         mon.a's crash.",
+    #[deprecated]
     TourTime = "The timeline shows the whole simulation, with a row for each monitor and a line for each message. \
         Shading shows when map updates were blocked. Drag along the timeline to go back to any moment.",
+    #[deprecated]
     TourYou = "Now it's your turn. Click a monitor to restart or kill it, or click a link to cut it. Then see which \
         monitor becomes the leader.",
+    #[deprecated]
     TourPlace = "{n} of {all}",
+    #[deprecated]
     TourBack = "Back",
+    #[deprecated]
     TourNext = "Next",
+    #[deprecated]
     TourKill = "Kill mon.a",
+    #[deprecated]
     TourEnd = "End the tour",
+    #[deprecated]
     TourStay = "Done",
+    #[deprecated]
     TourReturn = "Return to your run",
 
     // Help.

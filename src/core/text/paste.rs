@@ -45,6 +45,7 @@ phrases! {
     GivenNothing = "the input is neither a scenario nor Ceph output that describes monitors",
 
     // Notes on assumptions and ignored input. These are complete sentences.
+    #[deprecated]
     GivenFrom = "Imported from the output of {command}.",
     GivenLed = "In your cluster, {led} won the election because of the connection scores, which are not included in \
         the input. In the simulation, the leader is {leads}.",

@@ -48,7 +48,9 @@ phrases! {
     LabelNotBooted = "not started",
     LabelVotes = "{votes} of {all} votes · timeout in {left}",
     LabelVotesAlone = "{votes} of {all} votes",
+    #[deprecated]
     LabelVotesMore = "{votes} votes · timeout in {left}",
+    #[deprecated]
     LabelVotesMoreAlone = "{votes} votes (minimum {need})",
     LabelAcked = "acked mon.{mon} · {left} left",
     LabelAckedAlone = "acked mon.{mon}",
