@@ -1,4 +1,4 @@
-//! Prints every branch of the specification: its id, what is decided there, the function of Ceph's that it mirrors, and
+//! Prints every branch of the monitor: its id, what is decided there, the function of Ceph's that it mirrors, and
 //! the tests that take it.
 //!
 //! ```text

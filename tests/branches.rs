@@ -1,4 +1,4 @@
-//! Every branch of the specification is in the table, has a sentence, and is taken by a test; `cargo run --release
+//! Every branch of the monitor is in the table, has a sentence, and is taken by a test; `cargo run --release
 //! --example branches` prints the list.
 //!
 //! What is wrong is told line by line, and the last line says how many branches and complaints there are.

@@ -113,7 +113,7 @@ fn a_search_finds_what_notes_speak_of() {
     assert_eq!(found("latency"), [""; 0], "settings are no words for people");
 }
 
-/// Ways in which elections are known to fail, by their numbers in the specification: the scenario that shows each, and
+/// Ways in which elections are known to fail, each with an id: the scenario that shows each, and
 /// its expectations that say so.
 const FAILURES: &[(&str, &str, &[&str])] = &[
     ("FAIL-1", "broken-link", &["by 60s leaders >= 2", "by 60s leader 1", "by 100s victories >= 6"]),

@@ -268,7 +268,7 @@ export interface Conditions {
   epoch?: number;
   /** At least so many elections were won so far. */
   victories?: number;
-  /** A branch of the specification that was taken, by that monitor or any: `"PROPOSE-5a"`. */
+  /** A branch of the monitor's code that was taken, by that monitor or any: `"PROPOSE-5a"`. */
   branch?: Some<string | { id: string; mon?: MonitorRef }>;
   /** Two monitors in state leader with the same election epoch. */
   two_leaders?: true;
@@ -565,7 +565,7 @@ export interface ClusterEvent {
   state?: State;
   epoch?: number;
   quorum?: number[];
-  /** The last branch of the specification that was taken, and all of them: `PROPOSE-4`, `PROPOSE-7a`. */
+  /** The last branch of the monitor's code that was taken, and all of them: `PROPOSE-4`, `PROPOSE-7a`. */
   branch: string | null;
   path: string[];
   /** The event behind it: the send of a delivery, the arming of a timer. */

@@ -1,4 +1,4 @@
-//! Coverage of the specification's branches.
+//! Coverage of the monitor's branches.
 //!
 //! The tests in `monitor` and `stories` live here because the coverage report runs them too.
 

@@ -48,7 +48,7 @@ impl Call {
 }
 
 impl Call {
-    /// The part of the specification that tells of it.
+    /// The prefix of the branch ids for this call.
     const fn part(&self) -> &'static str {
         match self {
             Self::IncreaseEpoch(_) | Self::IncreaseVersion | Self::Live(..) | Self::Dead(..) => "D2",

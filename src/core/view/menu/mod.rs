@@ -290,7 +290,7 @@ impl MenuBuilder<'_> {
         let map = self.player.world().newest_map();
         let is_disallowed = map.is_some_and(|map| map.rules.disallowed.contains(monitor.name));
         let eligibility = if is_disallowed { Action::Allow(monitor.id) } else { Action::Disallow(monitor.id) };
-        // Mirrors the checks in `Monitor::changed_map`.
+        // Mirrors the checks in `Monitor::prepare_map`.
         let is_last_eligible = map.is_some_and(|map| map.rules.disallowed.len() + 1 >= map.len());
         let refusal = if !self.player.scenario().edition.has_rules() {
             self.translate(Phrase::RefusedNoRules)

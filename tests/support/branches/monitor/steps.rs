@@ -1,4 +1,4 @@
-//! Single steps and the exact effects they have: the corners in which a reader of the specification goes wrong.
+//! Single steps and the exact effects they have: the cases that are easy to get wrong.
 
 use std::sync::Arc;
 

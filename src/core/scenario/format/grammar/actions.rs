@@ -35,7 +35,7 @@ macro_rules! actions {
                 name: stringify!($name),
                 shape: Shape::Objects,
                 syntax: Syntax { form: $form, terms: &[$((stringify!($field), $term.form)),*] },
-                #[allow(unreachable_patterns, reason = "few rows take some values only")]
+                #[allow(unreachable_patterns, reason = "only some rows reject values")]
                 read: |_node, _mons| Ok(match ($($term.field(_node, stringify!($field), _mons)?,)*) {
                     ($($($value)+,)*) => Some($($action)+),
                     _ => None,
@@ -50,7 +50,7 @@ macro_rules! actions {
             }
         }
 
-        #[allow(unused_variables, reason = "one pattern serves all that is asked of a row")]
+        #[allow(unused_variables, reason = "each method reuses the full pattern of a row")]
         #[doc(hidden)]
         impl Action {
             pub fn name(&self) -> &'static str {
