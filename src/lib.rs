@@ -19,3 +19,8 @@ pub mod internal {
 /// The style sheet that defines the themes. The CLI takes the colors of its pictures from it.
 #[doc(hidden)]
 pub const THEME_CSS: &str = include_str!("../www/styles/monscope.css");
+
+/// Runs the manual's Rust example as a doctest.
+#[cfg(doctest)]
+#[doc = include_str!("../docs/api.md")]
+struct ApiManual;

@@ -14,13 +14,14 @@ use monscope_core::text::{Lang, parse_catalog};
 /// The page of the manual with the whole grammar of scenarios.
 const GRAMMAR: &str = "docs/scenarios.md";
 
-/// What needs a browser or Sphinx, and who has them.
+/// The kinds of block that need a browser, Sphinx or rustdoc, and the files that test them.
 const ELSEWHERE: &[(&str, &str)] = &[
     ("html", "tests/e2e/manual.test.mjs"),
     ("js", "tests/e2e/manual.test.mjs"),
     ("json", "tests/e2e/manual.test.mjs"),
     ("yaml", "tests/e2e/manual.test.mjs"),
     ("handlebars", "tests/e2e/manual.test.mjs"),
+    ("rust", "src/lib.rs"),
     ("python", "tests/sphinx/test_extension.py"),
 ];
 

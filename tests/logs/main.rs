@@ -92,7 +92,9 @@ fn findings(run: &Run) -> Vec<String> {
 fn the_manual_has_every_reason_and_every_kind() {
     let manual = fs::read_to_string(folder().join("../../docs/logs.md")).expect("the manual");
     let (_, tables) = manual.split_once("## Reasons").expect("its chapters");
-    let (reasons, kinds) = tables.split_once("## Findings").expect("its chapters");
+    let (reasons, _) = tables.split_once("## Findings").expect("its chapters");
+    let diagnosis = fs::read_to_string(folder().join("../../docs/diagnosis.md")).expect("the manual");
+    let (_, kinds) = diagnosis.split_once("## Causes").expect("the table of causes");
     assert!(Reason::NAMES.iter().all(|name| reasons.contains(&format!("`{name}`"))));
     assert!(Kind::NAMES.iter().all(|name| kinds.contains(&format!("`{name}`"))));
 }

@@ -1,7 +1,7 @@
 //! Paths and signatures of earlier releases, as re-exports and thin adapters. New code must not use them.
 //!
 //! `#[deprecated]` on a module applies to the module and the items defined in it, but not to its re-exports.
-//! `tests/released/rust` pins the paths, and `docs/api.md` lists what could not be restored.
+//! `tests/released/rust` pins the paths, and `docs/compatibility.md` lists what could not be restored.
 #![allow(deprecated, reason = "the adapters use each other")]
 
 #[doc(hidden)]

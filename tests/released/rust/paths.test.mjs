@@ -17,7 +17,7 @@ test("every released path exists", () => {
 });
 
 test("every new path is documented or internal", () => {
-  const manual = read("../../../docs/api.md");
+  const manual = read("../../../docs/compatibility.md");
   const isAccepted = ({ paths, isDocumented }) =>
     isDocumented ||
     paths.every(isInternal) ||
@@ -25,6 +25,6 @@ test("every new path is documented or internal", () => {
   assert.deepEqual(
     items.filter((item) => !isAccepted(item)).map(({ paths }) => paths[0]),
     [],
-    "make these private, export them from `internal`, or name their full paths in docs/api.md",
+    "make these private, export them from `internal`, or name their full paths in docs/compatibility.md",
   );
 });
