@@ -48,7 +48,7 @@ impl Call {
 }
 
 impl Call {
-    /// The prefix of the branch ids for this call.
+    /// A label that groups related calls in the report.
     const fn part(&self) -> &'static str {
         match self {
             Self::IncreaseEpoch(_) | Self::IncreaseVersion | Self::Live(..) | Self::Dead(..) => "D2",
