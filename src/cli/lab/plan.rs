@@ -18,8 +18,8 @@ const MAX_END: Time = Time::from_ms(3_600_000);
 /// The latency range measured between idle monitors on one host.
 pub(super) const LOOPBACK_LATENCY: (Span, Span) = (Span(200), Span::from_ms(2));
 
-const SUPPORTED_HELP: &str = "the lab supports boot, kill, restart, pause, resume, quorum exit, quorum enter, and two-way \
-    cut, partition and heal, on monitors with default settings; `monscope run` simulates any scenario";
+const SUPPORTED_HELP: &str = "the lab supports boot, kill, restart, pause, resume, quorum exit, quorum enter, and \
+    two-way cut, partition and heal, on monitors with default settings; `monscope run` simulates any scenario";
 
 pub(super) struct Plan {
     /// The parts of the scenario that the lab applies. The script has every action up to `end`, and each `boot` names

@@ -21,7 +21,7 @@
 //! # Where to start
 //!
 //! 1. `elector/luminous.rs` is a complete election in one file: propose, ack, victory.
-//! 2. `monitor/mod.rs` has `handle` and `bootstrap`. From there, follow a monitor into a quorum through `probe.rs`,
+//! 2. `monitor/mod.rs` has `handle`. From there, follow a monitor into a quorum through `bootstrap.rs`, `probe.rs`,
 //!    `election.rs`, `recovery.rs` and `lease.rs`.
 //! 3. `elector/modern/logic.rs` is the election in current releases. `connectivity.rs` and `ping.rs` add the scores.
 //!

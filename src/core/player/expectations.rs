@@ -1,9 +1,12 @@
 //! Evaluates a scenario's `expect` lines during a run.
 
-use crate::mon::{MonId, RankSet, Time};
+pub use super::conditions::holds;
+use super::conditions::holds_all;
+pub(super) use super::conditions::quorum;
+pub(crate) use super::conditions::{event_filter, needs_full_period};
+use crate::mon::Time;
 use crate::scenario::{Condition, Expect, When};
-use crate::sim::world::Stretch;
-use crate::sim::{EventKind, Trace, World};
+use crate::sim::{Trace, World};
 
 /// The status of an expectation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -93,102 +96,13 @@ impl Score {
     }
 }
 
-/// Returns whether any condition covers a whole period. Such conditions hold trivially at first, so they are only
-/// evaluated at the deadline.
-pub(crate) fn needs_full_period(conditions: &[Condition]) -> bool {
-    conditions.iter().any(|condition| {
-        matches!(
-            condition,
-            Condition::Outage(_)
-                | Condition::Unwritable(_)
-                | Condition::Elections { .. }
-                | Condition::Messages { .. }
-                | Condition::Violation(None)
-        )
-    })
-}
-
-fn holds_all(conditions: &[Condition], at: Time, world: &World, trace: &Trace) -> bool {
-    conditions.iter().all(|condition| holds(condition, at, world, trace))
-}
-
-/// Returns whether the condition holds at `at`, which must be between the world's latest event and its next one.
-pub fn holds(condition: &Condition, at: Time, world: &World, trace: &Trace) -> bool {
-    match condition {
-        Condition::Leader(expected) => world.leader() == *expected,
-        Condition::Quorum(expected) => quorum(world) == *expected,
-        Condition::State(mon, state) => world.monitor(*mon).state == *state,
-        Condition::Epoch(epoch) => world.monitors().iter().map(|m| m.elector.epoch()).max() == Some(*epoch),
-        Condition::Victories(min) => world.victories() >= *min,
-        Condition::BranchTaken(branch, mon) => world.has_taken(*branch, *mon),
-        Condition::TwoLeaders => {
-            let epoch = |mon| world.monitor(mon).elector.epoch();
-            leaders(world).any(|mon| leaders(world).any(|other| other != mon && epoch(other) == epoch(mon)))
-        }
-        Condition::Leaders(min) => leaders(world).count() >= *min as usize,
-        Condition::Outage(max) => world.longest_outage_by(at) <= *max,
-        Condition::Unwritable(max) => world.longest_unwritable_by(at) <= *max,
-        Condition::Serving => world.serving().is_some(),
-        Condition::Elections { count, .. } => count_events(condition, world, trace) == *count,
-        Condition::ElectionsAtLeast { count, .. } => count_events(condition, world, trace) >= *count,
-        Condition::AllUp => {
-            world.newest_map().is_some_and(|map| world.members(map).all(|(_, mon)| world.is_running(mon)))
-        }
-        Condition::LeftOut => world.leader().map(|leader| world.monitor(leader)).is_some_and(|leader| {
-            world.members(&leader.monmap).any(|(rank, mon)| !leader.quorum.contains(rank) && world.is_running(mon))
-        }),
-        Condition::Messages { most: max, .. } => count_events(condition, world, trace) <= *max,
-        Condition::Violation(None) => world.violations().is_empty(),
-        Condition::Violation(Some(id)) => world.violations().iter().any(|(_, property)| property.id() == id),
-        Condition::MonmapEpoch(mon, epoch) => world.monitor(*mon).monmap.epoch == *epoch,
-        Condition::LastCommitted(mon, min) => world.monitor(*mon).store.paxos.last_committed >= *min,
-        Condition::Lease(mon, state) => world.monitor(*mon).lease_state(at) == Some(*state),
-        Condition::ClockWarning(None) => world.clock_warning().is_empty(),
-        Condition::ClockWarning(Some(mon)) => world.clock_warning().iter().any(|skew| skew.mon == *mon),
-    }
-}
-
-pub(crate) fn event_filter(condition: &Condition) -> Option<Stretch> {
-    let (kind, message, from, to) = match *condition {
-        Condition::Elections { from, to, .. } | Condition::ElectionsAtLeast { from, to, .. } => {
-            (EventKind::Victory, None, from, to)
-        }
-        Condition::Messages { kind, from, to, .. } => (EventKind::Send, Some(kind), from, to),
-        _ => return None,
-    };
-    Some(Stretch { kind, message, from, to })
-}
-
-/// Counts the events that the condition refers to. Breakpoints have no counter in the world, so for them only retained
-/// events count.
-fn count_events(condition: &Condition, world: &World, trace: &Trace) -> u32 {
-    let Some(filter) = event_filter(condition) else {
-        return 0;
-    };
-    world
-        .counted(filter)
-        .unwrap_or_else(|| trace.between(0, world.last_event()).iter().filter(|event| filter.has(event)).count() as u32)
-}
-
-fn leaders(world: &World) -> impl Iterator<Item = MonId> + '_ {
-    world.monitors().iter().filter(|m| m.state == crate::mon::State::Leader).map(|m| m.id)
-}
-
-/// Returns the starting ranks of the leader's quorum, or an empty set if there is no leader.
-pub(super) fn quorum(world: &World) -> RankSet {
-    let Some(leader) = world.leader().map(|leader| world.monitor(leader)) else {
-        return RankSet::EMPTY;
-    };
-    let owner = |rank| leader.monmap.addr(rank).and_then(|addr| world.owner(addr));
-    leader.quorum.iter().filter_map(owner).map(|mon| world.starting_rank(mon)).collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::mon::Kind;
     use crate::player::Player;
     use crate::scenario::read;
+    use crate::sim::EventKind;
 
     /// Returns the status of each `expect` line in a run whose leader dies at 12 s.
     fn evaluate(expected: &str) -> Vec<Met> {

@@ -14,6 +14,7 @@
 pub mod api;
 pub mod breakpoints;
 pub mod clock;
+mod conditions;
 pub mod expectations;
 pub mod history;
 pub(crate) mod lead_in;

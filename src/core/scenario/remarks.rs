@@ -40,7 +40,8 @@ impl Scenario {
     }
 
     fn check_ignored_disallow(&self, timeline: &[Scripted]) -> Option<Said> {
-        let leaves_classic = |scripted: &Scripted| matches!(scripted.action, Action::SetStrategy(strategy) if strategy != Strategy::Classic);
+        let leaves_classic =
+            |entry: &Scripted| matches!(entry.action, Action::SetStrategy(next) if next != Strategy::Classic);
         if self.strategy != Strategy::Classic || timeline.iter().any(leaves_classic) {
             return None;
         }

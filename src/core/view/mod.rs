@@ -5,6 +5,7 @@
 //!                                          ->  Moving (changes every frame)      ->  Shapes
 //! ```
 
+mod action_text;
 pub mod announcements;
 pub mod case;
 pub mod comparison;

@@ -1,11 +1,11 @@
 //! The verdict: a summary of at most three lines. It names the leader, epoch and quorum, or says why and for how long
 //! map updates have been blocked.
 
-use super::stage::scene::{DeedScene, MonScene, Scene};
-use super::wording::template::push_fixed;
+pub use super::action_text::{Telling, action, did, loss_words, range_words};
+use super::stage::scene::{MonScene, Scene};
 use super::wording::{Lang, Line, Phrase, Said, Tone};
 use crate::mon::{Kind, MonId, Rank, Span, Time};
-use crate::scenario::{Action, Address, By, Deed, How, Share, StateName};
+use crate::scenario::{Action, StateName};
 use crate::text::Strings;
 
 /// A first election that takes longer than this counts as an outage.
@@ -292,116 +292,4 @@ impl VerdictBuilder<'_> {
             .with("what", did(cause, self.scene, self.lang))
             .line(self.lang)
     }
-}
-
-/// Describes a past action as a clause: `you killed mon.a`.
-pub fn did(performed: &DeedScene, scene: &Scene, lang: Lang) -> String {
-    let actor = lang.say(match performed.by {
-        By::User => Phrase::WhoYou,
-        By::Author => Phrase::WhoScript,
-    });
-    let name = |id: &MonId| scene.mon(*id).map_or("?", |mon| mon.name.as_str());
-    action(&performed.action, &name, Telling::Past { who: actor }, lang)
-}
-
-/// The grammatical form in which an action is described.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Telling<'a> {
-    /// In the past tense: `you killed mon.a`.
-    Past { who: &'a str },
-    /// As a command: `kill mon.a`.
-    Command,
-}
-
-/// Describes an action. `name` returns a monitor's name without `mon.`.
-pub fn action<'n>(action: &Action, name: &dyn Fn(&MonId) -> &'n str, form: Telling<'_>, lang: Lang) -> String {
-    let full_name = |id: &MonId| Phrase::Mon.with("mon", name(id)).text(lang);
-    let [past, command, _] = action.told();
-    let target = match action {
-        Action::Partition { groups, .. } => format_groups(groups, name),
-        Action::Latency { range, .. } => range_words(*range, lang),
-        Action::Loss { share, .. } => loss_words(*share, lang),
-        Action::Message { message, .. } => format_message(message, name, lang),
-        Action::SetStrategy(strategy) => strategy.name().to_owned(),
-        _ => lang.list(&action.monitors().map(|id| full_name(&id)).collect::<Vec<_>>()),
-    };
-    let (phrase, actor) = match form {
-        Telling::Past { who } => (past, who),
-        Telling::Command => (command, ""),
-    };
-    let count = match action {
-        Action::Commit { count: 1, .. } => lang.owned(Phrase::OneCommit),
-        Action::Commit { count, .. } => Phrase::Commits.with("n", u64::from(*count)).text(lang),
-        Action::Message { deed: Deed::Delay(span), .. } => lang.span_fine(*span),
-        Action::Clock { offset, .. } => lang.span_fine(offset.distance(crate::mon::ClockOffset::ZERO)),
-        _ => String::new(),
-    };
-    let [from, to] = [action.about().0, action.about().1].map(|end| end.map_or("", |end| name(&end)));
-    let text = phrase
-        .with("who", actor)
-        .with("count", &count)
-        .with("mons", &target)
-        .with("groups", &target)
-        .with("from", from)
-        .with("to", to)
-        .text(lang);
-    match action {
-        Action::Cut { how: How::Reset, .. } | Action::Partition { how: How::Reset, .. } => {
-            Phrase::ByReset.with("what", &text).text(lang)
-        }
-        _ => text,
-    }
-}
-
-/// Identifies a message as scenarios do, by its type, ordinal and link: `propose #3 a → b`.
-fn format_message<'n>(message: &Address, name: &dyn Fn(&MonId) -> &'n str, lang: Lang) -> String {
-    Phrase::OneMessage
-        .with("kind", lang.kind(message.kind))
-        .with("n", u64::from(message.ordinal))
-        .with("from", name(&message.from))
-        .with("to", name(&message.to))
-        .text(lang)
-}
-
-/// Formats a latency range: `20–60 ms`, `1–2 s`.
-pub fn range_words((shortest, longest): (Span, Span), lang: Lang) -> String {
-    if shortest == longest {
-        return lang.span_fine(shortest);
-    }
-    let (phrase, unit) =
-        if longest.0 < 1_000_000 { (Phrase::RangeMillis, 1_000) } else { (Phrase::RangeSeconds, 1_000_000) };
-    let (from, to) = (format_in_units(shortest.0, unit), format_in_units(longest.0, unit));
-    phrase.with("from", &from).with("to", &to).text(lang)
-}
-
-/// Formats a loss rate: `10 %`, `0.5 %`.
-pub fn loss_words(share: Share, lang: Lang) -> String {
-    let percent = format_in_units(share.0.into(), 10_000);
-    Phrase::Percent.with("n", &percent).text(lang)
-}
-
-/// Formats `n / unit` with up to three decimals and no trailing zeros.
-fn format_in_units(n: u64, unit: u64) -> String {
-    let mut out = String::new();
-    push_fixed(&mut out, n * 1_000 / unit, 3);
-    let trimmed_len = out.trim_end_matches('0').trim_end_matches('.').len();
-    out.truncate(trimmed_len);
-    out
-}
-
-/// Formats the groups of a partition: `a b | c d e`.
-fn format_groups<'n>(groups: &[Vec<MonId>], name: &dyn Fn(&MonId) -> &'n str) -> String {
-    let mut out = String::new();
-    for (i, group) in groups.iter().enumerate() {
-        if i > 0 {
-            out.push_str(" | ");
-        }
-        for (k, id) in group.iter().enumerate() {
-            if k > 0 {
-                out.push(' ');
-            }
-            out.push_str(name(id));
-        }
-    }
-    out
 }

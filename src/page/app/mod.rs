@@ -182,7 +182,8 @@ pub fn App(props: &AppProps) -> Html {
             ref={root} data-theme={page.theme_name()} data-layout={layout} data-column={column.name()}
             data-view={mode_name(page.view).unwrap_or("run")}
             data-story={in_story.then(|| if story.is_followed() || story.is_task_open() { "told" } else { "left" })}
-            data-compares={flag(second.is_some())} data-course={flag(story.has_questions())} data-asks={flag(is_question_open)}
+            data-compares={flag(second.is_some())} data-course={flag(story.has_questions())}
+            data-asks={flag(is_question_open)}
             data-expanded={flag(in_story && has_panels && panels::is_expanded(&page))}
             data-sequence={flag(panels::shows_sequence(&page))} data-editor={flag(shows_editor)}
             data-over={page.sheet()} data-stops={flag(page.shows_breakpoints)}

@@ -23,7 +23,8 @@ fn settings_button(page: &PageHandle) -> Html {
     let [summary @ .., _seed] = facts;
     html! {
         <button type="button" class="facts" aria-label={name.clone()} title={name}
-            aria-expanded={page.shows_settings.to_string()} onclick={page.on_click(Change::Settings(!page.shows_settings))}>
+            aria-expanded={page.shows_settings.to_string()}
+            onclick={page.on_click(Change::Settings(!page.shows_settings))}>
             { icon::SETTINGS.view() }<span>{ summary.join(" · ") }</span>
         </button>
     }

@@ -33,7 +33,8 @@ pub fn button(page: &PageHandle) -> Html {
     let count = page.run.with_player(|player| player.stops().len());
     html! {
         <button type="button" class={classes!("chip", (count > 0).then_some("act"))}
-            aria-expanded={page.shows_breakpoints.to_string()} onclick={page.on_click(Change::ShowBreakpoints(!page.shows_breakpoints))}>
+            aria-expanded={page.shows_breakpoints.to_string()}
+            onclick={page.on_click(Change::ShowBreakpoints(!page.shows_breakpoints))}>
             { page.lang.say(Phrase::StopWhen) }
             if count > 0 { <b>{ count }</b> }
         </button>

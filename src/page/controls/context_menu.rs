@@ -3,24 +3,22 @@
 
 use monscope_core::mon::MonId;
 use monscope_core::scenario::Action;
-use monscope_core::view::Rect;
-use monscope_core::view::inspect::flight;
-use monscope_core::view::inspect::flight::Coming;
-use monscope_core::view::menu;
-use monscope_core::view::menu::{Does, Group, Item};
+use monscope_core::view::inspect::flight::{self, Coming};
+use monscope_core::view::menu::{self, Does, Group, Item};
 use monscope_core::view::wording::Phrase;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::page::browser::{SizeObserver, icon, set_position, use_element};
+use super::menu_position::{highlight_message, link_element, position_menu};
+use crate::page::browser::{SizeObserver, icon, use_element};
 use crate::page::panels::what_if;
 use crate::page::stage::ring::Ring;
 use crate::page::stage::svg::{glyph, line};
 use crate::page::state::{Change, Menu, PageHandle, use_page};
-use crate::page::widgets::{close_on_blur, focus, keep_focus, position_beside, siblings, use_popup_focus};
+use crate::page::widgets::{close_on_blur, focus, keep_focus, siblings, use_popup_focus};
 
 /// The distance from the left edge of the message list to the right edge of the stage.
-const MESSAGE_LIST_WIDTH_PX: f32 = 216.0;
+pub(super) const MESSAGE_LIST_WIDTH_PX: f32 = 216.0;
 
 /// The list shows only this many of the messages that arrive next.
 const MAX_LISTED_MESSAGES: usize = 100;
@@ -142,7 +140,9 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
                 if let Menu::Monitor(id) = target {
                     <div role="group">
                         <button type="button" role="menuitem" tabindex="-1" aria-haspopup="menu"
-                            onclick={page.callback(move |page, event| switch_menu(page, &event, Menu::MonitorMore(id)))}>
+                            onclick={page.callback(move |page, event| {
+                                switch_menu(page, &event, Menu::MonitorMore(id))
+                            })}>
                             { lang.say(Phrase::NavMore) }{ icon::STEP.view() }
                         </button>
                     </div>
@@ -229,7 +229,9 @@ fn button(page: &PageHandle, group: &Group, item: &Item, reason_id: Option<Strin
         if group.choice { ("menuitemradio", Some(item.in_force.to_string())) } else { ("menuitem", None) };
     html! {
         <button type="button" {role} tabindex="-1" aria-label={name} aria-checked={checked}
-            aria-disabled={is_disabled.then_some("true")} aria-describedby={reason_id} {onclick}>{ &item.words }</button>
+            aria-disabled={is_disabled.then_some("true")} aria-describedby={reason_id} {onclick}>
+            { &item.words }
+        </button>
     }
 }
 
@@ -267,68 +269,6 @@ fn message_list(
             }
         </>
     }
-}
-
-/// Returns the menu's anchor in ring coordinates, as `(x, y, gap)`.
-fn anchor(ring: &Ring, target: Menu) -> (f32, f32, f32) {
-    let position = match target {
-        Menu::Monitor(id) | Menu::MonitorMore(id) => ring.monitor_circle(id).map(|(x, y, r)| (x, y, r + 8.0)),
-        Menu::Link(_, _, Some((x, y))) | Menu::Selection(x, y) => Some((x, y, 10.0)),
-        // Without a click position, open beside the rightmost end so that both ends stay visible.
-        Menu::Link(a, b, None) => ring.monitor_circle(a).zip(ring.monitor_circle(b)).map(|(a, b)| {
-            let (x, y, r) = if a.0 > b.0 { a } else { b };
-            (x, y, r + 8.0)
-        }),
-        Menu::Message(id) => ring.message(id).map(|mark| (mark.x, mark.y, 18.0)),
-        Menu::MessageList | Menu::Share | Menu::Overlays | Menu::More => None,
-    };
-    // The message list opens over the legend.
-    position.unwrap_or((ring.element().client_width() as f32 - MESSAGE_LIST_WIDTH_PX, 0.0, 0.0))
-}
-
-fn link_element(ring: &Ring, target: Menu) -> Option<Element> {
-    let Menu::Link(a, b, _) = target else {
-        return None;
-    };
-    let (a, b) = (a.0, b.0);
-    let selector = format!("[data-link='{a} {b}'], [data-link='{b} {a}']");
-    ring.element().query_selector(&selector).ok()?
-}
-
-/// Returns the ring's top left corner relative to the offset parent of `element`.
-fn ring_origin(element: &HtmlElement, ring: &Ring) -> Option<(f32, f32)> {
-    let page = element.offset_parent()?.get_bounding_client_rect();
-    let ring = ring.element().get_bounding_client_rect();
-    let (left, top) = (ring.left() - page.left(), ring.top() - page.top());
-    Some((left as f32, top as f32))
-}
-
-/// Moves the highlight onto `message`, or hides it if there is no such message.
-fn highlight_message(highlight: &HtmlElement, ring: &Ring, message: Option<u32>) {
-    let mark = message.and_then(|id| ring.message(id));
-    highlight.set_hidden(mark.is_none());
-    if let (Some(mark), Some((left, top))) = (mark, ring_origin(highlight, ring)) {
-        set_position(highlight, left + mark.x, top + mark.y);
-    }
-}
-
-/// Positions the menu beside its anchor or link, inside the page and below the top bar.
-fn position_menu(card: &HtmlElement, ring: &Ring, target: Menu) {
-    let (x, y, gap) = anchor(ring, target);
-    let (Some(page), Some((left, top))) = (card.offset_parent(), ring_origin(card, ring)) else {
-        return;
-    };
-    let (x, y) = (left + x, top + y);
-    if let Menu::Link(a, b, Some(_)) = target
-        && let (Some(a), Some(b)) = (ring.monitor_circle(a), ring.monitor_circle(b))
-    {
-        let bounds = Rect { left: 0.0, top, right: page.client_width() as f32, bottom: page.client_height() as f32 };
-        let size = (card.offset_width() as f32, card.offset_height() as f32);
-        let ends = ((left + a.0, top + a.1), (left + b.0, top + b.1));
-        let (x, y) = menu::beside_link(bounds, size, (x, y), gap, ends);
-        return set_position(card, x, y);
-    }
-    position_beside(card, &page, (x, y, gap), top);
 }
 
 /// Handles menu navigation, and keeps the keys from triggering the page's shortcuts.

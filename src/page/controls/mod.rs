@@ -4,6 +4,7 @@ pub mod bar;
 pub mod breakpoints;
 pub mod context_menu;
 pub mod keyboard;
+mod menu_position;
 mod overlays;
 pub mod presenter;
 pub mod timeline_options;

@@ -26,7 +26,8 @@ pub fn view(page: &PageHandle) -> Html {
             if page.second().is_none() {
                 <span class="choice scale" role="group" aria-label={lang.say(Phrase::StripScale)}>
                     if !is_recorded { { scale_button(Axis::Phases, Strings::PhasesLabel) } }
-                    { scale_button(Axis::Compressed, Phrase::StripSqueezed) }{ scale_button(Axis::ToScale, Phrase::StripReal) }
+                    { scale_button(Axis::Compressed, Phrase::StripSqueezed) }
+                    { scale_button(Axis::ToScale, Phrase::StripReal) }
                 </span>
             }
         </>
@@ -53,7 +54,8 @@ pub fn overlay(page: &PageHandle) -> Html {
         <div class="asides">
             { for section }
             if recording.is_none() && page.run.with_player(|player| player.has_left()) {
-                <button type="button" class="chip" onclick={page.callback(|page, _| page.run.return_to_abandoned_run())}>
+                <button type="button" class="chip"
+                    onclick={page.callback(|page, _| page.run.return_to_abandoned_run())}>
                     { lang.say(Phrase::TimeLeft) }</button>
             }
         </div>

@@ -85,7 +85,8 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
             <div class="row" onkeydown={Callback::from(on_key)}>
                 <>{ for common.iter().map(tool) }</>
                 <button type="button" class="unfold" tabindex="-1" aria-expanded={page.shows_all_tools.to_string()}
-                    aria-label={lang.say(Phrase::ToolMore)} onclick={page.on_click(Change::ShowAllTools(!page.shows_all_tools))}>
+                    aria-label={lang.say(Phrase::ToolMore)}
+                    onclick={page.on_click(Change::ShowAllTools(!page.shows_all_tools))}>
                     <span>{ lang.say(Phrase::NavMore) }</span>{ icon::DOWN.view() }
                 </button>
                 if page.shows_all_tools {
@@ -150,7 +151,8 @@ fn hint(page: &PageHandle) -> Html {
         <div class="hint">
             <span role="status">{ svg::line(&text) }</span>
             if can_partition {
-                <button type="button" class="solid" onclick={page.callback(|page, _| page.inspected().partition(&page.picked))}>
+                <button type="button" class="solid"
+                    onclick={page.callback(|page, _| page.inspected().partition(&page.picked))}>
                     { lang.say(Phrase::HintPartitionDo) }</button>
             }
             if tool != Tool::Select {

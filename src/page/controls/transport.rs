@@ -83,7 +83,8 @@ fn button(
 ) -> Html {
     let name = page.lang.say(name);
     html! {
-        <button type="button" {class} aria-label={name} aria-keyshortcuts={key} title={with_shortcut(page.lang, name, key)}
+        <button type="button" {class} aria-label={name} aria-keyshortcuts={key}
+            title={with_shortcut(page.lang, name, key)}
             onclick={page.callback(move |page, _| action(&page.run))}>{ icon.view() }</button>
     }
 }

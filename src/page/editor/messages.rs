@@ -76,7 +76,9 @@ fn item(page: &PageHandle, field: &Rc<Field>, EditorProblem { line, range, messa
                 <button type="button" class="line" disabled={page.editor.pending_text().is_some()}
                     aria-label={number.map(|number| Strings::EditorFixLine.with("line", number).text(lang))}
                     title={fix.text.trim().lines().next().map(str::to_owned)}
-                    onclick={page.callback(move |page, _| fix_field.edit(page, &fix))}>{ lang.say(Strings::EditorFix) }</button>
+                    onclick={page.callback(move |page, _| fix_field.edit(page, &fix))}>
+                    { lang.say(Strings::EditorFix) }
+                </button>
             }
         </li>
     }

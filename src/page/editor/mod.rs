@@ -73,7 +73,9 @@ pub fn EditorPanel() -> Html {
 fn go_to_button(page: &PageHandle, at: Time) -> Html {
     let time = thousandths(at.0);
     let label = Strings::EditorGoTo.with("time", time.trim_end_matches('0').trim_end_matches('.')).text(page.lang);
-    html! { <button type="button" class="end" onclick={page.callback(move |page, _| page.run.go_to(at))}>{ label }</button> }
+    html! {
+        <button type="button" class="end" onclick={page.callback(move |page, _| page.run.go_to(at))}>{ label }</button>
+    }
 }
 
 /// Renders the controls that open a new or saved draft.

@@ -70,7 +70,8 @@ fn Sheet(&SheetProps { open, is_wide, ref children }: &SheetProps) -> Html {
         html! {
             <button type="button" role="tab" id={is_open.then_some("experiment-tab")} class={is_open.then_some("on")}
                 aria-controls={is_open.then_some("experiment")} aria-selected={is_open.to_string()}
-                tabindex={if is_open { "0" } else { "-1" }} onclick={page.on_click(Change::Experiment(Some(experiment)))}>
+                tabindex={if is_open { "0" } else { "-1" }}
+                onclick={page.on_click(Change::Experiment(Some(experiment)))}>
                 { lang.say(experiment.title()) }
             </button>
         }

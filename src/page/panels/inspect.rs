@@ -2,16 +2,15 @@
 
 use monscope_core::mon::MonId;
 use monscope_core::scenario::StateName;
-use monscope_core::view::inspect::ceph_output::{Command, Printed, print};
-use monscope_core::view::inspect::{
-    Before, Belief, Cell, Coming, Countdown, Inspect, Known, Scores, first, inspect, latest,
-};
+use monscope_core::view::inspect::ceph_output::Command;
+use monscope_core::view::inspect::{Before, Belief, Coming, Countdown, Inspect, Known, first, inspect, latest};
 use monscope_core::view::wording::{Lang, Phrase, thousandths};
 use yew::prelude::*;
 
 use super::PanelEntry;
+use super::ceph_output::ceph_output;
+use super::scores::heat_map;
 use super::why::explained_event;
-use crate::page::browser::write_to_clipboard;
 use crate::page::stage::prose::with_terms;
 use crate::page::stage::svg;
 use crate::page::state::{Change, PageHandle, use_page, use_run};
@@ -25,7 +24,7 @@ const TIMER_BAR_WIDTH_PX: u32 = 132;
 const MAX_LISTED_MESSAGES: usize = 12;
 
 /// The heat map shows numeric scores only for clusters up to this size.
-const MAX_LABELED_MONITORS: usize = 6;
+pub(super) const MAX_LABELED_MONITORS: usize = 6;
 
 #[component]
 fn InspectView() -> Html {
@@ -116,7 +115,7 @@ fn fields(page: &PageHandle, view: &Inspect) -> Html {
     }
 }
 
-fn section(lang: Lang, title: Phrase, note: &str, content: Html) -> Html {
+pub(super) fn section(lang: Lang, title: Phrase, note: &str, content: Html) -> Html {
     html! {
         <section class="sect">
             <h3>{ lang.say(title) }<span>{ note.to_owned() }</span></h3>
@@ -142,7 +141,9 @@ fn belief_table(page: &PageHandle, view: &Inspect, lang: Lang) -> Html {
     };
     html! {
         <table class="beliefs">
-            <thead><tr><td></td><th scope="col">{ belief_heading }</th><th scope="col">{ truth_heading }</th></tr></thead>
+            <thead>
+                <tr><td></td><th scope="col">{ belief_heading }</th><th scope="col">{ truth_heading }</th></tr>
+            </thead>
             <tbody>{ for view.beliefs.iter().map(row) }</tbody>
         </table>
     }
@@ -222,112 +223,4 @@ fn message_list(page: &PageHandle, view: &Inspect) -> Html {
         </ul>
     };
     section(lang, Phrase::InspectWire, &view.wire_count, rows)
-}
-
-fn format_score(ten_thousandths: u32) -> String {
-    format!("{}.{:04}", ten_thousandths / 10_000, ten_thousandths % 10_000)
-}
-
-/// Renders the connectivity scores, with a row for each reporting monitor and a column for each peer.
-fn heat_map(scores: &Scores, lang: Lang) -> Html {
-    let has_labels = scores.ranks.len() <= MAX_LABELED_MONITORS;
-    let cell = |(from, to, cell): (usize, usize, Option<Cell>)| {
-        let Some(cell) = cell else {
-            return html! { <td class="blank"></td> };
-        };
-        let score = format_score(cell.score.into());
-        // Scores range from 0 to 1 but cluster near 1, so the shades are finer there.
-        let shade = match cell.score {
-            9_990.. => "h5",
-            9_900.. => "h4",
-            9_000.. => "h3",
-            5_000.. => "h2",
-            _ => "h1",
-        };
-        let phrase = if cell.alive { Phrase::InspectScore } else { Phrase::InspectScoreDead };
-        let title = phrase.with("from", from as u64).with("to", to as u64).with("score", score.as_str()).text(lang);
-        let class = if cell.alive { shade } else { "dead" };
-        html! { <td {class} title={title.clone()} aria-label={title}>if has_labels { { score } }</td> }
-    };
-    let row = |(from, cells): (usize, &Vec<Option<Cell>>)| {
-        let cells = cells.iter().enumerate().map(|(to, score)| cell((from, to, *score)));
-        html! { <tr><th scope="row">{ scores.ranks[from].0 }</th>{ for cells }</tr> }
-    };
-    let total = |phrase: Phrase, totals: &[u32]| {
-        let value = |total: &u32| {
-            let label = format_score(*total);
-            if has_labels {
-                html! { <td>{ label }</td> }
-            } else {
-                html! { <td title={label.clone()} aria-label={label}></td> }
-            }
-        };
-        html! { <tr class="total"><th scope="row">{ lang.say(phrase) }</th>{ for totals.iter().map(value) }</tr> }
-    };
-    let head = scores.ranks.iter().map(|rank| html! { <th scope="col">{ rank.0 }</th> });
-    let note = lang.say(Phrase::InspectScoresNote);
-    section(
-        lang,
-        Phrase::InspectScores,
-        note,
-        html! {
-            <table class={classes!("heat", (!has_labels).then_some("dense"))}>
-                <thead><tr><td></td>{ for head }</tr></thead>
-                <tbody>
-                    { for scores.cells.iter().enumerate().map(row) }
-                    { total(Phrase::InspectTotal, &scores.live) }
-                    if !scores.frozen.is_empty() {
-                        { total(Phrase::InspectFrozen, &scores.frozen) }
-                    }
-                </tbody>
-            </table>
-        },
-    )
-}
-
-fn ceph_output(
-    page: &PageHandle,
-    (mon, view): (MonId, &Inspect),
-    selected_command: &UseStateHandle<Option<Command>>,
-    copied: &UseStateHandle<bool>,
-) -> Html {
-    let lang = page.lang;
-    let command = selected_command.unwrap_or(Command::ALL[0]);
-    let Some(lines) = page.run.with_player(|player| print(player, mon, command)) else {
-        return html! { <p class="say">{ Phrase::CephNobody.with("mon", view.name.as_str()).text(lang) }</p> };
-    };
-    let text: String = lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect();
-    let on_copy = {
-        let copied = copied.setter();
-        Callback::from(move |_: MouseEvent| copied.set(write_to_clipboard(&text)))
-    };
-    let on_select = {
-        let (selected_command, copied) = (selected_command.setter(), copied.setter());
-        Callback::from(move |index: usize| {
-            copied.set(false);
-            selected_command.set(Command::ALL.get(index).copied());
-        })
-    };
-    let index = Command::ALL.iter().position(|candidate| *candidate == command);
-    let names = Command::ALL.map(|command| command.name().to_owned());
-    let line = |line: &Printed| {
-        let (indent, text) = line.text.split_at(line.text.len() - line.text.trim_start().len());
-        if line.strong {
-            html! { <>{ indent }<b>{ text }</b>{ "\n" }</> }
-        } else {
-            html! { <>{ &line.text }{ "\n" }</> }
-        }
-    };
-    let label = if **copied { Phrase::CephCopied } else { Phrase::CephCopy };
-    html! {
-        <>
-            <div class="prompt">
-                <code>{ "$ " }{ command.prefix(&view.name) }{ " " }</code>
-                { select("", lang.say(Phrase::CephCommand), names, index.unwrap_or(0), on_select) }
-                <button type="button" onclick={on_copy}>{ lang.say(label) }</button>
-            </div>
-            <pre class="printed" tabindex="0">{ for lines.iter().map(line) }</pre>
-            <p class="dim">{ lang.say(Phrase::CephNote) }</p>
-        </>
-    }
 }

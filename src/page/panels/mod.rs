@@ -2,11 +2,14 @@
 //!
 //! Each panel's module defines a [`PanelEntry`]. Tabs, shortcuts, help and URLs are all derived from [`PANELS`].
 
+mod ceph_output;
+mod decision;
 mod editor;
 mod inspect;
 mod log;
 pub mod recorded_log;
 pub mod reference;
+mod scores;
 mod sequence;
 pub mod settings;
 
@@ -157,7 +160,8 @@ fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open: &PanelEntry, style
                 { event_buttons.clone().filter(|_| !style.is_narrow).unwrap_or_default() }
                 if style.in_story && !is_summary && page.parts.has(Panel::Why) {
                     <span class="fold">
-                        { icon_button(icon::CROSS, page.lang.say(Phrase::PanelCollapse), page.on_click(Change::Collapse)) }
+                        { icon_button(icon::CROSS, page.lang.say(Phrase::PanelCollapse),
+                            page.on_click(Change::Collapse)) }
                     </span>
                 }
             </div>

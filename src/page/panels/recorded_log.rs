@@ -82,7 +82,9 @@ fn row(page: &PageHandle, event: &Told, key: String, is_current: bool) -> Html {
     html! {
         <li {key} aria-current={is_current.then_some("time")}>
             { provenance_mark(event.known, Some(lang.say(event.known.phrase()))) }
-            <button type="button" onclick={page.callback(move |page, _| page.run.go_to(at))}>{ event.clock.clone() }</button>
+            <button type="button" onclick={page.callback(move |page, _| page.run.go_to(at))}>
+                { event.clock.clone() }
+            </button>
             <div>
                 <p>{ with_code(&event.text) }</p>
                 { for event.because.iter().map(cause) }

@@ -2,20 +2,18 @@
 
 use monscope_core::internal::{Strings, milestones};
 use monscope_core::lesson::{Lesson, Phase, TaskStatus};
-use monscope_core::mon::{Branch, Time};
+use monscope_core::mon::Time;
 use monscope_core::sim::EventId;
-use monscope_core::view::why::{
-    Ahead, Answer, Cause, Head, InShort, List, Reached, Row, StepLine, Why, answer, beside, effects, explain,
-};
+use monscope_core::view::why::{Ahead, Cause, Head, InShort, answer, beside, effects, explain};
 use monscope_core::view::wording::{Phrase, tenths};
-use web_sys::Element;
 use yew::prelude::*;
 
 use super::PanelEntry;
+use super::decision::step_details;
 use crate::page::browser::{Icon, icon};
 use crate::page::stage::prose::{self, with_terms};
 use crate::page::stage::svg;
-use crate::page::state::{Change, Dialog, Pace, PageHandle, RunHandle, use_page, use_run, use_run_at};
+use crate::page::state::{Change, Pace, PageHandle, RunHandle, use_page, use_run, use_run_at};
 
 pub const PANEL: PanelEntry =
     PanelEntry { id: "why", title: Phrase::WhyTitle, key: "1", view: |_| html! { <WhyView /> } };
@@ -180,7 +178,9 @@ pub fn Summary() -> Html {
     html! {
         <div class="panel why summary">
             if !page.run.story().is_followed() && !is_solved {
-                <p class="answer">{ prose::view_for_run(page, &summarize(page, forecast.as_ref().as_ref()).sentence) }</p>
+                <p class="answer">
+                    { prose::view_for_run(page, &summarize(page, forecast.as_ref().as_ref()).sentence) }
+                </p>
             }
             <button type="button" class="quiet" onclick={page.on_click(Change::Explain)}>
                 { page.lang.say(Phrase::WhyExplain) }</button>
@@ -242,76 +242,6 @@ fn head(head: &Head) -> Html {
     }
 }
 
-/// A branch as a link to its entry in the reference.
-fn branch_link(branch: Branch, label: Html, class: &'static str, page: &PageHandle) -> Html {
-    let name = Phrase::WhyReference.with("id", branch.id()).text(page.lang);
-    // A row's number and id open the same dialog, so only the id is a tab stop.
-    let tabindex = (class == "no").then_some("-1");
-    html! {
-        <button type="button" {class} {tabindex} title={name.clone()} aria-label={name}
-            onclick={page.on_click(Change::Dialog(Dialog::Reference(branch)))}>{ label }</button>
-    }
-}
-
-fn id_link(branch: Branch, page: &PageHandle) -> Html {
-    branch_link(branch, html! { { branch.id() } }, "id", page)
-}
-
-fn decision_view(list: &List, page: &PageHandle) -> Html {
-    // The handler passed through every row before the one at which it returned.
-    let end = list.rows.iter().position(|row| row.end).unwrap_or(0);
-    let row = |(index, row)| step_row(row, index < end, page);
-    html! {
-        <>
-            <h3 class="handler">{ list.procedure.name() }<code>{ list.procedure.ceph_function() }</code></h3>
-            <ol class="steps" aria-label={list.procedure.name()}>
-                { for list.rows.iter().enumerate().map(row) }
-            </ol>
-        </>
-    }
-}
-
-fn step_row(row: &Row, is_on_path: bool, page: &PageHandle) -> Html {
-    let lang = page.lang;
-    let mark = match row.mark {
-        Reached::Taken => "hit",
-        Reached::Tested => "test",
-        Reached::Never => "skip",
-    };
-    let answer = match row.answer {
-        Answer::Yes => lang.say(Phrase::WhyYes),
-        Answer::No => lang.say(Phrase::WhyNo),
-        Answer::Failed => lang.say(Phrase::WhyFailed),
-        Answer::None if row.mark == Reached::Never => lang.say(Phrase::WhyNever),
-        Answer::None => "",
-    };
-    let taken_branch = row.branch.filter(|_| row.mark == Reached::Taken);
-    let label = html! { { &row.label } };
-    html! {
-        <li class={classes!(mark, row.inner.then_some("inner"), is_on_path.then_some("way"))}
-            aria-current={(row.mark == Reached::Taken).then_some("step")}>
-            // A decision with a single step has no number, so its text takes the full width.
-            if !row.label.is_empty() {
-                if let Some(branch) = row.branch {
-                    { branch_link(branch, label, "no", page) }
-                } else {
-                    <i>{ label }</i>
-                }
-            }
-            <span class={row.label.is_empty().then_some("alone")}>{ svg::line(&row.text) }</span>
-            if !answer.is_empty() {
-                <em class={(row.answer == Answer::Failed).then_some("c-fault")}>{ answer }</em>
-            }
-            if let Some(branch) = taken_branch {
-                if !row.effect.is_empty() {
-                    <span class="then">{ "→ " }{ svg::line(&row.effect) }</span>
-                }
-                { id_link(branch, page) }
-            }
-        </li>
-    }
-}
-
 /// Renders a button that sets a breakpoint on the monitor and the final branch of `event`.
 pub fn breakpoint_button(page: &PageHandle, event: Option<EventId>, class: &'static str) -> Html {
     // Breakpoints apply to the first run of a comparison.
@@ -339,54 +269,6 @@ pub fn breakpoint_button(page: &PageHandle, event: Option<EventId>, class: &'sta
         <button type="button" {class} {title} disabled={breakpoint.is_none()} {onclick}>
             { lang.say(Phrase::WhyStop) }
         </button>
-    }
-}
-
-/// Renders every step of the decision and its state changes. This is the longest section, so it is built only when
-/// open.
-fn step_details(why: &Why, page: &PageHandle) -> Html {
-    if why.steps.is_empty() {
-        return Html::default();
-    }
-    let ontoggle = page.callback(|page, event: Event| {
-        let list = event.target_dyn_into::<Element>();
-        page.dispatch(Change::ShowAllSteps(list.is_some_and(|list| list.has_attribute("open"))));
-    });
-    let line = |step: &StepLine| {
-        html! {
-            <li>
-                { id_link(step.branch, page) }
-                <span>{ &step.sentence }if !step.values.is_empty() { <small>{ &step.values }</small> }</span>
-            </li>
-        }
-    };
-    html! {
-        <details class="all" open={page.shows_all_steps} {ontoggle}>
-            <summary>{ page.lang.say(Phrase::WhySteps) }<span>{ why.steps.len() }</span></summary>
-            if page.shows_all_steps {
-                { for why.lists.iter().map(|list| decision_view(list, page)) }
-                <ol class="taken">{ for why.steps.iter().map(line) }</ol>
-                { changes_view(why, page) }
-            }
-        </details>
-    }
-}
-
-fn changes_view(why: &Why, page: &PageHandle) -> Html {
-    let Some((mon_name, changes)) = &why.changes else {
-        return Html::default();
-    };
-    let title = Phrase::WhyChanged.with("mon", mon_name).text(page.lang);
-    let note = if changes.is_empty() { Phrase::WhyUnchanged } else { Phrase::WhyElse };
-    html! {
-        <section class="sect">
-            <h3>{ title }<span>{ page.lang.say(note) }</span></h3>
-            <dl class="chg">
-                { for changes.iter().map(|change| html! {
-                    <><dt>{ change.name }</dt><dd>{ svg::line(&change.words) }</dd></>
-                }) }
-            </dl>
-        </section>
     }
 }
 
@@ -471,7 +353,9 @@ pub fn navigation_buttons(page: &PageHandle) -> Html {
         <span class="nav">
             <button type="button" class="icon-only" title={lang.say(Phrase::WhyFollow)}
                 aria-label={lang.say(Phrase::WhyFollow)} aria-pressed={is_following.to_string()}
-                onclick={page.on_click(Change::SelectEvent(event.filter(|_| is_following)))}>{ icon::FOLLOW.view() }</button>
+                onclick={page.on_click(Change::SelectEvent(event.filter(|_| is_following)))}>
+                { icon::FOLLOW.view() }
+            </button>
             { step(false, Phrase::WhyPrevious, icon::BACK) }
             { step(true, Phrase::WhyNext, icon::STEP) }
         </span>

@@ -91,7 +91,8 @@ pub fn Stage(props: &StageProps) -> Html {
         <div class={classes!("ring", run.is_second().then_some("second"), cursor_class)}
             role={label.as_ref().map(|_| "group")} aria-label={label} onmousemove={on_hover} onmouseleave={on_leave}
             {onpointerdown} onpointermove={pointer.callback(PointerHandler::on_move)}
-            onpointerup={pointer.callback(PointerHandler::on_up)} onpointercancel={pointer.callback(PointerHandler::on_cancel)}
+            onpointerup={pointer.callback(PointerHandler::on_up)}
+            onpointercancel={pointer.callback(PointerHandler::on_cancel)}
             onclick={on_click(props, run, ui, &pointer, false)} oncontextmenu={on_click(props, run, ui, &pointer, true)}
             onkeydown={on_key(&props.on_monitor)} onfocusin={on_focus(run, ui)}>
             { Html::VRef(ring.element().clone().into()) }

@@ -186,7 +186,8 @@ fn ending(page: &PageHandle, position: &Position) -> Html {
     };
     let related = |entry: &'static Entry| {
         html! {
-            <button type="button" class="text-button related" onclick={page.callback(move |page, _| page.open_built_in(entry))}>
+            <button type="button" class="text-button related"
+                onclick={page.callback(move |page, _| page.open_built_in(entry))}>
                 { Phrase::StoryAlso.with("title", page.lang.told(entry.headline())).text(page.lang) }
             </button>
         }

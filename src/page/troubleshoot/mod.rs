@@ -10,6 +10,7 @@ mod parts;
 mod report;
 mod start;
 mod storage;
+mod worker;
 
 use monscope_core::view::wording::Phrase;
 use wasm_bindgen_futures::spawn_local;

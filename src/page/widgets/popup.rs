@@ -55,7 +55,8 @@ pub fn MenuButton(props: &MenuButtonProps) -> Html {
     };
     html! {
         <div class={classes!("dropdown", props.class.clone())}>
-            <button type="button" ref={button} aria-haspopup="menu" aria-expanded={is_open.to_string()} aria-label={name}
+            <button type="button" ref={button} aria-haspopup="menu" aria-expanded={is_open.to_string()}
+                aria-label={name}
                 onclick={page.on_click(toggle)} onmousedown={is_open.then(|| Callback::from(keep_focus))}>
                 { props.icon.view() }<span>{ name }</span>
             </button>

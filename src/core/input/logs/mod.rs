@@ -9,6 +9,7 @@
 
 mod analysis;
 mod is_log;
+mod model;
 pub(super) mod parse;
 mod reader;
 mod remarks;

@@ -1,13 +1,14 @@
-//! The calls of the JavaScript API, and the DOM events that the element dispatches. Both use only plain data.
+//! The calls of the JavaScript API, which use only plain data.
 
 use serde::Serialize;
 
-use super::snapshot::{EventView, Snapshot, ViolationView};
+pub use super::notifications::News;
+use super::snapshot::{EventView, Snapshot};
 use crate::mon::Time;
 use crate::player::Player;
 use crate::scenario::syntax::{Node, Value};
 use crate::scenario::{Action, DocError, Place, Scenario, limits, read_action, read_value};
-use crate::sim::{Event, EventKind, Property, Trace};
+use crate::sim::{Event, Trace};
 use crate::text::{Lang, Phrase};
 
 /// A parsed and validated API call.
@@ -125,26 +126,6 @@ pub enum Answer {
     Scenario(Value),
 }
 
-/// The payload of a DOM event that the element dispatches.
-#[derive(Clone, Debug, Serialize)]
-#[serde(untagged)]
-pub enum News {
-    Events { events: Vec<EventView> },
-    Victory { at_ms: f64, epoch: Option<u32>, leader: Option<u8>, leader_mon: Option<u8>, quorum: Vec<u8> },
-    Violation(ViolationView),
-}
-
-impl News {
-    /// Returns the name of the DOM event.
-    pub const fn name(&self) -> &'static str {
-        match self {
-            Self::Events { .. } => "monscope-events",
-            Self::Victory { .. } => "monscope-victory",
-            Self::Violation(_) => "monscope-violation",
-        }
-    }
-}
-
 #[doc(hidden)]
 impl Player {
     /// Executes a call.
@@ -230,33 +211,8 @@ impl Player {
         (batch, false)
     }
 
-    fn event_views(&self, events: &[Event]) -> Vec<EventView> {
+    pub(super) fn event_views(&self, events: &[Event]) -> Vec<EventView> {
         events.iter().map(|event| self.event_view(event)).collect()
-    }
-
-    /// Returns the DOM events for a range of retained events: one for the whole batch, then one per victory or
-    /// violation.
-    pub fn news(&self, events: Stretch) -> Vec<News> {
-        let events = self.known_between(events.0, events.1);
-        if events.is_empty() {
-            return Vec::new();
-        }
-        let views = self.event_views(events);
-        let to_notification = |(event, view): (&Event, &EventView)| match event.kind {
-            EventKind::Victory => Some(News::Victory {
-                at_ms: view.at_ms,
-                epoch: view.epoch,
-                leader: event.mon.and_then(|mon| self.world().monitor(mon).rank).map(|rank| rank.0),
-                leader_mon: view.mon,
-                quorum: view.quorum.clone(),
-            }),
-            EventKind::Violation => {
-                Some(News::Violation(self.violation_view(event.id, *Property::ALL.get(event.index as usize)?)))
-            }
-            _ => None,
-        };
-        let notifications: Vec<News> = events.iter().zip(&views).filter_map(to_notification).collect();
-        std::iter::once(News::Events { events: views }).chain(notifications).collect()
     }
 }
 
@@ -267,6 +223,7 @@ mod tests {
     use crate::scenario::gallery;
     use crate::scenario::syntax::json;
     use crate::sim::EventId;
+    use crate::sim::{EventKind, Property};
 
     fn invoke(player: &mut Player, name: &str, argument: &str) -> Result<String, String> {
         let call = Call::read(name, &json::parse(argument).expect("JSON"), player.scenario());

@@ -2,4 +2,5 @@
 
 pub mod calls;
 pub mod json_lines;
+mod notifications;
 pub mod snapshot;

@@ -472,7 +472,8 @@ proptest! {
 
     #[test]
     fn corrupted_document_does_not_panic(
-        scenario in scenario(), json in any::<bool>(), at in any::<Index>(), junk in "\\PC{0,3}", removed_len in 0..9_usize,
+        scenario in scenario(), json in any::<bool>(), at in any::<Index>(), junk in "\\PC{0,3}",
+        removed_len in 0..9_usize,
     ) {
         let mut chars: Vec<char> = if json { scenario.to_json() } else { scenario.to_text() }.chars().collect();
         let at = at.index(chars.len());

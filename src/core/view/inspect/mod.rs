@@ -4,6 +4,7 @@ pub mod ceph_output;
 pub mod fields;
 pub mod flight;
 mod mon_down;
+mod names;
 
 use super::draw::glyph;
 use super::draw::glyph::Glyph;

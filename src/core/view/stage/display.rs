@@ -6,11 +6,12 @@ use super::in_motion::Moving;
 use super::label::{Around, Detail, Label, label, label_for_question, state_word};
 use super::label_drawing::label_shapes;
 use super::layout::{Layout, Place, Spot};
-use super::overlay_drawing::{footer, gauges, label_lines, link_score, score_text};
+pub(super) use super::links::{DEAD_LINK, INTACT_LINK};
+use super::overlay_drawing::{footer, gauges, label_lines};
 use super::partition::partition_shapes;
 use super::regions::{group_outlines, quorum_regions};
 use super::scene::{MonScene, Scene};
-use crate::mon::{Kind, MonId, Rank};
+use crate::mon::{MonId, Rank};
 use crate::scenario::StateName;
 use crate::text::Strings;
 use crate::view::draw::svg::tenths;
@@ -165,28 +166,14 @@ impl StagePicture {
 }
 
 /// With more monitors, intact links are not drawn.
-const MAX_MONITORS_WITH_ALL_LINKS: usize = 15;
+pub(super) const MAX_MONITORS_WITH_ALL_LINKS: usize = 15;
 /// With more monitors, only the scores of dead links are drawn.
-const MAX_MONITORS_WITH_ALL_SCORES: usize = 7;
+pub(super) const MAX_MONITORS_WITH_ALL_SCORES: usize = 7;
 
-pub(super) const INTACT_LINK: Pen = Pen::line("link", 1.25);
-/// A link with an end that is down or in an unknown state.
-pub(super) const DEAD_LINK: Pen = Pen::line("edge", 1.5).dotted(5.0).opacity(0.6);
-const CUT_LINK: Pen = Pen::line("fault", 1.5).dashed(6.0, 5.0);
-/// A link that drops some kinds of messages.
-const FILTERED_LINK: Pen = Pen::line("fault", 1.25);
-/// The icon on a filtered link.
-const FILTER_ICON: Pen = Pen::line("fault", 1.75).round();
-const FILTER_ICON_BACKGROUND: Pen = Pen::fill("bg").edged("fault", 1.5);
-/// The bar across a cut link.
-const CUT_BAR: Pen = Pen::line("fault", 3.5).round();
-/// The direction that still works when a link is cut one way.
-const OPEN_DIRECTION: Pen = Pen::line("edge", 1.5);
-
-struct Painter<'a> {
-    scene: &'a Scene,
-    layout: &'a Layout,
-    lang: Lang,
+pub(super) struct Painter<'a> {
+    pub(super) scene: &'a Scene,
+    pub(super) layout: &'a Layout,
+    pub(super) lang: Lang,
 }
 
 impl Painter<'_> {
@@ -200,143 +187,6 @@ impl Painter<'_> {
         let mut shapes: Vec<Shape> = arrows.chain(self.link_scores()).flatten().collect();
         shapes.extend(partition_shapes(scene, layout, is_question, lang));
         shapes
-    }
-
-    fn links(&self) -> Vec<Link> {
-        let spots = &self.layout.spots;
-        let pairs = (0..spots.len()).flat_map(|i| spots[i + 1..].iter().map(move |b| (i, b.id)));
-        pairs.filter_map(|(i, b)| self.link(spots[i].id, b)).collect()
-    }
-
-    fn link(&self, a: MonId, b: MonId) -> Option<Link> {
-        if self.layout.separates(a, b) {
-            return None;
-        }
-        let cut = |from, to| self.scene.cuts.contains(&(from, to));
-        let dropped_kinds = |from, to| {
-            let filters = self.scene.filters.iter();
-            let mut filters = filters.filter(|filter| (filter.0, filter.1) == (from, to));
-            filters.next().map_or(0, |filter| filter.2)
-        };
-        let dropped_kinds = (dropped_kinds(a, b), dropped_kinds(b, a));
-        let is_cut = cut(a, b) || cut(b, a);
-        let (forward, backward) = match is_cut {
-            true => (cut(a, b), cut(b, a)),
-            false => (dropped_kinds.0 != 0, dropped_kinds.1 != 0),
-        };
-        // Start at the end whose outgoing messages are blocked.
-        let (first, second) = if backward && !forward { (b, a) } else { (a, b) };
-        let (is_faulty, one_way) = (forward || backward, forward != backward);
-        if self.layout.spots.len() > MAX_MONITORS_WITH_ALL_LINKS && !is_faulty {
-            return None;
-        }
-        let (from, to) = self.layout.way(first, second, 0.0, 2.0)?;
-        let mut shapes = Vec::new();
-        // A cut between groups needs no icon, because the group outlines show it.
-        let has_icon = is_faulty && !(is_cut && self.is_partitioned(a, b));
-        let icon_position = self.icon_position(a, from, to, has_icon);
-        let is_up = |id| {
-            let mon = self.scene.mon(id);
-            mon.is_some_and(|mon| !matches!(mon.state, None | Some(StateName::Down)))
-        };
-        let pen = match is_faulty {
-            true if is_cut => CUT_LINK,
-            true => FILTERED_LINK,
-            false if is_up(a) && is_up(b) => INTACT_LINK,
-            false => DEAD_LINK,
-        };
-        if is_cut && one_way {
-            shapes.extend(self.one_way_cut(first, second)?);
-        } else if one_way {
-            shapes.extend([Shape::line(INTACT_LINK, icon_position, to), Shape::line(pen, from, icon_position)]);
-        } else {
-            shapes.push(Shape::line(pen, from, to));
-        }
-        if has_icon && !is_cut {
-            let angle = if one_way { direction(from, to) } else { 90.0 };
-            shapes.push(Shape::circle(FILTER_ICON_BACKGROUND, icon_position, 11.0));
-            shapes.push(Shape::path(FILTER_ICON, glyph::FILTER, [icon_position.0, icon_position.1, angle, 1.0]));
-        } else if has_icon && !one_way {
-            shapes.push(Shape::path(CUT_BAR, "M0-11V11", [icon_position.0, icon_position.1, direction(from, to), 1.0]));
-        }
-        let kinds = if is_cut { 0 } else { dropped_kinds.0 | dropped_kinds.1 };
-        let mut name = self.link_name((a, b), (is_cut, one_way), kinds, second);
-        let mut scores = self.scene.overlay.link_scores.iter();
-        if let Some((.., score)) = scores.find(|link| (link.0, link.1) == (a.min(b), a.max(b))) {
-            name = Phrase::ScoreOfLink.with("link", name).with("score", score_text(*score)).text(self.lang);
-        }
-        Some(Link { a: first, b: second, from, to, name, shapes })
-    }
-
-    /// Two lanes: a dashed arrow that ends at a bar, and a complete arrow in the other direction.
-    fn one_way_cut(&self, sender: MonId, receiver: MonId) -> Option<[Shape; 5]> {
-        let (from, to) = self.layout.way(sender, receiver, 7.0, 4.0)?;
-        let (back_from, back_to) = self.layout.way(receiver, sender, 7.0, 4.0)?;
-        let (stop, angle) = (self.icon_position(sender, from, to, true), direction(from, to));
-        Some([
-            Shape::line(OPEN_DIRECTION, back_from, back_to),
-            arrowhead(OPEN_DIRECTION.stroke, back_from, back_to),
-            Shape::line(CUT_LINK, from, stop),
-            arrowhead(CUT_LINK.stroke, from, stop),
-            Shape::path(CUT_BAR, "M3-7V7", [stop.0, stop.1, angle, 1.0]),
-        ])
-    }
-
-    fn link_scores(&self) -> impl Iterator<Item = [Shape; 2]> {
-        let is_crowded = self.layout.spots.len() > MAX_MONITORS_WITH_ALL_SCORES;
-        let scores = self.scene.overlay.link_scores.iter().filter(move |(.., score)| !is_crowded || *score == 0);
-        scores.filter(|(a, b, _)| !self.layout.separates(*a, *b)).filter_map(|&(a, b, score)| {
-            let (from, to) = self.layout.way(a, b, 0.0, 2.0)?;
-            let (x, y) = self.icon_position(a, from, to, true);
-            let is_cut = [(a, b), (b, a)].iter().any(|link| self.scene.cuts.contains(link));
-            let is_filtered = self.scene.filters.iter().any(|filter| [(a, b), (b, a)].contains(&(filter.0, filter.1)));
-            let has_icon = is_cut && !self.is_partitioned(a, b) || is_filtered;
-            Some(link_score(score, (x, if has_icon { y + 21.0 } else { y })))
-        })
-    }
-
-    /// Whether a partition has put the two monitors in different groups.
-    fn is_partitioned(&self, a: MonId, b: MonId) -> bool {
-        let group = |id| self.scene.groups.iter().position(|g| g.contains(&id));
-        matches!((group(a), group(b)), (Some(x), Some(y)) if x != y)
-    }
-
-    /// Returns the midpoint of a link, or a point nearer its start if the icon would cover the ring's center, where the
-    /// long links cross.
-    fn icon_position(&self, end: MonId, from: Point, to: Point, has_icon: bool) -> Point {
-        let point_at = |fraction: f32| (from.0 + (to.0 - from.0) * fraction, from.1 + (to.1 - from.1) * fraction);
-        let (mid_x, mid_y) = point_at(0.5);
-        let (center, radius) = self.layout.ring_of(end);
-        let distance = f32::hypot(mid_x - center.0, mid_y - center.1);
-        let is_central = self.layout.spots.len() > 2 && distance < radius * 0.1;
-        point_at(if is_central && has_icon { 0.36 } else { 0.5 })
-    }
-
-    /// Returns a link's accessible name, which lists the ends in the same order whichever direction is cut.
-    fn link_name(
-        &self,
-        (a, b): (MonId, MonId),
-        (is_cut, one_way): (bool, bool),
-        dropped_kinds: u32,
-        to: MonId,
-    ) -> String {
-        let name = |id| self.scene.mon(id).map_or("?", |mon| mon.name.as_str());
-        let phrase = match (is_cut, dropped_kinds != 0, one_way) {
-            (true, _, false) => Phrase::PageLinkCut,
-            (true, _, true) => Phrase::PageLinkCutOneWay,
-            (false, true, false) => Phrase::PageLinkFilter,
-            (false, true, true) => Phrase::PageLinkFilterOneWay,
-            (false, false, _) => Phrase::PageLink,
-        };
-        let kinds = Kind::ALL.into_iter();
-        let kinds = kinds.filter(|kind| dropped_kinds & 1 << *kind as u32 != 0);
-        let kinds: Vec<_> = kinds.map(|kind| self.lang.kind(kind)).collect();
-        phrase
-            .with("mon", name(a.min(b)))
-            .with("peer", name(a.max(b)))
-            .with("to", name(to))
-            .with("messages", self.lang.list(&kinds))
-            .text(self.lang)
     }
 
     fn leader_arrow(&self, mon: &MonScene) -> Option<[Shape; 2]> {
@@ -481,7 +331,7 @@ pub(super) fn badge(path: &'static str, (x, y): Point, radius: f32, background: 
 }
 
 /// Returns the angle of a line in degrees, clockwise from the x axis.
-fn direction(from: Point, to: Point) -> f32 {
+pub(super) fn direction(from: Point, to: Point) -> f32 {
     (to.1 - from.1).atan2(to.0 - from.0).to_degrees()
 }
 

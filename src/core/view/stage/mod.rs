@@ -11,6 +11,7 @@ pub mod label;
 mod label_drawing;
 pub mod layout;
 pub mod legend;
+mod links;
 pub mod overlay;
 mod overlay_drawing;
 pub(crate) mod partition;

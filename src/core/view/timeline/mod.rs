@@ -5,10 +5,12 @@
 //! ```
 
 mod annotations;
+mod arrows;
 mod axis;
 mod draw;
 pub mod facts;
 mod facts_of_player;
+mod family;
 mod marks;
 pub(super) mod phase_axis;
 pub mod picture;

@@ -1,29 +1,26 @@
-//! The Share menu and dialog, and links to the current run and moment.
+//! The Share menu and dialog.
 
 mod compress;
 mod embed;
+mod link;
 
-use std::num::NonZeroU32;
-
-use monscope_core::internal::Draft;
 use monscope_core::mon::Time;
-use monscope_core::player::Player;
 use monscope_core::scenario::Origin;
-use monscope_core::scenario::links::page_options::{Named, PANELS, PageOptions};
-use monscope_core::sim::EventId;
-use monscope_core::view::wording::{Line, Phrase, thousandths};
+use monscope_core::scenario::links::page_options::PageOptions;
+use monscope_core::view::wording::{Phrase, thousandths};
 use wasm_bindgen::JsCast;
-use wasm_bindgen_futures::spawn_local;
-use web_sys::{Element, HtmlInputElement, HtmlTextAreaElement, window};
+use web_sys::{Element, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
+pub use self::link::{apply_selection, fragment, page_url, short_link};
+use self::link::{base_url, folder_url, has_standalone_page, share_options, use_link};
 use super::export;
-use crate::page::browser::{icon, scripts, use_element, write_to_clipboard};
-use crate::page::navigation::Params;
+use crate::page::browser::{icon, use_element, write_to_clipboard};
+use crate::page::navigation::{self, Params};
 use crate::page::state::case::CaseChange;
-use crate::page::state::{Change, Dialog, Menu, PageHandle, RunHandle, UiState, View, use_page};
+use crate::page::state::{Change, Dialog, Menu, PageHandle, View, use_page};
+use crate::page::troubleshoot;
 use crate::page::widgets::{MenuButton, Modal, menu_item, page_link};
-use crate::page::{navigation, panels, troubleshoot};
 
 pub use embed::EmbedDialog;
 
@@ -76,17 +73,6 @@ pub fn standalone_link(page: &PageHandle) -> Html {
     })
 }
 
-/// The fragment of a link to this moment.
-pub fn fragment(page: &PageHandle) -> String {
-    share_options(page).to_fragment(None)
-}
-
-/// The URL of the standalone page with this fragment. `None` if a bundler has left that page out.
-pub fn page_url(standalone: bool, fragment: &str) -> Option<String> {
-    let separator = if fragment.is_empty() { "" } else { "#" };
-    (standalone || has_standalone_page()).then(|| [&base_url(standalone), separator, fragment].concat())
-}
-
 fn has_questions(page: &PageHandle) -> bool {
     let in_draft = page.with_draft(|draft| draft.analysis().scenario.iter().any(|parsed| !parsed.asks.is_empty()));
     in_draft.unwrap_or_else(|| page.run.story().has_questions())
@@ -94,108 +80,6 @@ fn has_questions(page: &PageHandle) -> bool {
 
 fn is_imported(page: &PageHandle) -> bool {
     page.run.with_player(|player| matches!(player.scenario().origin, Origin::Ceph { .. }))
-}
-
-/// Returns the options for a link to the current moment. An unchanged built-in scenario is linked by name.
-fn share_options(page: &PageHandle) -> PageOptions {
-    let mut options = page.run.link_options();
-    if let Some(text) = page.with_draft(Draft::valid_text) {
-        (options.text, options.scenario, options.seed) = (Some(text), None, None);
-    }
-    page.run.with_player(|player| {
-        let is_story = player.steps().len() > 1 && player.by_hand() == 0;
-        let mon = |mon| Named::Rank(player.starting_rank(mon).0);
-        PageOptions {
-            at: options.at.or(is_story.then(|| player.now())),
-            waits_at_notes: is_story.then_some(true),
-            // The link opens paused. A story pauses at its notes anyway.
-            autoplay: (!is_story).then_some(false),
-            speed_milli: page.run.real_time_speed(),
-            show: page.parts.requested.clone(),
-            // The first panel is the default.
-            panel: panels::url_option(page.tab).filter(|_| page.tab != panels::PANELS[0].id),
-            mon: page.selected_monitor().filter(|_| page.view == View::Run).map(mon),
-            // A link selects events of the first run only.
-            event: page.event.filter(|_| !page.inspected().run.is_second()).map(EventId::get),
-            theme: page.theme,
-            ..options
-        }
-    })
-}
-
-/// Opens the panel and selects the monitor and event that a link names. Shows an error for an unknown monitor.
-pub fn apply_selection(options: &PageOptions, run: &RunHandle, ui: &mut UiState) {
-    let panel = PANELS.iter().find(|(_, panel)| Some(*panel) == options.panel);
-    ui.tab = panel.map_or("", |(id, _)| id);
-    run.with_player(|player| {
-        let lookup = options.mon.as_ref().map(|mon| mon.find(player.scenario()));
-        match lookup.transpose() {
-            Ok(mon) => ui.selected = mon,
-            Err(error) => {
-                let notice = ui.notice.get_or_insert_default();
-                notice.is_error = true;
-                notice.lines.push(Line::plain(error.text(ui.lang)));
-            }
-        }
-        let event = options.event.and_then(NonZeroU32::new).map(EventId);
-        ui.event = event.filter(|event| player.event(*event).is_some());
-    });
-}
-
-/// Whether the standalone page is deployed beside the element. Bundlers leave it out and rename the other files.
-fn has_standalone_page() -> bool {
-    scripts::site_folder().is_some()
-}
-
-/// Returns the URL of the folder that contains the page's files.
-fn folder_url() -> String {
-    scripts::site_folder().unwrap_or_default()
-}
-
-/// Returns the URL of the standalone page, without query or fragment.
-fn base_url(standalone: bool) -> String {
-    let location = window().and_then(|window| window.location().href().ok());
-    match location.filter(|_| standalone) {
-        Some(url) => {
-            let end = url.find(['?', '#']).unwrap_or(url.len());
-            url[..end].to_owned()
-        }
-        None => folder_url() + "index.html",
-    }
-}
-
-/// Returns a minimal link to the current moment, for printing, if a suitable one exists.
-pub fn short_link(page: &PageHandle, standalone: bool) -> Option<String> {
-    let PageOptions { text, scenario, seed, at, .. } = share_options(page);
-    let options = PageOptions { text, scenario, seed, at, ..PageOptions::default() };
-    let fragment = match page.run.src().filter(|_| standalone && page.run.with_player(Player::by_hand) == 0) {
-        Some(src) => Params::parse(&format!("#{}", PageOptions { text: None, ..options }.to_fragment(None)))
-            .with("src", &src)
-            .text(),
-        // A link that contains the document would reveal the answers.
-        None if has_questions(page) => return None,
-        None => format!("#{}", options.to_fragment(None)),
-    };
-    (standalone || has_standalone_page()).then(|| base_url(standalone) + &fragment)
-}
-
-/// Returns a link with these options, which gets shorter once the browser has compressed the document.
-#[hook]
-fn use_link(options: &PageOptions, standalone: bool) -> String {
-    let compressed = use_state(|| None::<(Option<String>, Vec<u8>)>);
-    {
-        let compressed = compressed.setter();
-        use_effect_with(options.text.clone(), move |text| {
-            let text = text.clone();
-            spawn_local(async move {
-                let bytes = compress::deflate(text.as_deref().unwrap_or_default()).await;
-                compressed.set(bytes.map(|bytes| (text, bytes)));
-            });
-        });
-    }
-    let compressed = compressed.as_ref().filter(|(text, _)| *text == options.text);
-    let fragment = options.to_fragment(compressed.map(|(_, bytes)| &bytes[..]));
-    [&base_url(standalone), "#", &fragment].concat()
 }
 
 /// Renders a Copy button with its own status message, because the dialog covers the page's notifications.

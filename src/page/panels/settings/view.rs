@@ -93,7 +93,9 @@ impl SettingsForm<'_> {
             _ => Phrase::SetByHand.with("n", user_actions as u64).text(self.lang),
         };
         html! {
-            <label class="check"><input type="checkbox" name="deeds" checked={self.draft.keeps_actions} />{ label }</label>
+            <label class="check"><input type="checkbox" name="deeds" checked={self.draft.keeps_actions} />
+                { label }
+            </label>
         }
     }
 
@@ -198,7 +200,8 @@ impl SettingsForm<'_> {
             kind => html! {
                 <span class="value">
                     <input type="text" id={field_id} {name} value={text} aria-describedby={described_by}
-                        aria-invalid={is_invalid.then_some("true")} inputmode={(kind == Kind::Number).then_some("decimal")}
+                        aria-invalid={is_invalid.then_some("true")}
+                        inputmode={(kind == Kind::Number).then_some("decimal")}
                         placeholder={setting.usual()} autocomplete="off" autocapitalize="off" spellcheck="false" />
                     <i>{ self.lang.setting_unit(setting) }</i>
                 </span>

@@ -46,7 +46,9 @@ pub(super) fn view(context: &Context<'_>, entry: &LearnEntry) -> Html {
         </>
     };
     let (current, entry) = ((current.as_ref() == Some(&id)).then_some("true"), entry.clone());
-    html! { <li key={id} {class}>{ link(url, current, page.callback(move |page, ()| open(page, &entry)), content) }</li> }
+    html! {
+        <li key={id} {class}>{ link(url, current, page.callback(move |page, ()| open(page, &entry)), content) }</li>
+    }
 }
 
 pub(super) fn open(page: &PageHandle, entry: &LearnEntry) {

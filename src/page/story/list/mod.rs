@@ -101,7 +101,9 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
             if !progress.is_empty() && !topics.is_empty() {
                 <p>
                     { lang.say(Phrase::CourseStored) }
-                    <button type="button" class="line" onclick={clear_progress}>{ lang.say(Phrase::CourseForget) }</button>
+                    <button type="button" class="line" onclick={clear_progress}>
+                        { lang.say(Phrase::CourseForget) }
+                    </button>
                 </p>
             }
         </section>

@@ -1,0 +1,78 @@
+//! Formats ranks and sets of monitors as names.
+
+use crate::mon::monmap::MonMap;
+use crate::mon::{MonId, Rank, RankSet};
+use crate::player::Player;
+use crate::scenario::{Action, By, Scripted};
+use crate::sim::Event;
+use crate::view::verdict::{Telling, action};
+use crate::view::wording::{Lang, Phrase};
+
+/// A monitor's name, without `mon.`.
+pub fn name(player: &Player, mon: MonId) -> &str {
+    let spec = player.scenario().monitors.get(mon.index());
+    spec.map_or("?", |spec| spec.name.as_str())
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct Names<'a> {
+    pub player: &'a Player,
+    pub lang: Lang,
+}
+
+impl Names<'_> {
+    pub fn mon(&self, mon: MonId) -> String {
+        let name = name(self.player, mon);
+        Phrase::Mon.with("mon", name).text(self.lang)
+    }
+
+    pub fn rank(&self, map: &MonMap, rank: Rank) -> Option<String> {
+        let owner = self.player.world().owner(map.addr(rank)?)?;
+        Some(self.mon(owner))
+    }
+
+    /// The monitors with these ranks in `map`, without `mon.`: `b c d e`.
+    pub(in crate::view) fn ranks(&self, map: &MonMap, ranks: RankSet) -> String {
+        let owner = |rank| self.player.world().owner(map.addr(rank)?);
+        self.short_list(ranks.iter().map(owner))
+    }
+
+    /// The quorum of a victory, by the ranks that the monitors had at that time.
+    pub(in crate::view) fn quorum_of(&self, victory: &Event) -> String {
+        let changes_ranks = |entry: &Scripted| matches!(entry.action, Action::Add(_) | Action::Remove(_));
+        let scenario = self.player.scenario();
+        if scenario.is_new() || self.player.script().iter().any(changes_ranks) {
+            // This replays part of the run, so it is done only when necessary.
+            let winner = victory.cause.and_then(|cause| self.player.look(cause));
+            return match winner {
+                Some(winner) => self.ranks(&winner.after.monmap, victory.quorum),
+                None => self.short_list(victory.quorum.iter().map(|_| None)),
+            };
+        }
+        let by_rank = scenario.by_rank();
+        self.short_list(victory.quorum.iter().map(|rank| by_rank.get(rank.index()).copied()))
+    }
+
+    pub(in crate::view) fn short_list(&self, mons: impl Iterator<Item = Option<MonId>>) -> String {
+        mons.map(|mon| mon.map_or("?", |mon| name(self.player, mon))).collect::<Vec<_>>().join(" ")
+    }
+
+    pub fn name(&self, name: i64) -> String {
+        u8::try_from(name).map_or_else(|_| String::new(), |name| self.mon(MonId(name)))
+    }
+
+    /// Describes the action behind an event as a clause: `you killed mon.a`.
+    pub fn deed(&self, event: &Event) -> String {
+        let scripted = self.player.action(event);
+        scripted.map_or_else(String::new, |scripted| self.did(scripted))
+    }
+
+    pub fn did(&self, scripted: &Scripted) -> String {
+        let actor = self.lang.say(match scripted.by {
+            By::User => Phrase::WhoYou,
+            By::Author => Phrase::WhoScript,
+        });
+        let name = |id: &MonId| name(self.player, *id);
+        action(&scripted.action, &name, Telling::Past { who: actor }, self.lang)
+    }
+}

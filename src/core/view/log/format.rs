@@ -1,0 +1,276 @@
+//! Formats events as lines of the log.
+
+use crate::mon::branches::VOTE;
+use crate::mon::{Branch, Kind, MonId, RankSet, State};
+use crate::player::Player;
+use crate::scenario::{By, MonSpec};
+use crate::sim::invariants::Property;
+use crate::sim::trace::Loss;
+use crate::sim::{Event, EventId, EventKind};
+use crate::view::draw::glyph::{self, Glyph, Paint};
+use crate::view::inspect::fields::{Names, name};
+use crate::view::verdict::{Telling, action};
+use crate::view::wording::{Lang, Line, Phrase, Role, thousandths};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LogLine {
+    /// The time in seconds, with three decimals.
+    pub at: String,
+    pub event: EventId,
+    /// The monitor's name without `mon.`, and its state after the event.
+    pub mon: Option<(String, Option<State>)>,
+    pub icon: Option<Glyph>,
+    pub words: Line,
+    /// The branches taken: `PROPOSE-4 7a`.
+    pub branches: String,
+    pub by_hand: bool,
+}
+
+pub fn line(player: &Player, event: &Event, lang: Lang) -> LogLine {
+    let writer = LineWriter { player, event, future_events: &[], lang };
+    let mut description = writer.description();
+    let outcome = writer.outcome();
+    if !outcome.is_empty() {
+        description.append(&Phrase::LogOutcome.with("what", &outcome).line(lang));
+    }
+    if event.kind.is_handled() && event.epoch != event.epoch_before && event.epoch_before > 0 {
+        description.push(
+            Role::Dim,
+            &Phrase::LogEpoch
+                .with("before", u64::from(event.epoch_before))
+                .with("after", u64::from(event.epoch))
+                .text(lang),
+        );
+    }
+    LogLine {
+        at: Phrase::LogAt.with("at", thousandths(event.at.0)).text(lang),
+        event: event.id,
+        mon: event.mon.map(|mon| (short_name(player, mon), state_after(event))),
+        icon: icon(event),
+        words: description,
+        branches: branches(event),
+        by_hand: event.kind == EventKind::User,
+    }
+}
+
+/// Briefly describes an event's outcome. For an event that has not happened yet, `future_events` must contain the
+/// events from now until then.
+pub fn outcome(player: &Player, event: &Event, future_events: &[Event], lang: Lang) -> String {
+    let writer = LineWriter { player, event, future_events, lang };
+    writer.outcome()
+}
+/// The longest name that fits the log's column.
+const MAX_NAME_LEN: usize = 9;
+
+/// Shortens a monitor's name for a narrow column by dropping its domain and leading characters, unless the result would
+/// be ambiguous.
+pub fn short_name(player: &Player, mon: MonId) -> String {
+    let monitors = &player.scenario().monitors;
+    let Some(MonSpec { name, .. }) = monitors.get(mon.index()) else { return String::from("?") };
+    if name.len() <= MAX_NAME_LEN {
+        return name.clone();
+    }
+    let shorten = |name: &str| {
+        let host = name.split('.').next().unwrap_or(name);
+        match host.char_indices().nth_back(MAX_NAME_LEN - 2) {
+            Some((start @ 2.., _)) => format!("…{}", &host[start..]),
+            _ => host.to_owned(),
+        }
+    };
+    let short = shorten(name);
+    if monitors.iter().filter(|spec| shorten(&spec.name) == short).count() == 1 { short } else { name.clone() }
+}
+
+/// Returns the monitor's state after an event, or `None` for an action, which takes effect only in later events.
+fn state_after(event: &Event) -> Option<State> {
+    (event.kind != EventKind::User).then_some(event.state)
+}
+
+/// Returns the label of an event's message, such as `propose 9` or `collect`. Empty if there is no message.
+pub fn message(lang: Lang, event: &Event) -> String {
+    let Some(kind) = event.message else {
+        return String::new();
+    };
+    let shows_epoch = glyph::shows_epoch(kind) && event.message_epoch > 0;
+    let phrase = if shows_epoch { Phrase::LogMessage } else { Phrase::LogMessageAlone };
+    phrase.with("kind", lang.kind(kind)).with("epoch", u64::from(event.message_epoch)).text(lang)
+}
+
+pub fn icon(event: &Event) -> Option<Glyph> {
+    let new_glyph = |path, paint, hue| Glyph { path, paint, hue };
+    match event.kind {
+        EventKind::Deliver | EventKind::Send | EventKind::Drop => event.message.map(glyph::of),
+        EventKind::Victory => Some(glyph::of(Kind::Victory)),
+        EventKind::Timer | EventKind::Timecheck => Some(new_glyph(glyph::CLOCK, Paint::Hollow, "clock")),
+        // A mouse pointer, because an action can be a fix as well as a fault.
+        EventKind::User => Some(new_glyph("M-5-7V7L-.5 3H6Z", Paint::Hollow, "clock")),
+        EventKind::Violation | EventKind::Abort => Some(new_glyph("M-6-6L6 6M6-6L-6 6", Paint::Bold, "fault")),
+        _ => None,
+    }
+}
+
+/// Lists the IDs of the branches taken, without repeating a procedure's name: `PROPOSE-4 7a`.
+pub fn branches(event: &Event) -> String {
+    let (mut out, mut previous_procedure) = (String::new(), "");
+    for branch in event.branches() {
+        let id = branch.id();
+        let (procedure, number) = id.rsplit_once('-').unwrap_or(("", id));
+        let is_numbered = number.starts_with(|c: char| c.is_ascii_digit());
+        if !out.is_empty() {
+            out.push(' ');
+        }
+        out.push_str(if is_numbered && procedure == previous_procedure { number } else { id });
+        previous_procedure = if is_numbered { procedure } else { "" };
+    }
+    out
+}
+
+struct LineWriter<'a> {
+    player: &'a Player,
+    event: &'a Event,
+    /// The events from now until `event`, if it has not happened yet.
+    future_events: &'a [Event],
+    lang: Lang,
+}
+
+impl LineWriter<'_> {
+    fn peer(&self) -> &str {
+        self.event.peer.map_or("", |peer| name(self.player, peer))
+    }
+
+    fn description(&self) -> Line {
+        let event = self.event;
+        let phrase = match event.kind {
+            EventKind::User => return self.describe_action(),
+            EventKind::Timer => return self.timer(),
+            EventKind::Boot => Phrase::LogBoots,
+            EventKind::Command => self.command(),
+            EventKind::Write => Phrase::LogWrites,
+            EventKind::Deliver => Phrase::LogGot,
+            EventKind::Drop => Phrase::LogDropped,
+            EventKind::Victory => Phrase::LogVictory,
+            EventKind::Exit => Phrase::LogExits,
+            EventKind::Abort => Phrase::LogAborted,
+            EventKind::Violation => return self.violation(),
+            EventKind::Timecheck => return timecheck(self.player, event, self.lang),
+            EventKind::Send | EventKind::State | EventKind::Epoch => return Line::default(),
+        };
+        let message = message(self.lang, event);
+        let names = Names { player: self.player, lang: self.lang };
+        let quorum = if event.kind == EventKind::Victory { names.quorum_of(event) } else { String::new() };
+        phrase
+            .with("message", &message)
+            .with("peer", self.peer())
+            .with("epoch", u64::from(event.epoch))
+            .with("quorum", &quorum)
+            .with("branch", event.branch().map_or("", Branch::id))
+            .line(self.lang)
+    }
+
+    fn command(&self) -> Phrase {
+        let took_branch = |branch| has_branch(self.event, branch);
+        if took_branch(Branch::Exit1) {
+            Phrase::LogExit
+        } else if took_branch(Branch::Enter2) {
+            Phrase::LogEnter
+        } else if took_branch(Branch::Shutdown) {
+            Phrase::LogShutdown
+        } else {
+            Phrase::LogAsked
+        }
+    }
+
+    fn describe_action(&self) -> Line {
+        let Some(scripted) = self.player.action(self.event) else {
+            return Line::default();
+        };
+        let monitors = &self.player.scenario().monitors;
+        let name = |id: &MonId| monitors.get(id.index()).map_or("?", |spec| spec.name.as_str());
+        let description = action(&scripted.action, &name, Telling::Command, self.lang);
+        let phrase = match scripted.by {
+            By::User => Phrase::LogYou,
+            By::Author => Phrase::LogScript,
+        };
+        phrase.with("what", &description).line(self.lang)
+    }
+
+    fn timer(&self) -> Line {
+        let Some(timer) = self.event.timer else {
+            return Line::default();
+        };
+        let arm_event = self.event.cause.and_then(|cause| self.player.known_event(cause));
+        let length = arm_event.map(|arm_event| self.lang.span_whole(self.event.at.since(arm_event.at)));
+        let length = length.unwrap_or_default();
+        self.lang.timer(timer).with("length", &length).line(self.lang)
+    }
+
+    fn violation(&self) -> Line {
+        let property = Property::ALL.get(self.event.index as usize);
+        let (id, explanation) = property.map_or(("?", ""), |property| (property.id(), self.lang.broken(*property)));
+        Phrase::LogViolation.with("what", id).with("why", explanation).line(self.lang)
+    }
+
+    /// Briefly describes the event's outcome.
+    fn outcome(&self) -> String {
+        if let Some(loss) = self.event.loss {
+            return self.lang.owned(loss_phrase(loss));
+        }
+        if !self.event.kind.is_handled() {
+            return String::new();
+        }
+        let Some(branch) = self.event.branch() else {
+            return String::new();
+        };
+        if branch.outcome() == VOTE {
+            return self.vote();
+        }
+        let state = self.lang.state(self.event.state_before);
+        Phrase::verbatim(self.lang.outcome(branch)).with("state", state).text(self.lang)
+    }
+
+    /// Describes the candidate's vote count, as reconstructed from the trace: `vote 2 of 3`.
+    fn vote(&self) -> String {
+        let event = self.event;
+        let member_count = self.player.scenario().seats();
+        let mut voters = RankSet::EMPTY;
+        let known_events = self.player.known_between(0, event.id.get());
+        let future = self.future_events.iter().rev();
+        let history = future.skip_while(|e| e.id > event.id).chain(known_events.iter().rev());
+        let own_events = history.filter(|e| e.mon == event.mon);
+        for earlier in own_events.take_while(|e| e.epoch_before == event.epoch_before || e.id == event.id) {
+            if earlier.branch().is_some_and(|branch| branch.outcome() == VOTE) {
+                voters.0 |= earlier.peer.map_or(0, |peer| 1 << peer.0);
+            }
+        }
+        let (votes, majority) = (voters.len() + 1, member_count / 2 + 1);
+        let phrase = match votes {
+            v if v == member_count => Phrase::OutcomeVoteAll,
+            v if v > majority => Phrase::OutcomeVoteMore,
+            _ => Phrase::OutcomeVote,
+        };
+        phrase.with("votes", votes as u64).with("need", majority as u64).text(self.lang)
+    }
+}
+
+/// The result of a time check.
+pub fn timecheck(player: &Player, event: &Event, lang: Lang) -> Line {
+    let names: Vec<String> = event.skewed().map(|mon| Names { player, lang }.mon(mon)).collect();
+    let phrase = if names.is_empty() { Phrase::LogSkewNone } else { Phrase::LogSkewFound };
+    phrase.with("mons", lang.list(&names)).line(lang)
+}
+
+fn has_branch(event: &Event, branch: Branch) -> bool {
+    event.branches().any(|taken| taken == branch)
+}
+
+const fn loss_phrase(loss: Loss) -> Phrase {
+    match loss {
+        Loss::PeerDown => Phrase::LostPeerDown,
+        Loss::EndDied => Phrase::LostEndDied,
+        Loss::SessionDropped => Phrase::LostSession,
+        Loss::Network => Phrase::LostNetwork,
+        Loss::Cut => Phrase::LostCut,
+        Loss::StaleSession => Phrase::LostStale,
+        Loss::ByHand => Phrase::LostByHand,
+    }
+}

@@ -1,0 +1,150 @@
+//! Draws messages as arrows between the timeline's lanes.
+
+use super::Strip;
+use super::facts::{Fate, Flight};
+use super::picture::{Layer, Picture};
+use super::scale::SUB;
+use crate::mon::{Span, Time};
+use crate::view::draw::Point;
+
+/// The width in pixels of the columns in which dense messages are counted. A column with more than one message per
+/// pixel is drawn as a bar.
+const COLUMN_WIDTH: i64 = 3;
+const MAX_ARROWS_PER_COLUMN: usize = COLUMN_WIDTH as usize;
+/// The width in pixels of the tiles in which message density is measured. Only dense tiles use bars, because elsewhere
+/// arrows that start together fan out and stay readable. Tiles are aligned to time zero, so scrolling does not change
+/// the result.
+const TILE_WIDTH: i64 = 1_023;
+const MAX_ARROWS_PER_TILE: usize = 1_000;
+
+/// A message's arrow: one line, or two if the message was held, with a cross where it was held or lost.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Arrow {
+    first: Option<(Point, Point)>,
+    second: Option<(Point, Point)>,
+    cross: Option<Point>,
+}
+
+impl Arrow {
+    pub(super) fn lines(self) -> impl Iterator<Item = (Point, Point)> {
+        [self.first, self.second].into_iter().flatten()
+    }
+}
+
+impl Strip<'_> {
+    pub(super) fn draw_arrows(&self, picture: &mut Picture, from: f32, to: f32) {
+        let left = self.left / SUB;
+        let (from_px, to_px) = (left + from as i64, left + to as i64);
+        // Dense arrows are short, so a small margin covers those that enter from the left.
+        let first_tile = (from_px - 30).max(0) / TILE_WIDTH;
+        let begin = self.time_at_pixel(first_tile * TILE_WIDTH);
+        let (start, end) = (self.time(from - 8.0), self.time(to + 8.0));
+        let is_in_range = |flight: &&Flight| flight.sent <= end && self.facts.visible_until(flight) >= start;
+        for flight in self.facts.flights_in(start.min(begin), begin) {
+            let tile = self.scale.x(flight.sent) / SUB / TILE_WIDTH;
+            if flight.sent < begin && is_in_range(&flight) && !self.is_dense(tile) {
+                self.draw_message(picture, flight);
+            }
+        }
+        for tile in first_tile..=(to_px.max(0) + 8) / TILE_WIDTH {
+            let (begin, end) = (tile * TILE_WIDTH, (tile + 1) * TILE_WIDTH);
+            if !self.is_dense(tile) {
+                let flights = self.sent_between(begin, end).iter();
+                flights.filter(is_in_range).for_each(|flight| self.draw_message(picture, flight));
+                continue;
+            }
+            let column = (from_px - 30).max(begin) / COLUMN_WIDTH * COLUMN_WIDTH;
+            let mut at = self.time_at_pixel(column);
+            for px in (column..end.min(to_px + 1)).step_by(MAX_ARROWS_PER_COLUMN) {
+                let next = self.time_at_pixel(px + COLUMN_WIDTH);
+                self.draw_column(picture, self.facts.sent_in(at, next), px);
+                at = next;
+            }
+        }
+    }
+
+    /// Whether a tile has too many messages to draw as individual arrows.
+    fn is_dense(&self, tile: i64) -> bool {
+        let (begin, end) = (tile * TILE_WIDTH, (tile + 1) * TILE_WIDTH);
+        self.sent_between(begin, end).len() > MAX_ARROWS_PER_TILE
+    }
+
+    /// Whether the end of the timeline has too many messages for arrows. When this becomes true, the arrows already
+    /// painted there must be repainted as bars.
+    pub fn ends_dense(&self) -> bool {
+        self.scale.phases.is_none() && self.is_dense(self.scale.x(self.facts.until) / SUB / TILE_WIDTH)
+    }
+
+    /// Returns the messages sent between two positions, given in pixels from time zero.
+    fn sent_between(&self, from: i64, to: i64) -> &[Flight] {
+        self.facts.sent_in(self.time_at_pixel(from), self.time_at_pixel(to))
+    }
+
+    /// Returns the time at `px` pixels from time zero, or the maximum time if that is past the end of the run.
+    fn time_at_pixel(&self, px: i64) -> Time {
+        if px * SUB > self.scale.x(self.facts.until) {
+            return Time(u64::MAX);
+        }
+        self.scale.time(px * SUB)
+    }
+
+    /// Draws a column's messages as arrows, or as a stacked bar if there are too many.
+    fn draw_column(&self, picture: &mut Picture, flights: &[Flight], px: i64) {
+        if flights.len() <= MAX_ARROWS_PER_COLUMN {
+            flights.iter().for_each(|flight| self.draw_message(picture, flight));
+            return;
+        }
+        let x = self.viewport_x(px * SUB);
+        let mut bottom = self.heights.bottom;
+        for layer in [Layer::ManyElection, Layer::ManyProbes, Layer::ManyPaxos] {
+            let count = flights.iter().filter(|f| Layer::of_many(f.kind) == layer).count();
+            if count > 0 {
+                let max_height = (self.heights.bottom - self.heights.top) / 3.0;
+                let height = (count as f32).sqrt().min(max_height).max(1.0);
+                bottom -= height;
+                picture.add_stroke(layer, [x, bottom, COLUMN_WIDTH as f32 - 0.5, height]);
+            }
+        }
+    }
+
+    pub(super) fn draw_message(&self, picture: &mut Picture, flight: &Flight) {
+        let arrow = self.arrow(flight);
+        for ((ax, ay), (bx, by)) in arrow.lines() {
+            picture.add_stroke(Layer::of_kind(flight.kind), [ax, ay, bx, by]);
+        }
+        if let Some(center) = arrow.cross {
+            picture.add_cross(Layer::Cross, center, 2.5);
+        }
+    }
+
+    pub(super) fn arrow(&self, flight: &Flight) -> Arrow {
+        let (y, target_y) = (self.heights.lane(flight.from), self.heights.lane(flight.to));
+        let y_at = |progress: f32| y + (target_y - y) * progress;
+        let x = self.x(flight.sent);
+        let is_held = self.facts.is_held(flight);
+        // An interrupted arrow spans a third of the typical latency.
+        let stub_width = (self.x(flight.sent + Span(self.facts.folding().usual().0 / 3)) - x).max(5.0);
+        if is_held {
+            let stop = (x + stub_width, y_at(0.34));
+            let arrival_x = (flight.fate == Fate::Landed).then(|| self.x(flight.end));
+            return Arrow {
+                first: Some(((x, y), stop)),
+                second: arrival_x.map(|end| ((end - stub_width, y_at(0.66)), (end, target_y))),
+                cross: Some(stop),
+            };
+        }
+        let (end, cross) = match flight.fate {
+            Fate::Unknown => ((x + stub_width, y_at(0.34)), false),
+            Fate::Landed => ((self.x(flight.end), target_y), false),
+            Fate::Lost if flight.end == flight.sent => ((x + stub_width, y_at(0.34)), true),
+            Fate::Lost => ((self.x(flight.end).max(x + stub_width), y_at(0.62)), true),
+            Fate::Flying => {
+                let now = self.facts.until;
+                let length = flight.end.since(flight.sent).0.max(1);
+                let progress = now.since(flight.sent).0 as f32 / length as f32;
+                ((self.x(now), y_at(progress.min(0.95))), false)
+            }
+        };
+        Arrow { first: Some(((x, y), end)), second: None, cross: cross.then_some(end) }
+    }
+}

@@ -1,0 +1,52 @@
+//! Finds the causes and effects of a selected event.
+
+use crate::mon::{Kind, Timer};
+use crate::player::Player;
+use crate::sim::{Event, EventId, EventKind};
+
+/// The maximum number of later events searched for an event's effects.
+const MAX_EFFECT_SEARCH_EVENTS: usize = 100_000;
+
+/// The events causally related to one event: its chain of causes, and its direct and indirect effects.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Family {
+    pub members: Vec<EventId>,
+}
+
+impl Family {
+    /// Collects an event's family from the retained trace. Effects are followed through the election timer only,
+    /// because the other timers would connect every event to every other.
+    pub fn of(player: &Player, id: EventId) -> Self {
+        let event_by_id = |id: EventId| player.known_event(id);
+        let mut members = Vec::new();
+        let mut next = Some(id);
+        while let Some(event) = next.and_then(event_by_id) {
+            members.push(event.id);
+            // A cause comes before what it causes.
+            next = event.cause.filter(|cause| *cause < event.id);
+        }
+        members.reverse();
+        for event in player.known_between(id.get(), u32::MAX).iter().take(MAX_EFFECT_SEARCH_EVENTS) {
+            // Exclude the other effects of the event's ancestors.
+            let is_descendant = |cause: &EventId| *cause >= id && members.binary_search(cause).is_ok();
+            if propagates_causality(event) && event.cause.as_ref().is_some_and(is_descendant) {
+                members.push(event.id);
+            }
+        }
+        Self { members }
+    }
+
+    pub fn has(&self, id: EventId) -> bool {
+        self.members.binary_search(&id).is_ok()
+    }
+}
+
+fn propagates_causality(event: &Event) -> bool {
+    match event.kind {
+        EventKind::Timer => event.timer == Some(Timer::Election),
+        EventKind::Send | EventKind::Deliver | EventKind::Drop => {
+            !matches!(event.message, Some(Kind::Lease | Kind::LeaseAck | Kind::Ping))
+        }
+        _ => true,
+    }
+}

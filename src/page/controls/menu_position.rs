@@ -1,0 +1,72 @@
+//! Positions the context menu next to its target.
+
+use monscope_core::view::{Rect, menu};
+use web_sys::{Element, HtmlElement};
+
+use super::context_menu::MESSAGE_LIST_WIDTH_PX;
+use crate::page::browser::set_position;
+use crate::page::stage::ring::Ring;
+use crate::page::state::Menu;
+use crate::page::widgets::position_beside;
+
+/// Returns the menu's anchor in ring coordinates, as `(x, y, gap)`.
+fn anchor(ring: &Ring, target: Menu) -> (f32, f32, f32) {
+    let position = match target {
+        Menu::Monitor(id) | Menu::MonitorMore(id) => ring.monitor_circle(id).map(|(x, y, r)| (x, y, r + 8.0)),
+        Menu::Link(_, _, Some((x, y))) | Menu::Selection(x, y) => Some((x, y, 10.0)),
+        // Without a click position, open beside the rightmost end so that both ends stay visible.
+        Menu::Link(a, b, None) => ring.monitor_circle(a).zip(ring.monitor_circle(b)).map(|(a, b)| {
+            let (x, y, r) = if a.0 > b.0 { a } else { b };
+            (x, y, r + 8.0)
+        }),
+        Menu::Message(id) => ring.message(id).map(|mark| (mark.x, mark.y, 18.0)),
+        Menu::MessageList | Menu::Share | Menu::Overlays | Menu::More => None,
+    };
+    // The message list opens over the legend.
+    position.unwrap_or((ring.element().client_width() as f32 - MESSAGE_LIST_WIDTH_PX, 0.0, 0.0))
+}
+
+pub(super) fn link_element(ring: &Ring, target: Menu) -> Option<Element> {
+    let Menu::Link(a, b, _) = target else {
+        return None;
+    };
+    let (a, b) = (a.0, b.0);
+    let selector = format!("[data-link='{a} {b}'], [data-link='{b} {a}']");
+    ring.element().query_selector(&selector).ok()?
+}
+
+/// Returns the ring's top left corner relative to the offset parent of `element`.
+fn ring_origin(element: &HtmlElement, ring: &Ring) -> Option<(f32, f32)> {
+    let page = element.offset_parent()?.get_bounding_client_rect();
+    let ring = ring.element().get_bounding_client_rect();
+    let (left, top) = (ring.left() - page.left(), ring.top() - page.top());
+    Some((left as f32, top as f32))
+}
+
+/// Moves the highlight onto `message`, or hides it if there is no such message.
+pub(super) fn highlight_message(highlight: &HtmlElement, ring: &Ring, message: Option<u32>) {
+    let mark = message.and_then(|id| ring.message(id));
+    highlight.set_hidden(mark.is_none());
+    if let (Some(mark), Some((left, top))) = (mark, ring_origin(highlight, ring)) {
+        set_position(highlight, left + mark.x, top + mark.y);
+    }
+}
+
+/// Positions the menu beside its anchor or link, inside the page and below the top bar.
+pub(super) fn position_menu(card: &HtmlElement, ring: &Ring, target: Menu) {
+    let (x, y, gap) = anchor(ring, target);
+    let (Some(page), Some((left, top))) = (card.offset_parent(), ring_origin(card, ring)) else {
+        return;
+    };
+    let (x, y) = (left + x, top + y);
+    if let Menu::Link(a, b, Some(_)) = target
+        && let (Some(a), Some(b)) = (ring.monitor_circle(a), ring.monitor_circle(b))
+    {
+        let bounds = Rect { left: 0.0, top, right: page.client_width() as f32, bottom: page.client_height() as f32 };
+        let size = (card.offset_width() as f32, card.offset_height() as f32);
+        let ends = ((left + a.0, top + a.1), (left + b.0, top + b.1));
+        let (x, y) = menu::beside_link(bounds, size, (x, y), gap, ends);
+        return set_position(card, x, y);
+    }
+    position_beside(card, &page, (x, y, gap), top);
+}

@@ -1,0 +1,131 @@
+//! Builds the link that reproduces a run.
+
+use std::num::NonZeroU32;
+
+use monscope_core::internal::Draft;
+use monscope_core::player::Player;
+use monscope_core::scenario::links::page_options::{Named, PANELS, PageOptions};
+use monscope_core::sim::EventId;
+use monscope_core::view::wording::Line;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::window;
+use yew::prelude::*;
+
+use super::{compress, has_questions};
+use crate::page::browser::scripts;
+use crate::page::navigation::Params;
+use crate::page::panels;
+use crate::page::state::{PageHandle, RunHandle, UiState, View};
+
+/// The fragment of a link to this moment.
+pub fn fragment(page: &PageHandle) -> String {
+    share_options(page).to_fragment(None)
+}
+
+/// The URL of the standalone page with this fragment. `None` if a bundler has left that page out.
+pub fn page_url(standalone: bool, fragment: &str) -> Option<String> {
+    let separator = if fragment.is_empty() { "" } else { "#" };
+    (standalone || has_standalone_page()).then(|| [&base_url(standalone), separator, fragment].concat())
+}
+
+/// Returns the options for a link to the current moment. An unchanged built-in scenario is linked by name.
+pub(super) fn share_options(page: &PageHandle) -> PageOptions {
+    let mut options = page.run.link_options();
+    if let Some(text) = page.with_draft(Draft::valid_text) {
+        (options.text, options.scenario, options.seed) = (Some(text), None, None);
+    }
+    page.run.with_player(|player| {
+        let is_story = player.steps().len() > 1 && player.by_hand() == 0;
+        let mon = |mon| Named::Rank(player.starting_rank(mon).0);
+        PageOptions {
+            at: options.at.or(is_story.then(|| player.now())),
+            waits_at_notes: is_story.then_some(true),
+            // The link opens paused. A story pauses at its notes anyway.
+            autoplay: (!is_story).then_some(false),
+            speed_milli: page.run.real_time_speed(),
+            show: page.parts.requested.clone(),
+            // The first panel is the default.
+            panel: panels::url_option(page.tab).filter(|_| page.tab != panels::PANELS[0].id),
+            mon: page.selected_monitor().filter(|_| page.view == View::Run).map(mon),
+            // A link selects events of the first run only.
+            event: page.event.filter(|_| !page.inspected().run.is_second()).map(EventId::get),
+            theme: page.theme,
+            ..options
+        }
+    })
+}
+
+/// Opens the panel and selects the monitor and event that a link names. Shows an error for an unknown monitor.
+pub fn apply_selection(options: &PageOptions, run: &RunHandle, ui: &mut UiState) {
+    let panel = PANELS.iter().find(|(_, panel)| Some(*panel) == options.panel);
+    ui.tab = panel.map_or("", |(id, _)| id);
+    run.with_player(|player| {
+        let lookup = options.mon.as_ref().map(|mon| mon.find(player.scenario()));
+        match lookup.transpose() {
+            Ok(mon) => ui.selected = mon,
+            Err(error) => {
+                let notice = ui.notice.get_or_insert_default();
+                notice.is_error = true;
+                notice.lines.push(Line::plain(error.text(ui.lang)));
+            }
+        }
+        let event = options.event.and_then(NonZeroU32::new).map(EventId);
+        ui.event = event.filter(|event| player.event(*event).is_some());
+    });
+}
+
+/// Whether the standalone page is deployed beside the element. Bundlers leave it out and rename the other files.
+pub(super) fn has_standalone_page() -> bool {
+    scripts::site_folder().is_some()
+}
+
+/// Returns the URL of the folder that contains the page's files.
+pub(super) fn folder_url() -> String {
+    scripts::site_folder().unwrap_or_default()
+}
+
+/// Returns the URL of the standalone page, without query or fragment.
+pub(super) fn base_url(standalone: bool) -> String {
+    let location = window().and_then(|window| window.location().href().ok());
+    match location.filter(|_| standalone) {
+        Some(url) => {
+            let end = url.find(['?', '#']).unwrap_or(url.len());
+            url[..end].to_owned()
+        }
+        None => folder_url() + "index.html",
+    }
+}
+
+/// Returns a minimal link to the current moment, for printing, if a suitable one exists.
+pub fn short_link(page: &PageHandle, standalone: bool) -> Option<String> {
+    let PageOptions { text, scenario, seed, at, .. } = share_options(page);
+    let options = PageOptions { text, scenario, seed, at, ..PageOptions::default() };
+    let fragment = match page.run.src().filter(|_| standalone && page.run.with_player(Player::by_hand) == 0) {
+        Some(src) => Params::parse(&format!("#{}", PageOptions { text: None, ..options }.to_fragment(None)))
+            .with("src", &src)
+            .text(),
+        // A link that contains the document would reveal the answers.
+        None if has_questions(page) => return None,
+        None => format!("#{}", options.to_fragment(None)),
+    };
+    (standalone || has_standalone_page()).then(|| base_url(standalone) + &fragment)
+}
+
+/// Returns a link with these options, which gets shorter once the browser has compressed the document.
+#[hook]
+pub(super) fn use_link(options: &PageOptions, standalone: bool) -> String {
+    let compressed = use_state(|| None::<(Option<String>, Vec<u8>)>);
+    {
+        let compressed = compressed.setter();
+        use_effect_with(options.text.clone(), move |text| {
+            let text = text.clone();
+            spawn_local(async move {
+                let bytes = compress::deflate(text.as_deref().unwrap_or_default()).await;
+                compressed.set(bytes.map(|bytes| (text, bytes)));
+            });
+        });
+    }
+    let compressed = compressed.as_ref().filter(|(text, _)| *text == options.text);
+    let fragment = options.to_fragment(compressed.map(|(_, bytes)| &bytes[..]));
+    [&base_url(standalone), "#", &fragment].concat()
+}

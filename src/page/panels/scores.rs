@@ -1,0 +1,68 @@
+//! The connection scores in the Inspect panel.
+
+use monscope_core::view::inspect::{Cell, Scores};
+use monscope_core::view::wording::{Lang, Phrase};
+use yew::prelude::*;
+
+use super::inspect::{MAX_LABELED_MONITORS, section};
+
+fn format_score(ten_thousandths: u32) -> String {
+    format!("{}.{:04}", ten_thousandths / 10_000, ten_thousandths % 10_000)
+}
+
+/// Renders the connectivity scores, with a row for each reporting monitor and a column for each peer.
+pub(super) fn heat_map(scores: &Scores, lang: Lang) -> Html {
+    let has_labels = scores.ranks.len() <= MAX_LABELED_MONITORS;
+    let cell = |(from, to, cell): (usize, usize, Option<Cell>)| {
+        let Some(cell) = cell else {
+            return html! { <td class="blank"></td> };
+        };
+        let score = format_score(cell.score.into());
+        // Scores range from 0 to 1 but cluster near 1, so the shades are finer there.
+        let shade = match cell.score {
+            9_990.. => "h5",
+            9_900.. => "h4",
+            9_000.. => "h3",
+            5_000.. => "h2",
+            _ => "h1",
+        };
+        let phrase = if cell.alive { Phrase::InspectScore } else { Phrase::InspectScoreDead };
+        let title = phrase.with("from", from as u64).with("to", to as u64).with("score", score.as_str()).text(lang);
+        let class = if cell.alive { shade } else { "dead" };
+        html! { <td {class} title={title.clone()} aria-label={title}>if has_labels { { score } }</td> }
+    };
+    let row = |(from, cells): (usize, &Vec<Option<Cell>>)| {
+        let cells = cells.iter().enumerate().map(|(to, score)| cell((from, to, *score)));
+        html! { <tr><th scope="row">{ scores.ranks[from].0 }</th>{ for cells }</tr> }
+    };
+    let total = |phrase: Phrase, totals: &[u32]| {
+        let value = |total: &u32| {
+            let label = format_score(*total);
+            if has_labels {
+                html! { <td>{ label }</td> }
+            } else {
+                html! { <td title={label.clone()} aria-label={label}></td> }
+            }
+        };
+        html! { <tr class="total"><th scope="row">{ lang.say(phrase) }</th>{ for totals.iter().map(value) }</tr> }
+    };
+    let head = scores.ranks.iter().map(|rank| html! { <th scope="col">{ rank.0 }</th> });
+    let note = lang.say(Phrase::InspectScoresNote);
+    section(
+        lang,
+        Phrase::InspectScores,
+        note,
+        html! {
+            <table class={classes!("heat", (!has_labels).then_some("dense"))}>
+                <thead><tr><td></td>{ for head }</tr></thead>
+                <tbody>
+                    { for scores.cells.iter().enumerate().map(row) }
+                    { total(Phrase::InspectTotal, &scores.live) }
+                    if !scores.frozen.is_empty() {
+                        { total(Phrase::InspectFrozen, &scores.frozen) }
+                    }
+                </tbody>
+            </table>
+        },
+    )
+}

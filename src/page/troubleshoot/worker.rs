@@ -1,0 +1,139 @@
+//! Sends evidence to the worker, and handles its response.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use monscope_core::scenario::read;
+use monscope_core::view::case::Outcome;
+use monscope_core::view::job::{Job, Response};
+use monscope_core::view::wording::{Line, Phrase, Role, Run};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::AbortController;
+use yew::prelude::*;
+
+use super::intake::open_scenario;
+use super::storage;
+use crate::page::browser::{now_ms, scripts};
+use crate::page::state::case::{CaseChange, Cause, OpenCase, Shared, Submission};
+use crate::page::state::{Change, Notice, PageHandle, View};
+use crate::page::widgets::code_spans;
+
+const PROGRESS_INTERVAL_MS: f64 = 200.0;
+
+/// Runs one job at a time: a new submission cancels the one before it.
+#[hook]
+pub(super) fn use_worker(page: &PageHandle, standalone: bool) {
+    // The page's state can change while a job runs, so the job reads the latest handle.
+    let latest_page = use_mut_ref(|| page.clone());
+    latest_page.replace(page.clone());
+    let controller = use_memo(page.case.pending.clone(), |_| AbortController::new().ok());
+    {
+        let controller = controller.clone();
+        use_effect_with(page.case.is_stopping, move |is_stopping| {
+            controller.iter().filter(|_| *is_stopping).for_each(AbortController::abort);
+        });
+    }
+    use_effect_with(page.case.pending.clone(), move |pending| {
+        let is_current = Rc::new(Cell::new(true));
+        if let Some((submission, controller)) = pending.clone().zip(controller.as_ref().clone()) {
+            spawn_local(
+                DiagnosisTask { page: latest_page, submission, is_current: is_current.clone(), standalone }
+                    .run(controller),
+            );
+        }
+        move || {
+            is_current.set(false);
+            controller.iter().for_each(AbortController::abort);
+        }
+    });
+}
+
+#[derive(Clone)]
+struct DiagnosisTask {
+    page: Rc<RefCell<PageHandle>>,
+    submission: Shared<Submission>,
+    /// Cleared when another submission replaces this one, or the element is removed.
+    is_current: Rc<Cell<bool>>,
+    standalone: bool,
+}
+
+impl DiagnosisTask {
+    fn page(&self) -> Option<PageHandle> {
+        self.is_current.get().then(|| self.page.borrow().clone())
+    }
+
+    async fn run(self, controller: AbortController) {
+        let Some(page) = self.page() else { return };
+        if page.view != View::Troubleshoot && !self.submission.is_automatic() {
+            page.notify(false, page.lang.plain(Phrase::CaseReading));
+        }
+        let job = match self.submission.cause {
+            Cause::Example(symptom) => Job::Example(symptom),
+            Cause::Added(known_files) => Job::Diagnose { known_files },
+            _ => Job::Diagnose { known_files: 0 },
+        };
+        let (task, reported_ms) = (self.clone(), Cell::new(None));
+        let on_progress = move |response| {
+            let Response::Progress(progress) = response else { return };
+            let is_due = reported_ms.get().is_none_or(|last| now_ms() - last >= PROGRESS_INTERVAL_MS);
+            let Some(page) = task.page().filter(|_| is_due) else { return };
+            if reported_ms.replace(Some(now_ms())).is_none() {
+                // Switch to the view that has the Stop button.
+                task.show_report(&page);
+            }
+            page.dispatch(Change::Case(CaseChange::Progress(progress)));
+        };
+        match scripts::run_job(job, self.submission.files.clone(), page.lang, &controller, on_progress).await {
+            Some(Response::Diagnosed(outcome)) => self.finish(outcome).await,
+            _ => self.reject(vec![page.lang.owned(Phrase::CaseNoWorker)]),
+        }
+    }
+
+    async fn finish(&self, outcome: Outcome) {
+        let Some(page) = self.page() else { return };
+        match outcome {
+            Outcome::Case(case) => {
+                let is_unsaved = self.standalone && !storage::save(&self.submission, &case, &self.is_current).await;
+                let Some(page) = self.page() else { return };
+                page.dispatch(Change::Case(CaseChange::Open(OpenCase::new(
+                    self.submission.clone(),
+                    *case,
+                    is_unsaved,
+                ))));
+                self.show_report(&page);
+            }
+            Outcome::Scenario { text, remarks } => match read(&text) {
+                Ok(scenario) => open_scenario(&page, scenario, remarks),
+                Err(error) => self.reject(vec![error.text(page.lang)]),
+            },
+            Outcome::Refused(errors) => self.reject(errors),
+        }
+    }
+
+    fn show_report(&self, page: &PageHandle) {
+        if page.view != View::Troubleshoot && !self.submission.is_automatic() {
+            page.dispatch(Change::Notice(None));
+            page.dispatch(Change::View(View::Troubleshoot));
+        }
+    }
+
+    /// Reports why the evidence was rejected. Outside Troubleshoot, the run stays on screen with a notice.
+    fn reject(&self, errors: Vec<String>) {
+        let Some(page) = self.page() else { return };
+        if page.view == View::Troubleshoot {
+            return page.dispatch(Change::Case(CaseChange::Finish(errors)));
+        }
+        let lines = errors.iter().map(|error| code_as_strong(error)).chain([page.lang.plain(Phrase::NoticeBad)]);
+        page.dispatch(Change::Notice(Some(Notice { is_error: true, lines: lines.collect() })));
+        page.dispatch(Change::Case(CaseChange::Finish(Vec::new())));
+    }
+}
+
+/// Converts code spans to bold text, because notices have no style for code.
+fn code_as_strong(text: &str) -> Line {
+    let run = |(text, is_code): (&str, bool)| Run {
+        text: text.into(),
+        role: if is_code { Role::Strong } else { Role::Plain },
+    };
+    Line(code_spans(text).map(run).collect())
+}
