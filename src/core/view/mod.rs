@@ -7,6 +7,7 @@
 
 mod action_text;
 pub mod announcements;
+mod caption;
 pub mod case;
 pub mod comparison;
 pub(crate) mod comparison_bounds;

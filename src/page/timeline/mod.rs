@@ -7,6 +7,7 @@ mod difference;
 mod marker;
 mod pinch;
 mod pointer;
+mod viewport;
 
 use std::rc::Rc;
 

@@ -3,13 +3,10 @@
 use std::net::SocketAddr;
 
 use super::import::Listing;
-use crate::input::observation::{Answer, Evidence, Fact, Member, Monmap, Observation, Quorum, Source};
-use crate::mon::{MonId, Rank};
-use crate::scenario::{Led, MonSpec, Origin, Scenario, Strategy, default_addr};
-
-/// The commands whose output always has the whole monmap.
-const MONMAP_COMMANDS: [&str; 4] =
-    ["ceph mon dump", "ceph quorum_status", "ceph tell mon.X mon_status", "monmaptool --print"];
+pub(in crate::input) use super::scenario_evidence::scenario_observations;
+use crate::input::observation::{Fact, Member, Monmap, Observation, Quorum, Source};
+use crate::mon::Rank;
+use crate::scenario::Strategy;
 
 pub(super) fn new_observation(fact: Fact, monitors: Vec<String>) -> Observation {
     Observation::new(fact, monitors, Source::default())
@@ -60,82 +57,4 @@ impl Listing {
         };
         new_observation(Fact::Quorum(quorum), members.map(|(_, mon)| mon.name.clone()).collect())
     }
-}
-
-impl Evidence {
-    /// Recovers evidence from a saved scenario that was imported from status output.
-    pub fn of_scenario(scenario: &Scenario) -> Self {
-        Self { observations: scenario_observations(scenario), ..Self::default() }
-    }
-}
-
-pub(in crate::input) fn scenario_observations(scenario: &Scenario) -> Vec<Observation> {
-    let Origin::Ceph { command, down, led } = &scenario.origin else { return Vec::new() };
-    let spec = |id: &MonId| &scenario.monitors[id.index()];
-    let names = |ids: &[MonId]| ids.iter().map(|id| spec(id).name.clone()).collect::<Vec<_>>();
-    // The import fills in missing addresses with the defaults.
-    let is_placeholder = |address: &str| (0..2 * scenario.monitors.len()).any(|index| default_addr(index) == address);
-    let entry = |name: &str, address: &str| member(name, if is_placeholder(address) { "" } else { address });
-    let ranked: Vec<MonId> = scenario.by_rank().into_iter().filter(|id| spec(id).seat).collect();
-    // A saved run stores adjusted epochs, chosen so that its first election reaches the epoch that Ceph printed.
-    let has_printed_epochs = scenario.engine.is_none() || *led == Led::Nobody;
-    let election_epoch = |mon: &MonSpec| mon.epoch.filter(|_| has_printed_epochs).map(u64::from);
-    // For other commands, the import may have assumed the ranks, the strategy and the default epoch.
-    let prints_monmap = MONMAP_COMMANDS.contains(command);
-    let monmap = Monmap {
-        epoch: Some(scenario.monmap_epoch.into()).filter(|epoch| prints_monmap || *epoch != 1),
-        fsid: scenario.fsid.clone(),
-        members: ranked.iter().map(|id| entry(&spec(id).name, &spec(id).addr)).collect(),
-        is_ranked: prints_monmap,
-        is_classic: prints_monmap && scenario.strategy == Strategy::Classic,
-        min_release: scenario.min_release.map(|release| release.0),
-        barred_leaders: barred_leaders(scenario, command),
-    };
-    let running: Vec<MonId> = ranked.iter().copied().filter(|id| !down.contains(id)).collect();
-    let mut observations = vec![new_observation(Fact::Monmap(monmap.clone()), Vec::new())];
-    if matches!(led, Led::Mon(_) | Led::Unnamed) {
-        let members: Vec<MonId> =
-            running.iter().copied().filter(|id| spec(id).state.is_none_or(|state| state.in_quorum())).collect();
-        let quorum = Quorum {
-            leader: if let Led::Mon(id) = led { Some(spec(id).name.clone()) } else { None },
-            size: Some(ranked.len()),
-            epoch: members.first().and_then(|id| election_epoch(spec(id))),
-            monmap: Some(monmap.clone()),
-            ..Quorum::default()
-        };
-        observations.push(new_observation(Fact::Quorum(quorum), names(&members)));
-    }
-    observations.extend(scenario.tiebreaker.map(|_| new_observation(Fact::StretchMode, Vec::new())));
-    for mon in &scenario.monitors {
-        observations
-            .extend(mon.release.map(|release| new_observation(Fact::Release(release.0), vec![mon.name.clone()])));
-        let Some(state) = mon.state else { continue };
-        let mut own_map = monmap.clone();
-        own_map.epoch = mon.monmap_epoch.map(u64::from).or(own_map.epoch);
-        own_map.fsid = mon.fsid.clone().or(own_map.fsid);
-        if !mon.own_map.is_empty() {
-            own_map.members = mon.own_map.iter().map(|id| entry(&spec(id).name, &spec(id).addr)).collect();
-        }
-        if let (Some(address), Some(own_entry)) =
-            (&mon.public_addr, own_map.members.iter_mut().find(|member| member.name == mon.name))
-        {
-            *own_entry = member(&mon.name, address);
-        }
-        // The scenario does not record which of the monitors that answered reached each other.
-        let peers_without_status =
-            running.iter().map(spec).filter(|other| other.state.is_none() && *led == Led::Nobody && !down.is_empty());
-        let reached = peers_without_status.chain([mon]).map(|mon| mon.name.clone()).collect();
-        let answer = Answer { state, epoch: election_epoch(mon), reached, monmap: own_map };
-        observations.push(new_observation(Fact::Answer(answer), vec![mon.name.clone()]));
-    }
-    let source = Source { text: (*command).to_owned(), summary: command, ..Source::default() };
-    observations.into_iter().map(|observation| Observation { source: source.clone(), ..observation }).collect()
-}
-
-/// Returns the monitors that may not lead, or `None` if the imported command does not show them.
-fn barred_leaders(scenario: &Scenario, command: &str) -> Option<Vec<String>> {
-    let barred = scenario.disallowed.iter().chain(&scenario.tiebreaker).chain(&scenario.marked_down);
-    let barred = barred.filter(|_| scenario.strategy != Strategy::Classic);
-    let barred: Vec<String> = barred.map(|id| scenario.monitors[id.index()].name.clone()).collect();
-    (MONMAP_COMMANDS.contains(&command) || !barred.is_empty()).then_some(barred)
 }

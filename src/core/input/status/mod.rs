@@ -13,6 +13,7 @@ mod objects;
 mod outputs;
 pub(super) mod prose;
 pub(super) mod refusal;
+mod scenario_evidence;
 mod summary;
 pub(super) mod surroundings;
 mod views;

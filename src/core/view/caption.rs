@@ -1,0 +1,80 @@
+//! The title and facts in a run's caption, and the file names of its exports.
+
+use super::wording::template::push_fixed;
+use super::wording::{Lang, Phrase};
+use crate::player::Player;
+use crate::scenario::gallery::GALLERY;
+use crate::scenario::{Origin, Scenario};
+
+/// Returns the scenario's title, or a default that depends on its origin.
+pub fn title(scenario: &Scenario, lang: Lang) -> &str {
+    match &scenario.origin {
+        _ if !scenario.title.is_empty() => scenario.title_in(lang),
+        Origin::Ceph { .. } => lang.say(Phrase::PageYourCluster),
+        Origin::Written => lang.say(Phrase::PageUntitled),
+    }
+}
+
+/// Returns the file name for an export of the current instant: `leader-dies-25.482s.svg`.
+pub fn file_name(player: &Player, extension: &str, lang: Lang) -> String {
+    let mut name = run_name(player, lang);
+    name.push('-');
+    push_fixed(&mut name, player.now().0 / 1_000, 3);
+    [&name, "s.", extension].concat()
+}
+
+/// Returns the file name for an export of the whole run, without the extension.
+pub fn run_name(player: &Player, lang: Lang) -> String {
+    let scenario = player.scenario();
+    let built_in = GALLERY.iter().find(|entry| entry.title() == scenario.title);
+    built_in.map_or_else(|| slugify(title(scenario, lang)), |entry| entry.slug.to_owned())
+}
+
+/// Converts a title for use in a file name. Keeps letters and digits of any script, and replaces the rest with hyphens.
+fn slugify(title: &str) -> String {
+    let mut slug = String::new();
+    for c in title.chars().take(60) {
+        if c.is_alphanumeric() {
+            slug.push(c.to_ascii_lowercase());
+        } else if !slug.is_empty() && !slug.ends_with('-') {
+            slug.push('-');
+        }
+    }
+    let slug = slug.trim_end_matches('-');
+    String::from(if slug.is_empty() { "monscope" } else { slug })
+}
+
+pub fn facts(scenario: &Scenario, lang: Lang) -> [String; 4] {
+    let monitors = match scenario.seats() {
+        1 => lang.owned(Phrase::PageFactMonitor),
+        n => Phrase::PageFactMonitors.with("n", n as u64).text(lang),
+    };
+    let seed = Phrase::PageFactSeed.with("seed", scenario.seed).text(lang);
+    let (edition, strategy) = (scenario.edition.name(), scenario.strategy.name());
+    [monitors, edition.to_owned(), strategy.to_owned(), seed]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Lang, Player, Scenario, file_name};
+    use crate::mon::Time;
+
+    fn player(title: &str) -> Player {
+        let mut scenario = Scenario::of(1);
+        scenario.title = title.to_owned();
+        let mut player = Player::new(scenario);
+        player.advance_to(Time::from_ms(1_500));
+        player
+    }
+
+    #[test]
+    fn files_are_named_after_run_and_instant() {
+        let name = |title: &str| file_name(&player(title), "svg", Lang::En);
+        assert_eq!(name("The leader dies"), "leader-dies-1.500s.svg");
+        assert_eq!(name("../../etc/pass wd"), "etc-pass-wd-1.500s.svg");
+        assert_eq!(name("主节点失效"), "主节点失效-1.500s.svg");
+        assert_eq!(name("\u{202e}gpj.exe"), "gpj-exe-1.500s.svg");
+        assert_eq!(name("…"), "monscope-1.500s.svg");
+        assert_eq!(name(""), "untitled-1.500s.svg");
+    }
+}

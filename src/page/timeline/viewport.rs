@@ -1,0 +1,136 @@
+//! Scrolls and zooms the visible part of the timeline.
+
+use monscope_core::mon::Time;
+use monscope_core::view::Source;
+use monscope_core::view::timeline::Scale;
+use monscope_core::view::timeline::scale::{SUB, ZOOM_MAX, ZOOM_MIN, ZOOM_ONE};
+
+use super::canvas::{FIT_STEP, QUESTION_POSITION, TimelineRenderer};
+
+impl TimelineRenderer {
+    /// Switches between linear and compressed time. A switch resets the zoom and scrolls to the playhead.
+    pub(super) fn set_real_time(&mut self, source: &dyn Source, real_time: bool) {
+        if self.view.real_time != real_time {
+            self.view.real_time = real_time;
+            self.view.zoom = ZOOM_ONE;
+            self.is_fitted = self.data.is_recorded();
+            self.scroll_to(source, source.now(), 0.6);
+        }
+    }
+
+    /// Multiplies the zoom by `factor_milli` thousandths, keeping the time at `x` in place.
+    pub(super) fn zoom(&mut self, source: &dyn Source, x: f32, factor_milli: u64) {
+        let at = self.layout(source).time(x);
+        let fit = self.fit_zoom(source);
+        self.view.zoom = (self.view.zoom * factor_milli).div_ceil(1_000).min(ZOOM_MAX).max(fit);
+        self.is_fitted = self.data.is_recorded() && self.view.zoom == fit;
+        self.view.left = self.scale(source).x(at) - (x * SUB as f32) as i64;
+        self.clamp_scroll(source);
+    }
+
+    pub(super) fn fit(&mut self, source: &dyn Source) {
+        self.view.zoom = self.fit_zoom(source);
+        self.view.left = 0;
+        self.follows_playhead = true;
+        self.is_fitted = self.data.is_recorded();
+    }
+
+    fn fit_zoom(&self, source: &dyn Source) -> u64 {
+        let (is_compressed, until) = (!self.view.real_time, source.end());
+        let fit = if self.data.is_recorded() { Scale::filling } else { Scale::fitting };
+        fit(self.data.folding(), is_compressed, self.width() - 8.0, until)
+    }
+
+    pub(super) fn pan(&mut self, source: &dyn Source, offset: f32) {
+        self.view.left += (offset * SUB as f32) as i64;
+        self.clamp_scroll(source);
+        self.follows_playhead = self.is_playhead_visible(source);
+    }
+
+    fn is_playhead_visible(&self, source: &dyn Source) -> bool {
+        let x = self.layout(source).x(source.now());
+        x >= 0.0 && x <= self.width()
+    }
+
+    fn clamp_scroll(&mut self, source: &dyn Source) {
+        let end = self.scale(source).x(source.end());
+        let window = (self.width() * SUB as f32) as i64;
+        let min_visible = if self.data.is_recorded() { window - 8 * SUB } else { window / 2 };
+        self.view.left = self.view.left.min(end - min_visible).max(0);
+    }
+
+    /// Scrolls so that the time `at` is at `fraction` of the width.
+    pub(super) fn scroll_to(&mut self, source: &dyn Source, at: Time, fraction: f32) {
+        let x = self.scale(source).x(at);
+        self.view.left = x - (self.width() * fraction * SUB as f32) as i64;
+        self.clamp_scroll(source);
+        self.follows_playhead = self.is_playhead_visible(source);
+    }
+
+    pub(super) const fn follow_playhead(&mut self) {
+        self.follows_playhead = true;
+    }
+
+    /// Keeps the playhead visible. Scrolls in jumps, to avoid a full repaint in every frame.
+    pub(super) fn auto_scroll(&mut self, source: &dyn Source, playing: bool) {
+        let width = self.width();
+        if width <= 0.0 || self.has_fixed_axis() {
+            return;
+        }
+        let now = source.now();
+        if let Some(end) = self.mode.aligned_end {
+            self.view.zoom = Scale::filling(self.data.folding(), false, width - 8.0, end);
+            self.view.left = 0;
+            return;
+        }
+        if self.is_fitted || self.is_lanes_only() && self.data.is_recorded() {
+            self.fit(source);
+        } else if self.is_overview() {
+            if !self.mode.is_dragged {
+                self.fit_overview(source);
+            }
+            return;
+        }
+        // Only a scrolling view records the time, so that it catches up when a comparison or an overview ends.
+        let has_moved = std::mem::replace(&mut self.now, now) != now;
+        let x = self.layout(source).x(now);
+        if self.follows_playhead && has_moved {
+            let max_x = if playing && !self.data.is_recorded() { width * 0.92 } else { width };
+            if x > max_x || x < 0.0 {
+                let fraction = match x {
+                    x if x < 0.0 => 0.5,
+                    _ if playing || self.mode.in_story => 0.6,
+                    _ => 0.85,
+                };
+                self.scroll_to(source, now, fraction);
+            }
+            if !self.mode.is_dragged {
+                self.view.left = self.view.left.max(self.scale(source).x(self.start_time(now)));
+            }
+        }
+        let x = self.layout(source).x(now);
+        if self.mode.is_locked && !(0.0..=width * QUESTION_POSITION).contains(&x) {
+            self.view.left = (self.scale(source).x(now) - (width * QUESTION_POSITION) as i64 * SUB).max(0);
+        }
+    }
+
+    /// Returns the earliest time to show. A story hides the first election once it has moved past it.
+    fn start_time(&self, now: Time) -> Time {
+        let is_past = |end: &Time| self.data.marks().iter().any(|mark| mark.at > *end && mark.at <= now);
+        self.data.startup_end().filter(|end| self.mode.in_story && is_past(end)).unwrap_or_default()
+    }
+
+    /// Fits the run into the width, including a wait that has not ended.
+    fn fit_overview(&mut self, source: &dyn Source) {
+        let (from, wait_end) = (self.start_time(source.now()), self.data.waits().last().map(|wait| wait.to));
+        let (to, width) = match self.mode.is_locked {
+            true => (source.now(), self.width() * QUESTION_POSITION),
+            false => (source.end().max(wait_end.unwrap_or_default()), self.width() - 8.0),
+        };
+        self.view.zoom = ZOOM_ONE;
+        let scale = self.scale(source);
+        let needed_width = ((scale.x(to) - scale.x(from)) / SUB / FIT_STEP + 1) * FIT_STEP;
+        self.view.zoom = (width.max(1.0) as u64 * ZOOM_ONE / needed_width.max(1) as u64).clamp(ZOOM_MIN, ZOOM_ONE);
+        self.view.left = self.scale(source).x(from);
+    }
+}
