@@ -160,7 +160,8 @@ fn reject_subcommand_option(command: &clap::Command, error: &clap::Error) -> Res
         arg.get_long().is_some_and(|long| option == format!("--{long}"))
             || arg.get_short().is_some_and(|short| option == format!("-{short}"))
     };
-    // Suggest `why` and `lab` last: `why` also has `--until` but takes no scenario, and `lab` needs Ceph.
+    // If several subcommands have the option, prefer any other to `why`, which takes no scenario, and `lab`, which
+    // needs Ceph.
     let owners = command.get_subcommands().filter(|it| it.get_arguments().any(is_option));
     match owners.min_by_key(|it| matches!(it.get_name(), "why" | "lab")) {
         Some(owner) => Err(Error::new(format!("`{option}` does not apply when opening the web UI"))

@@ -6,7 +6,7 @@ use crate::error::Result;
 use crate::output;
 
 pub(crate) fn execute(shell: Shell) -> Result<()> {
-    // The generator would also offer hidden commands.
+    // Rebuild the command without its hidden subcommands, which the generator would otherwise offer.
     let command = crate::command();
     let mut visible = clap::Command::new("monscope")
         .version(env!("CARGO_PKG_VERSION"))

@@ -23,7 +23,7 @@ pub(crate) struct Error {
 }
 
 impl Error {
-    /// As with grep, status 1 is a negative answer and 2 is an error.
+    /// The exit status for errors. As with grep, status 1 is reserved for a negative answer.
     pub const EXIT_STATUS: u8 = 2;
 
     pub fn new(message: impl Into<String>) -> Self {
@@ -75,7 +75,7 @@ impl Error {
     }
 }
 
-/// The messages and their quotations on one line, without the advice.
+/// Formats the messages and their excerpts on one line, without the help text.
 impl Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let lines = self.messages.iter().flat_map(|(message, quoted)| [message].into_iter().chain(quoted));
@@ -83,7 +83,7 @@ impl Display for Error {
     }
 }
 
-/// The source line, and a caret below the error's column.
+/// Formats the source line of an error, with a caret below the error's column.
 fn excerpt(SourceError { error, line }: &SourceError) -> Vec<String> {
     let Some(line) = line else { return Vec::new() };
     let chars: Vec<char> = line.replace('\t', " ").chars().collect();

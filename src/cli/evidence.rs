@@ -63,7 +63,7 @@ fn common_folder(paths: &[PathBuf]) -> PathBuf {
     candidates.find(|folder| paths.iter().all(|path| path.starts_with(folder))).map(Path::to_owned).unwrap_or_default()
 }
 
-/// Syslog timestamps have no year, so use the year in which the newest file was last modified.
+/// Returns the year to assume for syslog timestamps, which have none: the year of the latest file modification.
 #[allow(clippy::disallowed_types, reason = "file times do not affect a simulation")]
 fn assumed_year(paths: &[PathBuf]) -> i64 {
     let modified = paths.iter().filter_map(|path| path.metadata().ok()?.modified().ok()).max();

@@ -141,7 +141,8 @@ fn scan(search: &Arc<Search>, workers: &Workers) -> Scan {
     scan
 }
 
-/// Gives the same result as [`Search::scan`]: only runs after a known hit are skipped, and `reduce` keeps the order.
+/// Scans `runs` in parallel. The result equals that of [`Search::scan`], because only runs after a known hit are
+/// skipped and `reduce` preserves order.
 fn scan_batch(search: &Search, runs: Range<u32>) -> Scan {
     let first_hit = AtomicU32::new(u32::MAX);
     let scan_one = |run: u32| {

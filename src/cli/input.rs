@@ -33,7 +33,7 @@ pub(crate) fn is_missing(path: &Path) -> bool {
     !is_stdin(path) && built_in(path).is_none() && matches!(path.try_exists(), Ok(false))
 }
 
-/// The name of an input in messages.
+/// Returns the name that messages use for an input.
 pub(crate) fn label(path: &Path) -> Cow<'_, str> {
     if is_stdin(path) { "standard input".into() } else { path.to_string_lossy() }
 }
@@ -89,7 +89,7 @@ pub(crate) fn read(path: &Path, lang: Lang) -> Result<Vec<u8>> {
     if let Some(entry) = built_in(path) {
         return Ok(entry.text.into());
     }
-    // A pipe has no size, so the read is bounded too.
+    // A pipe's size is unknown in advance, so also enforce the limit while reading.
     if file_size(path).is_none_or(|size| size <= FILE_MAX as u64) {
         let bytes = read_prefix(path, FILE_MAX as u64 + 1)?;
         if bytes.len() <= FILE_MAX {
@@ -100,7 +100,7 @@ pub(crate) fn read(path: &Path, lang: Lang) -> Result<Vec<u8>> {
         .help("if it is a log, use `monscope why`, which has no size limit"))
 }
 
-/// The size of a regular file.
+/// Returns the size in bytes, or `None` if `path` is not a regular file.
 pub(crate) fn file_size(path: &Path) -> Option<u64> {
     fs::metadata(path).ok().filter(|metadata| metadata.is_file() && !is_stdin(path)).map(|metadata| metadata.len())
 }
@@ -119,8 +119,8 @@ pub(crate) fn is_log(path: &Path) -> Result<bool> {
     read_prefix(path, SNIFF_BYTES).map(|bytes| !bytes.is_empty() && internal::is_log(&bytes))
 }
 
-/// The files in a folder and its subfolders, sorted by path. Any other path expands to itself. A subfolder that cannot
-/// be read adds an error, and the others are still read.
+/// Lists a folder's files recursively, sorted by path. Any other path expands to itself. An unreadable subfolder is
+/// skipped and reported in `errors`.
 pub(crate) fn expand_folder(path: &Path, errors: &mut Vec<Error>) -> Vec<PathBuf> {
     if is_stdin(path) || !path.is_dir() {
         return vec![path.to_owned()];

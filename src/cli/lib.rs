@@ -47,7 +47,7 @@ pub fn still() -> ExitCode {
     args::run(|cli: Still| picture::execute(&cli.args, cli.global.lang.unwrap_or_default()))
 }
 
-/// The argument parser, for checking the examples in the manual.
+/// Returns the argument parser. Public so that tests can check the manual's examples.
 #[doc(hidden)]
 pub fn command() -> clap::Command {
     Cli::command()

@@ -1,4 +1,5 @@
-//! Terminal and file output. Input may contain escape sequences, so everything that quotes it is escaped here.
+//! Terminal and file output. Control characters are escaped here, because quoted input may contain terminal escape
+//! sequences.
 
 use std::fs;
 use std::io::{self, ErrorKind, Write};
@@ -102,7 +103,7 @@ pub(crate) fn check_svg_path(file: &Path, scenario: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Fails if [`write_file`] would, so that long work is not wasted. An existing file keeps its contents.
+/// Checks that [`write_file`] would succeed, before slow work begins. An existing file is left unchanged.
 pub(crate) fn check_writable(path: &Path) -> Result<()> {
     let is_new = path.symlink_metadata().is_err();
     let created = path.parent().map_or(Ok(()), fs::create_dir_all);
@@ -132,6 +133,6 @@ pub(crate) fn detail(line: impl AsRef<str>) {
 }
 
 fn diagnostic(style: Style, label: &str, message: &str) {
-    // There is nowhere left to report a failure.
+    // Ignore a failed write to standard error, because there is nowhere to report it.
     let _ = writeln!(anstream::stderr(), "{style}{label}:{style:#} {}", escape(message));
 }

@@ -14,7 +14,7 @@ use crate::output::{self, BAD, BOLD, LITERAL, PLAIN, Report, WARNING, escape, pa
 
 /// The minimum wrap width, which leaves room for text beside the labels.
 const MIN_COLUMNS: usize = 40;
-/// A continuation line is always indented, so that it is not read as Ceph's output if the report is pasted.
+/// The minimum indent of a continuation line. It keeps a pasted report from being parsed as Ceph's output.
 const MIN_INDENT: usize = 2;
 
 pub(crate) fn print(report: &diagnosis::Report, lang: Lang) -> Result<()> {
@@ -70,7 +70,8 @@ fn wrap_options(columns: usize) -> Options<'static> {
     options.word_splitter(WordSplitter::NoHyphenation).break_words(false)
 }
 
-/// Allows a break after a space and between Chinese characters. Unicode's rules would also break paths and `commands`.
+/// Splits text at permitted line breaks: after spaces and between Chinese characters. Unicode's default rules would
+/// also split paths and backquoted commands.
 fn split_words(text: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
     let is_wide = |c: char| width(c.encode_utf8(&mut [0; 4])) > 1;
     let (mut words, mut start, mut is_code) = (Vec::new(), 0, false);

@@ -16,7 +16,8 @@ pub(crate) const INTERRUPTED_STATUS: u8 = 130;
 
 const MAX_JOBS: i64 = 1_024;
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
-/// Long enough to keep all threads busy, and short enough that an interruption discards little work.
+/// The duration below which the batch size doubles. Long enough to keep all threads busy, but short enough that an
+/// interruption discards little work.
 const MIN_BATCH_DURATION: Duration = Duration::from_millis(100);
 
 static IS_INTERRUPTED: AtomicBool = AtomicBool::new(false);
@@ -70,8 +71,8 @@ impl Workers {
         None
     }
 
-    /// Passes consecutive ranges of `0..runs` to `work` and yields its results, until Ctrl-C is pressed. The size of
-    /// the ranges depends on the machine's speed, so the combined result must not depend on it.
+    /// Passes consecutive ranges of `0..runs` to `work` and yields the results, until Ctrl-C is pressed. Range sizes
+    /// vary with the machine's speed, so the combined result must not depend on how the runs are split.
     #[expect(clippy::disallowed_types, reason = "real time only sets the size of batches")]
     pub fn batches<T: Send + 'static>(
         &self,

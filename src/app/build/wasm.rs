@@ -26,13 +26,13 @@ pub const INPUTS: [&str; 9] = [
 
 const IS_QUICK: bool = cfg!(feature = "quick-page");
 
-/// Both profiles are defined in the page's manifest.
+/// The Cargo profile for the wasm build. Both choices are defined in the page's manifest.
 const PROFILE: &str = if IS_QUICK { "wasm-quick" } else { "wasm-release" };
 
 const BINARIES: [&str; 3] = ["monscope-page", "monscope-figure-app", "monscope-files"];
 
-/// Keeps similar code together, which compresses better. wasm-opt then drops the names, so this quick pass cannot wait
-/// for the slow ones in `monscope embed`.
+/// The wasm-opt pass that groups similar functions, which improves compression. It needs function names, which wasm-opt
+/// then drops, so it runs here rather than with the slow passes in `monscope embed`.
 const SORT_FUNCTIONS: &str = "--reorder-functions-by-name";
 
 /// Flags and wrappers of the native build, which must not reach the wasm build.
@@ -45,7 +45,7 @@ pub fn is_target_installed() -> Result<bool> {
     if libdir.exists() {
         return Ok(true);
     }
-    // Run again once the target is installed.
+    // Rerun the build script once the target is installed.
     if let Some(rustlib) = libdir.ancestors().nth(2) {
         crate::watch(rustlib);
     }
@@ -53,7 +53,7 @@ pub fn is_target_installed() -> Result<bool> {
 }
 
 pub fn build(sources: &Sources, site: &Path, out: &Path) -> Result<()> {
-    // The outer build holds the lock on its own target directory.
+    // Use a separate target directory, because the outer build holds the lock on its own.
     let target_dir = out.join("target");
     let status = cargo_build(sources, out)?
         .args(["--profile", PROFILE, "--quiet", "--package", "monscope-page", "--bins"])

@@ -18,7 +18,7 @@ use crate::error::{Error, Result};
 const ADMIN_TIMEOUT: Duration = Duration::from_secs(10);
 const MAX_REPLY_BYTES: u32 = 4_096;
 
-/// Every path is relative to the lab's folder. None of these settings affects elections.
+/// The `ceph.conf` settings shared by all runs. None affects elections. Paths are relative to the lab's folder.
 const FIXED_SETTINGS: &str = "\
 run_dir = .
 crash_dir = .
@@ -60,11 +60,11 @@ impl Ceph {
     }
 }
 
-/// A command that reads only the configuration in `folder`.
+/// Builds a command for a Ceph program that reads only the configuration in `folder`.
 pub(super) fn command(program: &Path, folder: &Path) -> Command {
     let mut command = Command::new(program);
     command.current_dir(folder).arg("--conf").arg("ceph.conf");
-    // `CEPH_LIB` only tells a development build where its plugins are.
+    // Clear Ceph's environment variables, except `CEPH_LIB`, which only locates a development build's plugins.
     for (name, _) in
         env::vars_os().filter(|(name, _)| name.to_string_lossy().starts_with("CEPH_") && name != "CEPH_LIB")
     {
@@ -73,7 +73,7 @@ pub(super) fn command(program: &Path, folder: &Path) -> Command {
     command
 }
 
-/// The options that differ from the defaults, as Ceph writes them. The names come from the simulator's table.
+/// Returns the name and value of each non-default option, in `ceph.conf` syntax. The names come from `OPTIONS`.
 pub(super) fn settings(plan: &Plan, options: Options) -> Vec<(&'static str, String)> {
     let options = Options { mon_election_default_strategy: plan.scenario.strategy as u64, ..options };
     let setting = |option: &OptionInfo| {
@@ -114,7 +114,7 @@ pub(super) fn keyring(random: &str) -> String {
 }
 
 pub(super) fn admin_command(folder: &Path, mon: MonId, prefix: &'static str) -> io::Result<()> {
-    // The folder's own path can be too long for the address of a socket.
+    // Connect through `/proc/self/fd`, because the folder's path can exceed the length limit of a socket address.
     let folder = fs::File::open(folder)?;
     let mut socket = UnixStream::connect(format!("/proc/self/fd/{}/{}.asok", folder.as_raw_fd(), mon.0))?;
     socket.set_read_timeout(Some(ADMIN_TIMEOUT))?;
@@ -125,7 +125,8 @@ pub(super) fn admin_command(folder: &Path, mon: MonId, prefix: &'static str) -> 
     if reply.starts_with("ERROR") { Err(io::Error::other(reply)) } else { Ok(()) }
 }
 
-/// Whether this version can leave links unscored after a boot, which `modern` does not simulate.
+/// Returns whether this Ceph version can leave links unscored after a boot. The `modern` edition does not simulate that
+/// behavior.
 pub(super) fn skips_first_pings(version: &str) -> bool {
     let numbers: Vec<u32> = version.split(['.', '-']).map_while(|part| part.parse().ok()).collect();
     matches!(numbers[..], [..=17, ..] | [18, 2, ..=7, ..] | [19, 2, ..=3, ..])

@@ -1,4 +1,4 @@
-//! The real monitors: their folder, their processes, and the actions on them.
+//! Manages a temporary cluster of real monitors: creates their folder, runs their processes and applies actions.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -95,8 +95,8 @@ impl<'a> Cluster<'a> {
         Ok(())
     }
 
-    /// Stops all monitors, and restarts the clock and the logs. The logs are written directly to `out`, so that they
-    /// are kept however the run ends.
+    /// Stops all monitors, and resets the clock and the logs. Logs are written directly to `out_dir`, if given, so that
+    /// they survive an aborted run.
     pub fn reset(&mut self, options: Options, out: Option<&Path>) -> Result<()> {
         self.processes.clear();
         self.applied.events.clear();
@@ -129,7 +129,7 @@ impl<'a> Cluster<'a> {
         String::from_utf8_lossy(&bytes).into_owned()
     }
 
-    /// Quotes the start of the output, which is where a crash report names the cause.
+    /// Builds an error that quotes the start of a program's output, where a crash report names the cause.
     fn failure(&self, message: String, label: &str) -> Error {
         Error::new(message).with_output(self.output(label).lines().take(MAX_QUOTED_LINES))
     }
@@ -166,7 +166,7 @@ impl<'a> Cluster<'a> {
         Err(Error::new("interrupted"))
     }
 
-    /// The run so far. Unlike `mon_status`, reading the logs does not make the monitors commit anything.
+    /// Returns the run so far, read from the logs. Polling `mon_status` instead would make the monitors commit.
     pub fn observe(&self) -> Result<RealRun> {
         let applied = RealRun { end: self.clock.now(), ..self.applied.clone() };
         let logs: Result<Vec<_>> = self.plan.scenario.monitors.iter().map(|mon| self.read_log(&mon.name)).collect();

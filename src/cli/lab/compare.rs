@@ -14,7 +14,8 @@ use super::plan::{LOOPBACK_LATENCY, Plan, full_quorum};
 use super::runner::{SETTLE_TIME, Trial, quorum_timeout};
 
 pub(super) const RUNS: u64 = 1_000;
-/// Allows for disk writes and scheduling, which take no time in the simulator.
+/// How far a real victory may fall outside the simulated time range. Covers disk writes and scheduling, which take no
+/// time in the simulator.
 pub(super) const TOLERANCE: Span = Span::from_ms(500);
 /// The maximum simulated latency. On a busy host, a message waits for the receiver's disk writes.
 const MAX_LATENCY: Span = Span::from_ms(20);
@@ -39,7 +40,7 @@ pub(super) type Outcome = Option<(MonId, Vec<MonId>)>;
 #[derive(Debug, Default)]
 pub(super) struct Summary {
     pub outcomes: BTreeMap<Outcome, u64>,
-    /// The shortest and the longest delay to the first victory, and to the last.
+    /// The (minimum, maximum) delay from the start of the step to its first victory, and to its last victory.
     pub delays: Option<[(Span, Span); 2]>,
 }
 
@@ -134,12 +135,13 @@ fn applied_script(real: &RealRun, rng: &mut Chance) -> Vec<Scripted> {
 
 /// Returns the victories of one simulated run, and the delay of its post-boot steps relative to the real run.
 fn simulate(plan: &Plan, trial: &Trial, seed: u64) -> (Vec<Victory>, Span) {
-    // No monitor has this id, so the stream differs from that of every link.
+    // Use the random stream of a nonexistent link, so that it is independent of the simulation's own streams.
     let mut rng = Chance::of_link(seed, Purpose::Latency, MonId(u8::MAX), MonId(u8::MAX));
     let mut cluster = plan.scenario.cluster();
     cluster.seed = seed;
     cluster.network.latency.1 = rng.span(LOOPBACK_LATENCY.1, MAX_LATENCY);
-    // The relay heals a link as `lossless` does, but monitors reconnect as in `messenger`.
+    // Alternate between session models: the relay heals a link as in `lossless`, but real monitors reconnect as in
+    // `messenger`.
     cluster.network.session = if seed.is_multiple_of(2) { Session::Lossless } else { Session::Messenger };
 
     let script = applied_script(&trial.real, &mut rng);

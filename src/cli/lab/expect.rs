@@ -22,7 +22,8 @@ pub(super) struct Check {
     pub status: Status,
     /// The time of the expectation in the real run.
     pub due: Time,
-    /// A period in which the conditions held: the one that decides the status, or else the nearest.
+    /// The period in which the conditions held that decides the status. If none decides it, the period nearest to
+    /// `due`.
     pub held: Option<(Time, Time)>,
 }
 

@@ -12,7 +12,7 @@ use crate::error::{Error, Result};
 
 pub(super) struct Clock {
     started: time::Instant,
-    /// The timestamp of a log line at 0 s.
+    /// The wall-clock time at which the run started, for converting log timestamps.
     pub origin: Instant,
 }
 

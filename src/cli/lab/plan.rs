@@ -99,7 +99,7 @@ const fn is_supported(action: &Action) -> bool {
     )
 }
 
-/// The first action or setting that the lab cannot apply, and its line number.
+/// Returns a description and the line number of the first action or setting that the lab cannot apply.
 fn find_unsupported(scenario: &Scenario, tree: Option<&Value>) -> Option<(String, Option<u32>)> {
     if let Some(action) = scenario.timeline().into_iter().map(|it| it.action).find(|action| !is_supported(action)) {
         let is_action = |object: &Value, field: &Field| {
@@ -185,7 +185,8 @@ fn notes(original: &Scenario) -> Vec<String> {
     [general_note.to_owned()].into_iter().chain(extra_note).collect()
 }
 
-/// The first boot after which the simulator can have all running monitors in quorum before the next action.
+/// Finds the first boot after which, in simulation, all running monitors can join a quorum before the next action.
+/// Returns the time of that boot and the quorum.
 fn first_quorum(scenario: &Scenario, end: Time) -> Option<(Time, Vec<MonId>)> {
     // Try several seeds, because a race can delay the election in any one run.
     const SEEDS: u64 = 10;
@@ -200,7 +201,7 @@ fn first_quorum(scenario: &Scenario, end: Time) -> Option<(Time, Vec<MonId>)> {
     })
 }
 
-/// The monitors that are up, if all of them are in a working quorum.
+/// Returns the running monitors if all of them are in a serving quorum.
 pub(super) fn full_quorum(world: &World) -> Option<Vec<MonId>> {
     let size = world.monitor(world.serving()?).quorum.len();
     let up: Vec<MonId> = world.monitors().iter().filter(|mon| mon.state != State::Down).map(|mon| mon.id).collect();

@@ -70,7 +70,7 @@ impl Process {
 impl Drop for Process {
     fn drop(&mut self) {
         let _ = kill_process_group(self.watchdog.pid(), Signal::KILL);
-        // A wrapper script may have left the group.
+        // Also kill the child directly, in case it is a wrapper script that has left the process group.
         let _ = self.child.kill();
         let _ = self.child.wait();
     }

@@ -33,7 +33,7 @@ pub(super) struct Relay {
     /// The monitors' endpoints, in rank order.
     pub endpoints: Vec<Endpoint>,
     cuts: watch::Sender<BTreeSet<Link>>,
-    /// Bound but not listening, so that the kernel gives no other program the ports of a monitor that is down.
+    /// Sockets that are bound but not listening, so that no other program is given a monitor's ports while it is down.
     _reserved_ports: Vec<TcpSocket>,
     _runtime: Runtime,
 }
@@ -85,8 +85,8 @@ fn reserve(address: SocketAddr) -> io::Result<TcpSocket> {
     socket.bind(address).map(|()| socket)
 }
 
-/// Listens only while the monitor does. Ceph counts a connection that is accepted and closed as two attempts, and a
-/// higher count delays its reconnection after a restart.
+/// Relays connections to `target`, listening only while that monitor listens. Ceph counts a connection that is accepted
+/// and then closed as two attempts, which would delay its reconnection after a restart.
 async fn serve(target: Endpoint, endpoints: Vec<Endpoint>, cuts: watch::Receiver<BTreeSet<Link>>) {
     loop {
         if reserve(target.private).is_err() {
@@ -112,7 +112,8 @@ async fn accept(target: Endpoint, endpoints: &[Endpoint], cuts: &watch::Receiver
 }
 
 async fn connect(mut client: TcpStream, target: SocketAddr, mut gate: Gate) -> io::Result<()> {
-    // Ceph abandons an attempt after 10 s. Reading detects that, so that attempts do not pile up during a long cut.
+    // Read while the link is cut, to notice when Ceph abandons the connection attempt after 10 s. Otherwise attempts
+    // would pile up during a long cut.
     let mut early_data = Vec::new();
     loop {
         tokio::select! {
@@ -134,7 +135,7 @@ async fn connect(mut client: TcpStream, target: SocketAddr, mut gate: Gate) -> i
 async fn forward(mut from: impl AsyncRead + Unpin, mut to: impl AsyncWrite + Unpin, mut gate: Gate) -> io::Result<()> {
     let mut buffer = vec![0; BUFFER_BYTES];
     loop {
-        // A cut also hides that the connection has ended.
+        // Hold back end-of-file and errors as well as data while the link is cut.
         let read = from.read(&mut buffer).await;
         gate.wait_until_open().await?;
         match read? {

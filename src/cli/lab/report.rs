@@ -1,4 +1,4 @@
-//! The result as text, as JSON, and as a scenario that replays it.
+//! Formats the result of a lab run as text, as JSON, and as a replay scenario.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -154,7 +154,8 @@ impl LabReport {
         json!({ "outcomes": Value::from_iter(outcomes), "first_victory_ms": range(0), "last_victory_ms": range(1) })
     }
 
-    /// A story that shows the real run beside one simulated run, which is not chosen to resemble it.
+    /// Returns a scenario that plays the real run beside one simulated run. The seed is not tuned to make the two
+    /// match.
     pub fn replay(&self) -> Scenario {
         let Trial { real, steps, .. } = &self.trial;
         let script = steps.iter().flat_map(|step| {
@@ -184,7 +185,7 @@ impl LabReport {
                 "In the real run, mon.{name} won epoch {epoch} at {} s (votes: {votes}).",
                 precise_seconds(*at)
             );
-            // Wait for the peons to follow, unless that would miss the second leader.
+            // Delay the note until the peons have joined, unless playback would then miss a second leader.
             let settled = serving.iter().map(|(from, _)| *from).find(|from| (*at..*at + TOLERANCE).contains(from));
             let is_shown = |at: &Time| rival.is_none() && real.state_at(*at).monitor(*leader).epoch == *epoch;
             (settled.filter(is_shown).unwrap_or(*at), text + &rival.unwrap_or_default())

@@ -12,12 +12,12 @@ use super::plan::Plan;
 use crate::error::{Error, Result};
 use crate::progress::Progress;
 
-/// A quorum has settled when it has lasted this long. A new cluster's first quorums end sooner.
+/// How long a quorum must last to be considered stable. A new cluster's first quorums last less than this.
 pub(super) const SETTLE_TIME: Span = Span::from_secs(2);
 
 /// The scenario's actions that share one time.
 pub(super) struct Step {
-    /// The scheduled time, including the trial's shift.
+    /// The scheduled time, including `Trial::shift`.
     pub due: Time,
     pub started: Time,
     pub finished: Time,
@@ -66,8 +66,8 @@ fn prepare<'a>(ceph: &'a Ceph, plan: &'a Plan) -> Result<Cluster<'a>> {
     cluster.apply(&Action::Boot(plan.members()))?;
     wait_for_quorum(&mut cluster, &plan.members(), STARTUP_TIMEOUT)?;
     if plan.scenario.strategy == Strategy::Connectivity {
-        // A monitor scores a peer only after an election message from it. Gaps in the stored scores would decide the
-        // first election of the run.
+        // Trigger an election from each monitor, because a peer is scored only after it sends an election message.
+        // Missing scores would otherwise decide the run's first election.
         plan.members().into_iter().try_for_each(|mon| cluster.apply(&Action::QuorumEnter(mon)))?;
         wait_for_quorum(&mut cluster, &plan.members(), STARTUP_TIMEOUT)?;
     }

@@ -35,7 +35,7 @@ fn ids(ids: &[u8]) -> Vec<MonId> {
     ids.iter().copied().map(MonId).collect()
 }
 
-/// A trial in which every action was applied on time.
+/// Builds a trial in which every action was applied on time.
 fn trial(plan: &Plan, real: RealRun) -> Trial {
     let steps = plan.scenario.script.iter();
     let steps = steps.map(|it| Step { due: it.at, started: it.at, finished: it.at, actions: vec![it.action.clone()] });
@@ -159,7 +159,7 @@ fn the_relay_holds_the_data_of_a_cut_link_until_it_heals() -> io::Result<()> {
     Ok(())
 }
 
-/// The election lines of five 20.2.4 monitors, recorded by the lab.
+/// Builds a trial from the election log lines of five Ceph 20.2.4 monitors, recorded with one link cut.
 fn cut_link_trial(expectations: &str) -> (Plan, Trial) {
     let plan = plan(&format!("monitors 5\nat 10s cut 0 - 1\n{expectations}"));
     let applied = "v1 20.2.4 0 57350; 0 0 start; 0 1 start; 0 2 start; 0 3 start; 0 4 start; 10000 0 cut 1";
@@ -256,7 +256,8 @@ fn a_leader_quorum_or_delay_outside_the_simulated_range_disagrees() {
     }
 }
 
-/// In this real boot, all five became ready within 11 ms. In exactly that order, simulated monitors need 5 s.
+/// In this recording, all five monitors became ready within 11 ms and elected a leader at once. Simulated monitors that
+/// boot in exactly that order need 5 s, so the comparison must vary the order.
 #[test]
 fn the_order_of_nearly_simultaneous_boots_varies() {
     let recording = "v1 16.2.15 0 12000; 1 0 start; 5 1 start; 9 2 start; 16 3 start; 20 4 start; 160 1 probing 0; \

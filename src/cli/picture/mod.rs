@@ -45,7 +45,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// The picture that the site shows for a built-in scenario until the simulator has loaded.
+/// Renders the preview that the site shows for a built-in scenario until the simulator has loaded.
 pub(crate) fn preview(scenario: &Scenario, animated: bool) -> Result<String> {
     Renderer::new(scenario, &Args { for_page: animated, ..Args::default() }, Lang::En).picture()
 }

@@ -24,7 +24,8 @@ const ANIMATION_WIDTH: u16 = 680;
 const SEQUENCE_WIDTH: u16 = 700;
 const PREVIEW_WIDTH: u16 = 760;
 
-/// Bounds the memory of an animation, which stores every timer's and message's position at every step.
+/// The maximum number of keyframes in an animation. Bounds memory use, because the position of every timer and message
+/// is stored at every step.
 const MAX_KEYFRAMES: usize = 20_000_000;
 
 pub(super) struct Renderer<'a> {
@@ -137,7 +138,7 @@ impl<'a> Renderer<'a> {
             _ => Colours::Own(&light, Some(&dark)),
         };
         let svg = draw::film::svg(&self.record(&shot), colors);
-        // The standalone page starts its preview where the story will open.
+        // Tell the standalone page the story's opening time, so that it starts the preview there.
         Ok(match lead_in {
             Some(LeadIn { start, .. }) => svg.replacen('>', &format!(" data-lead-in=\"{}\">", start.0 / 1_000), 1),
             None => svg,
@@ -152,7 +153,8 @@ impl<'a> Renderer<'a> {
         animation
     }
 
-    /// Simulating is far cheaper than recording, so an oversized animation is rejected before it uses any memory.
+    /// Rejects an animation that would exceed `MAX_KEYFRAMES`. Counts them in a plain simulation, which is far cheaper
+    /// than recording.
     fn check_length(&mut self, shot: &Shot) -> Result<()> {
         let mut player = Player::new(self.scenario.clone());
         let mut keyframes = 0;
@@ -198,7 +200,7 @@ fn check_period(from: Time, to: Time) -> Result<()> {
     Ok(())
 }
 
-/// The timeline up to one second after the player's current time.
+/// Draws the timeline up to one second after the player's current time.
 fn draw_timeline(player: &Player, frame: &Still) -> Picture {
     let mut facts = timeline::facts_of(player);
     facts.read(player);

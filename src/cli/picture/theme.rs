@@ -3,7 +3,7 @@
 use monscope_core::view::draw::{HUES, Palette};
 use monscope_page::THEME_CSS;
 
-/// The default value of a custom property.
+/// Returns the default value of a CSS custom property in the theme's style sheet.
 fn default_value(name: &str) -> &'static str {
     let prefix = format!("--{name}: var(--monscope-{name},");
     let declared = THEME_CSS.split_once(&prefix).and_then(|(_, rest)| rest.split_once(");"));

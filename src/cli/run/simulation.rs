@@ -78,7 +78,7 @@ fn status(player: &Player, expect: &Expect, met: Met, until: Time) -> Status {
     }
 }
 
-/// Names the limit that has just stopped the simulation, if any.
+/// Returns a warning that names the limit that stopped the simulation, if any.
 pub(crate) fn limit_warning(player: &Player, lang: Lang) -> Option<String> {
     let (phrase, limit) = if player.world().wire().in_flight() >= FLIGHTS_MAX {
         (Phrase::CliMessageLimit, FLIGHTS_MAX as u64)

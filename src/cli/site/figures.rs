@@ -23,7 +23,8 @@ pub(super) const ELEMENT_FILES: [&str; 12] = [
 ];
 
 pub(super) fn write_element(folder: &Path, site: Site) -> Result<()> {
-    // Published pages may use the other files, so neither delete them nor mix them with those of another build.
+    // Refuse to write over the full application. Published pages may use its files, so they must be neither deleted nor
+    // mixed with those of another build.
     if folder.join("monscope-element.js").exists() {
         return Err(Error::write(folder, "it already contains the full application")
             .help("to update it, omit `--figures`; the full application includes figures")

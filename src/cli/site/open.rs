@@ -33,7 +33,7 @@ pub(crate) fn execute(args: &Args, site: Site, lang: Option<Lang>) -> Result<Exi
     if let Some(first) = args.inputs.first() {
         args::require_known_input(first)?;
     }
-    // Fail before waiting for standard input.
+    // Report a build without the page now, before waiting for standard input.
     site.files()?;
     let mut query = Vec::new();
     let files = match args.inputs.iter().find_map(|path| input::built_in(path)) {
@@ -61,7 +61,8 @@ impl Server {
         Ok(Self { site: site.files()?, listener: listen(port)?, no_browser })
     }
 
-    /// Shows a result as a story. The URL goes to standard error, because standard output can be JSON.
+    /// Serves a scenario and opens it in the browser, pausing at each note. The URL goes to standard error, because
+    /// standard output may contain JSON.
     pub fn show_scenario(self, name: &str, text: String, lang: Option<Lang>) -> Result<ExitCode> {
         let file = UserFile { path: name.into(), buffered: Some(text.into()) };
         self.serve(vec!["notes=wait".to_owned()], vec![file], lang, |message| {
@@ -80,7 +81,7 @@ impl Server {
         query.extend(lang.map(|lang| format!("lang={}", lang.tag())));
         let query = if query.is_empty() { String::new() } else { format!("?{}", query.join("&")) };
         let token = random_token()?;
-        // Browsers leave the fragment out of Referer headers.
+        // Put the secret token in the fragment, which browsers omit from Referer headers.
         let fragment = if files.is_empty() { String::new() } else { format!("#open={token}") };
 
         let start_error = |error| Error::new(format!("cannot start the server: {error}"));

@@ -43,7 +43,8 @@ pub(crate) fn write_all(folder: &Path) -> Result<()> {
     write(folder, &Preview::all().collect::<Vec<_>>())
 }
 
-/// Renders on all cores. The workers share a queue, because a few animations take most of the time.
+/// Renders `previews` on all cores and writes them to `folder`. The threads share one queue, because a few animations
+/// take most of the time.
 pub(super) fn write(folder: &Path, previews: &[Preview]) -> Result<()> {
     let progress = Progress::start("Drawing previews", Some(previews.len() as u64));
     let next = AtomicUsize::new(0);

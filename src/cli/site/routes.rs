@@ -87,7 +87,7 @@ impl Routes {
         Some(response)
     }
 
-    /// Paths without the folders that all of them share, so that `a/mon.log` and `b/mon.log` stay distinct.
+    /// Returns the files' paths relative to their common folder, so that `a/mon.log` and `b/mon.log` stay distinct.
     fn file_names(&self) -> Vec<String> {
         let paths = || self.files.iter().map(|file| file.path.as_path());
         let mut folders = paths().take(1).flat_map(|first| first.ancestors().skip(1));
@@ -96,7 +96,8 @@ impl Routes {
     }
 }
 
-/// Guards against DNS rebinding. Any port is accepted, because an SSH tunnel may change it.
+/// Returns whether the Host header names the loopback interface, which guards against DNS rebinding. Any port is
+/// accepted, because an SSH tunnel may change it.
 fn has_local_host(request: &Request<Incoming>) -> bool {
     let authority = request.headers().get(header::HOST).and_then(|host| Authority::try_from(host.as_bytes()).ok());
     authority.is_some_and(|it| matches!(it.host().to_ascii_lowercase().as_str(), "127.0.0.1" | "localhost" | "[::1]"))

@@ -25,7 +25,8 @@ pub(super) fn serve(listener: std::net::TcpListener, routes: Routes) -> io::Resu
         loop {
             match listener.accept().await {
                 Ok((stream, _)) => drop(tokio::spawn(serve_connection(stream, Arc::clone(&routes), IDLE_TIMEOUT))),
-                // Out of file descriptors, `accept` fails immediately until a connection closes.
+                // Wait before retrying: without free file descriptors, `accept` fails immediately until a connection
+                // closes.
                 Err(_) => tokio::time::sleep(ACCEPT_RETRY_DELAY).await,
             }
         }
@@ -37,7 +38,7 @@ async fn serve_connection(stream: impl AsyncRead + AsyncWrite + Unpin, routes: A
     let service = service_fn(|request| async move { Ok::<_, Infallible>(routes.respond(&request).await) });
     let mut builder = http1::Builder::new();
     builder.timer(TokioTimer::new()).header_read_timeout(idle_timeout).half_close(true);
-    // Timeouts and clients that disconnect are routine.
+    // Ignore errors, because timeouts and client disconnects are routine.
     let _ = builder.serve_connection(TokioIo::new(stream), service).await;
 }
 
@@ -78,7 +79,7 @@ mod tests {
             for request in ["", "GET / HT", "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n"] {
                 let (mut client, server) = tokio::io::duplex(4096);
                 client.write_all(request.as_bytes()).await?;
-                // The client stays connected, so only the timeout can end this.
+                // The client stays connected, so only the idle timeout can close the connection.
                 serve_connection(server, Arc::clone(&routes), Duration::from_millis(1)).await;
                 let mut response = String::new();
                 client.read_to_string(&mut response).await?;

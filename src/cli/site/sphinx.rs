@@ -15,12 +15,12 @@ pub(crate) fn execute(parent: &Path, site: Site, figures_only: bool) -> Result<(
     for (name, contents) in site.sphinx_extension {
         output::write_file(&package.join(name), contents)?;
     }
-    // Most Python projects ignore every folder named `dist`.
+    // Keep `dist` under version control, although most Python projects ignore folders of that name.
     output::write_file(&package.join(".gitignore"), "!dist/\n__pycache__/\n")?;
     output::print_line(package.to_string_lossy())?;
 
     output::note("add these lines to conf.py, then write `.. mon-figure:: leader-dies` in a document:");
-    // A JSON string is also a Python string.
+    // Quote the path as a JSON string, which is also a valid Python literal.
     let import_path = output::escape(&serde_json::Value::from(import_path(parent)).to_string());
     let _ = writeln!(
         io::stderr(),
@@ -32,7 +32,8 @@ pub(crate) fn execute(parent: &Path, site: Site, figures_only: bool) -> Result<(
     Ok(())
 }
 
-/// The folder as `conf.py` should name it: relative if a `conf.py` is in it or above it, and absolute otherwise.
+/// Returns the path of `folder` for use in `conf.py`: relative to the nearest enclosing folder that has a `conf.py`, or
+/// absolute if there is none.
 fn import_path(folder: &Path) -> String {
     let folder = path::absolute(folder).unwrap_or_else(|_| folder.to_owned());
     let project = folder.ancestors().find(|dir| dir.join("conf.py").is_file());

@@ -174,7 +174,8 @@ impl Results<'_> {
         self.tallies.iter().any(|tally| lower_bounds(&tally.unwritable_ms).contains(&true))
     }
 
-    /// The lines below the title. The title of a comparison alone would suggest that both of its runs were measured.
+    /// Returns the lines below the title: the run count and, for a comparison, a note that only its first run was
+    /// measured.
     fn subtitles(&self, lang: Lang) -> Vec<String> {
         let phrase = if self.is_partial() { Phrase::CliSweepPartial } else { Phrase::CliSweepRuns };
         let runs = self.with_counts(phrase).with("until", values::format_seconds(self.sweep.until())).text(lang);

@@ -19,7 +19,7 @@ const ROW_HEIGHT: f32 = 156.0;
 const BAR_HEIGHT: f32 = 66.0;
 const MAX_TICKS: u64 = 8;
 
-/// The colors that the plot uses. Each is also the class of the elements that it fills.
+/// The names of the theme colors that the plot uses. Each name is also the CSS class that applies that fill.
 const HUES: [&str; 6] = ["panel", "ink", "ink-2", "edge", "fault", "electing"];
 
 /// A measurement, and the position and appearance of its histograms.
@@ -157,7 +157,7 @@ impl Plot {
             let base = top + BAR_HEIGHT;
             self.text("ink-2 end", (column.left + column.width, top - 8.0), &column.summary(distribution, self.lang));
             for bin in distribution.histogram(axis.bin_width) {
-                // A single run in the tail must remain visible.
+                // Bars have a minimum height, so that a single run in the tail remains visible.
                 let cut_off = cut_off_runs(distribution, bin.from..bin.from + axis.bin_width);
                 let height = (BAR_HEIGHT * bin.count as f32 / peak as f32).max(if cut_off > 0 { 4.0 } else { 2.0 });
                 self.rect(column.hue, [x(bin.from) + 0.5, base - height, bar_width - 1.0, height]);

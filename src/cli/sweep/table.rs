@@ -11,7 +11,7 @@ use crate::output::{BOLD, PLAIN, Report, pad, width};
 
 const QUANTILES: [Phrase; 4] = [Phrase::CliSweepMin, Phrase::CliSweepMedian, Phrase::CliSweepP95, Phrase::CliSweepMax];
 
-/// Lines of text: a heading, the names of the columns, and one line for each variant.
+/// A vertical slice of the table, as lines: a heading, the column names, and one line per variant.
 type Section = Vec<String>;
 
 pub(super) fn report(results: &Results<'_>, lang: Lang) -> Report {
@@ -52,7 +52,7 @@ fn text_section(name: &str, rows: impl Iterator<Item = String>) -> Section {
     [String::new(), name.to_owned()].into_iter().chain(rows).collect()
 }
 
-/// Right-aligned columns under a common heading.
+/// Builds a section of right-aligned columns under a common heading.
 fn numeric_section<const N: usize>(
     heading: &str,
     names: [&str; N],

@@ -200,7 +200,8 @@ pub mod svg {
             .collect()
     }
 
-    /// Renders SVG as that release did, with the colors that the page's style sheet defines on the class `monscope`.
+    /// Renders SVG as release `432a30c` did, using the color variables that the page's style sheet defines for the
+    /// class `monscope`.
     pub(super) fn render(picture: &still::Picture) -> String {
         let palette = Palette { colours: HUES.map(|hue| format!("var(--{hue})")).into(), font: "var(--font)".into() };
         svg::file(&picture.shapes, picture.size, &picture.title, &palette).replacen(

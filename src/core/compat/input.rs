@@ -47,7 +47,7 @@ pub struct Opened {
     pub installed: Installed,
 }
 
-/// How Ceph was installed, if the text shows it.
+/// How Ceph was installed, as detected from the input. Defaults to packages.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Installed {
     #[default]
@@ -98,8 +98,8 @@ impl Reader {
 }
 
 impl Report {
-    /// Adds the predictions and the assumptions about the logs. If the evidence is anonymized, it adds only the
-    /// assumptions that name no monitor.
+    /// Adds simulated predictions, and notes on how the logs were interpreted. If the evidence is anonymized, notes
+    /// that name a monitor are omitted.
     pub fn complete(&mut self, input: &Input, lang: Lang) {
         let scenario = input.cluster.as_ref().ok().map(|opened| &opened.scenario);
         self.add_predictions_and_assumptions(&input.evidence, &input.run, scenario, lang);

@@ -28,7 +28,7 @@ pub mod logs;
 #[doc(hidden)]
 pub mod paste;
 
-// The modules that these items belonged to still exist, and re-export them.
+// The items in these modules are re-exported from their original modules, which still exist.
 mod experiment;
 pub(crate) mod input;
 pub(crate) mod mon;

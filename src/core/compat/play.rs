@@ -6,7 +6,7 @@ pub use crate::player::expectations::{Met, Score};
 pub use crate::player::leadership::Reign;
 pub use crate::player::{FLIGHTS_MAX, Target as Wanted, is_mark};
 
-/// An alias, because a re-export cannot trigger the deprecation warning.
+/// The former path of `player::Player`. This is a type alias because a re-export cannot trigger a deprecation warning.
 pub type Player = crate::player::Player;
 
 pub mod clock {

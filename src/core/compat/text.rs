@@ -14,7 +14,8 @@ use crate::view::wording::template::styled;
 use crate::view::wording::{Line, Tone, hundredths, tenths, thousandths};
 
 thread_local! {
-    /// Set only by [`translation::learn`], which monscope itself never calls.
+    /// Replacements for English texts, keyed by the original. Set only by [`translation::learn`], which monscope itself
+    /// never calls.
     static OVERRIDES: OnceCell<BTreeMap<&'static str, &'static str>> = const { OnceCell::new() };
 }
 
@@ -53,7 +54,7 @@ macro_rules! tables {
     };
 }
 
-/// The English templates of the ten released tables.
+/// The name and English templates of each of the ten released phrase tables.
 #[doc(hidden)]
 #[deprecated(note = "use `view::wording::english_catalogs`")]
 pub const TABLES: &[(&str, &[&str])] = tables!(0 1 2 3 4 5 6 7 8 9);
@@ -87,7 +88,7 @@ pub enum Val<'a> {
     Hundredths(u64),
     /// Microseconds, printed as seconds with three decimals, truncated.
     Millis(u64),
-    /// The color of `{=tone}`. Prints nothing.
+    /// The color to apply to `{=tone}` spans in the template. Produces no text.
     Hue(Tone),
 }
 

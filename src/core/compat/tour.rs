@@ -1,4 +1,4 @@
-//! The released API of the guided tour, which the first story has replaced.
+//! The released API of the guided tour. The page now plays the first built-in scenario instead.
 
 use crate::mon::{MonId, Time};
 use crate::player::Player;

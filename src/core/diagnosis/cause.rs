@@ -3,7 +3,7 @@
 use crate::mon::named;
 
 named! {
-    /// Each cause has one rule. Its id appears in JSON output, so it must not change.
+    /// The cause of a finding. Each cause has one rule. The ids appear in JSON output, so they must not change.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Cause by id {
         // Health checks.

@@ -9,10 +9,10 @@ use crate::input::cluster::{choose_monmap, is_unrelated};
 use crate::input::logs::{Instant, Kind};
 use crate::input::observation::{Fact, Message, Monmap, Observation, unnamed_rank};
 
-/// The limit on monitors, because corrupt input can name any number of them.
+/// The maximum number of monitors tracked. Corrupt input could otherwise name arbitrarily many.
 const MAX_MONITORS: usize = 64;
-/// A log that ends this long before another is outdated. Logs that were collected together can end hours apart, for
-/// example if their time zones differ.
+/// How long before another log a log may end without being outdated. Generous, because logs collected together can end
+/// hours apart, for example if their time zones differ.
 const MAX_LOG_AGE_US: i64 = 24 * 3_600 * 1_000_000;
 
 pub(super) struct Cluster<'a> {
@@ -84,7 +84,8 @@ impl<'a> Cluster<'a> {
         self.monmap.filter(|_| !name.is_empty() && unnamed_rank(name).is_none()).map(|it| it.member(name).is_some())
     }
 
-    /// False if the monmap comes only from monitors that are out of quorum, and so may have missed a change.
+    /// Returns whether the monmap can be assumed current. It cannot if it comes only from out-of-quorum monitors, which
+    /// may have missed a change.
     pub fn is_monmap_current(&self) -> bool {
         let epoch = self.monmap.map(|monmap| monmap.epoch);
         let mut sources =
@@ -113,7 +114,7 @@ impl<'a> Cluster<'a> {
         self.observations.iter().filter_map(barred).max_by_key(|(epoch, _)| *epoch).map(|(_, barred)| barred)
     }
 
-    /// The members of a quorum that are not known to be barred from leading, by rank.
+    /// Returns the quorum members that are not known to be disallowed leaders, in rank order.
     pub fn eligible_leaders(&self, quorum: &Claim<'a>) -> Vec<&'a str> {
         let barred = self.barred_leaders().map_or(&[][..], |(_, barred)| barred);
         quorum.members.iter().filter(|member| !barred.contains(member)).map(String::as_str).collect()
@@ -140,7 +141,7 @@ impl<'a> Cluster<'a> {
         monitor.log_end().is_some_and(is_outdated)
     }
 
-    /// Whether a logged message is among the last of the logs. A line without a timestamp always is.
+    /// Returns whether `observation` was logged within `within_us` of the end of the logs, or has no timestamp.
     pub fn is_recent(&self, observation: &Observation, within_us: i64) -> bool {
         observation.at().zip(self.logs_end).is_none_or(|(at, end)| end.since(at) <= within_us)
     }

@@ -1,7 +1,7 @@
 //! Finds files that contradict each other.
 //!
-//! Status output has no timestamp. Within one file the later output wins, and election epochs order some outputs. Any
-//! other pair can be in either order, so a healthy output next to a failure does not prove that there is a quorum.
+//! Status output has no timestamp. Two outputs can be ordered only by their position in one file or by their election
+//! epochs. Otherwise either may be newer, so healthy output beside a failure does not prove that there is a quorum.
 
 use super::monitor::Monitor;
 use super::quorum::Claim;
@@ -29,7 +29,8 @@ impl<'a> Conflict<'a> {
         Self::new(Strings::ConflictClusters, "", [chosen, other])
     }
 
-    /// Whether the failure may only mean that the command ran in the wrong place.
+    /// Returns whether the failure is a missing admin socket, which may only mean that the command ran on the wrong
+    /// host or outside the container.
     pub fn is_missing_socket(&self) -> bool {
         self.sides[1].is(Message::SocketMissing)
     }
@@ -58,7 +59,7 @@ pub(super) fn discard_disputed_replies(conflicts: &[Conflict<'_>], monitors: &mu
     }
 }
 
-/// Whether this is the result of asking a monitor or its host.
+/// Returns whether `observation` is a `mon_status` reply, a failed query, or a report that the process is stopped.
 fn is_reply(observation: &Observation) -> bool {
     matches!(observation.fact, Fact::Answer(_)) || is_failure(observation)
 }
@@ -120,7 +121,8 @@ pub(super) fn find_for_quorum<'a>(
     let is_unordered = |epoch: Option<u64>| epoch.zip(quorum.epoch).is_none();
     let failures = monitors.iter().filter(|it| last_replies(it).into_iter().any(is_negative)).count();
     let is_member = |monitor: &&Monitor<'a>| match quorum.size {
-        // Output that lists no members implies all of them only if it is healthy.
+        // Output without a member list is assumed to include every monitor if it is healthy, or if at least half of the
+        // monitors have failed.
         _ if quorum.members.is_empty() => is_healthy(quorum, observations) || 2 * failures >= monitors.len(),
         size if monitor.name.is_empty() => size == Some(quorum.members.len()),
         _ => quorum.contains(monitor.name),
@@ -144,7 +146,8 @@ pub(super) fn find_for_quorum<'a>(
             && is_last_in_file(other.observation)
     });
     let rival = rivals.find_map(|other| Conflict::new(Strings::ConflictQuorums, "", [reported, other.observation]));
-    // The `ceph` command puts a timestamp on its own error. Other timeouts with a timestamp are past entries of a log.
+    // Ignore timestamped timeouts, which are past log entries. The exception is the `ceph` command's own "timed out"
+    // error, which also has a timestamp.
     let is_timeout = |obs: &&Observation| {
         let is_error = obs.is(Message::ClientTimeout) && (obs.period.is_none() || obs.source.summary == "timed out");
         (is_error || obs.fact == Fact::NoAnswer && obs.monitors.is_empty()) && is_last_in_file(obs)
@@ -172,8 +175,8 @@ fn leader<'a>(claim: &Claim<'a>) -> Option<&'a str> {
     claim.leader.or(claim.members.first().filter(|_| is_classic).map(String::as_str))
 }
 
-/// Returns a conflict if the logs contradict the quorum in status output. Status output is normally assumed to be
-/// newer, but that is false if the logs show its quorum ending, and unsafe if they end without a quorum.
+/// Returns a conflict if the logs contradict the quorum in status output. Status output is normally assumed to be newer
+/// than the logs, except if they show that quorum ending, or end without a quorum.
 fn find_in_logs<'a>(
     quorum: &Claim<'a>,
     members: &[&Monitor<'a>],

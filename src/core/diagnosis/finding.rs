@@ -26,7 +26,7 @@ pub struct Finding {
     pub likely: Option<String>,
     pub when: Option<Occurrence>,
     pub evidence: Vec<Quote>,
-    /// Read-only steps come first.
+    /// The suggested next steps, with read-only steps first.
     pub next: Vec<NextStep>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub learn_more: Option<LearnMore>,
@@ -96,7 +96,7 @@ pub struct Occurrence {
 #[non_exhaustive]
 pub struct Quote {
     pub file: String,
-    /// `None` if the file as a whole is the evidence.
+    /// The line number, or `None` if the file as a whole is the evidence.
     pub line: Option<u64>,
     pub text: String,
     pub count: u32,
@@ -121,7 +121,7 @@ pub struct NextStep {
     pub changes_cluster: bool,
 }
 
-/// Renders the results of the rules as text.
+/// Converts rule matches to translated findings.
 pub(super) struct FindingWriter<'a> {
     pub cluster: &'a Cluster<'a>,
     pub files: &'a [String],
@@ -170,7 +170,7 @@ impl FindingWriter<'_> {
         let mut quotes: Vec<Quote> = Vec::new();
         for observation in evidence {
             let quote = self.quote(observation);
-            // The cluster log repeats the leader's log.
+            // Skip duplicate quotes, which arise because the cluster log repeats lines of the leader's log.
             let is_duplicate = |existing: &Quote| {
                 existing.text == quote.text
                     && observation.period.is_some()
@@ -207,7 +207,8 @@ impl FindingWriter<'_> {
         }
     }
 
-    /// The period of the strongest evidence that has a timestamp, and of other evidence of its kind.
+    /// Returns when and how often a finding occurred, based on its strongest timestamped evidence and all other
+    /// evidence of the same kind.
     fn occurrence(&self, detection: &Detection<'_>) -> Option<Occurrence> {
         let first = detection.evidence.iter().find(|it| it.period.is_some())?;
         let is_same_kind = |other: &&&Observation| match (&first.fact, &other.fact) {
@@ -241,7 +242,7 @@ impl FindingWriter<'_> {
     }
 
     pub fn steps(&self, steps: &[Step], monitors: &[&str], peers: &[&str]) -> Vec<NextStep> {
-        // A quorum in the logs, or one with a member that has failed, may have ended since.
+        // Trust only a quorum from status output with no stopped member. Any other quorum may have ended since.
         let has_quorum = self.cluster.has_quorum()
             && self.cluster.quorum().is_some_and(|quorum| !quorum.is_logged())
             && !self.cluster.monitors.iter().any(|monitor| monitor.in_quorum == Some(true) && monitor.is_stopped());
@@ -279,11 +280,11 @@ impl FindingWriter<'_> {
             (Command::MonStatus, Fact::Answer(_)) | (Command::ServiceStatus, Fact::Process { .. }) => {
                 obs.is_about(name)
             }
-            // A single line is a quotation from the log, not the log.
+            // Require a log that spans some time, because a single line is only an excerpt.
             (Command::ReadLog, Fact::Log) => obs.is_about(name) && obs.period.is_some_and(|period| period.micros() > 0),
             (Command::DiskSpace, Fact::StepResult(StepResult::DiskSpace)) => obs.is_about(name),
             (Command::PlacementGroups, Fact::StepResult(StepResult::CleanPlacementGroups)) => true,
-            // The command may have been pasted without its output.
+            // Require log lines after the command, which may have been pasted without its output.
             (Command::Journal, Fact::StepResult(StepResult::Journal)) if obs.is_about(name) => {
                 let logged =
                     self.cluster.observations.iter().filter(|line| line.is_about(name) && line.period.is_some());

@@ -5,7 +5,7 @@ use crate::input::observation::{Answer, Fact, Message, Observation};
 use crate::mon::State;
 
 const SECOND_US: i64 = 1_000_000;
-/// A healthy monitor probes or elects for a few seconds at most.
+/// How long a monitor must probe or elect to be considered stuck. A healthy monitor needs a few seconds at most.
 const MIN_STUCK_US: i64 = 20 * SECOND_US;
 /// The longest time for which a monitor keeps logging after a fatal error.
 const MAX_EXIT_US: i64 = 30 * SECOND_US;
@@ -14,7 +14,7 @@ const MAX_STARTUP_US: i64 = 2 * SECOND_US;
 /// The number of final errors that are attributed to an exit. Earlier errors get a separate finding.
 const MAX_LAST_ERRORS: usize = 3;
 
-/// The process ends after these messages.
+/// The log messages after which the monitor process exits.
 pub(super) const FATAL_MESSAGES: &[Message] = &[
     Message::Terminated,
     Message::Crashed,
@@ -42,7 +42,7 @@ pub(super) const FATAL_MESSAGES: &[Message] = &[
 ];
 
 pub(super) struct Monitor<'a> {
-    /// Empty if the input does not name the monitor.
+    /// The monitor's name, or an empty string if the input does not name it.
     pub name: &'a str,
     /// The observations about this monitor.
     pub observations: Vec<&'a Observation>,
@@ -69,7 +69,7 @@ impl<'a> Monitor<'a> {
         }
     }
 
-    /// The monitor as the logs alone show it.
+    /// Returns a copy that has only the timestamped observations, which come from logs.
     pub fn as_logged(&self) -> Self {
         let observations = self.observations.iter().copied().filter(|it| it.period.is_some()).collect();
         Self { observations, in_quorum: None, ..*self }
@@ -79,7 +79,7 @@ impl<'a> Monitor<'a> {
         latest(self.observations.iter().copied().filter(|it| is_wanted(&it.fact)))
     }
 
-    /// Every occurrence of these messages, current or not.
+    /// Returns all messages of the given kinds, including superseded ones.
     pub fn messages(&self, kinds: &[Message]) -> Vec<&'a Observation> {
         self.observations.iter().copied().filter(|it| kinds.iter().any(|kind| it.is(*kind))).collect()
     }
@@ -114,13 +114,15 @@ impl<'a> Monitor<'a> {
         self.find(|fact| *fact == Fact::Log)?.at()
     }
 
-    /// Returns the logged state, if the monitor has been out of quorum in it for longer than an election takes.
+    /// Returns the last logged state, if it is an out-of-quorum state that has lasted longer than an election takes.
     pub fn stuck_state(&self) -> Option<(&'a Observation, State)> {
         let (observation, state) = self.logged_state().filter(|(_, state)| !state.in_quorum())?;
         let period = observation.period?;
-        // A monitor logs when it stops probing, but not when it becomes a peon.
+        // A monitor logs when it stops probing, so that state lasts to the end of the log. It does not log becoming a
+        // peon, so electing lasts only to its last line.
         let end = if state == State::Electing { period.last } else { self.log_end().unwrap_or(period.last) };
-        // Operations count as slow after 30 s.
+        // A slow-ops warning also shows that the monitor is stuck, because Ceph reports operations as slow only after
+        // 30 s.
         let has_slow_ops = (state != State::Electing || period.micros() >= MIN_STUCK_US / 2 - SECOND_US)
             && self.messages(&[Message::SlowOps]).iter().any(|it| it.at() >= Some(period.first));
         let has_rejoined = self.last_joined.is_some_and(|election| election.at() >= Some(period.last));
@@ -158,7 +160,8 @@ impl<'a> Monitor<'a> {
         if message.is(Message::Terminated) && start.is_some_and(|start| start.is_after(message)) {
             return true;
         }
-        // Status output has no timestamp, and counts as newer than the logs unless the same file says otherwise.
+        // Status output has no timestamp. Treat it as newer than the message, unless its position in the same file
+        // shows otherwise.
         let answer = self.find(|fact| matches!(fact, Fact::Answer(_)));
         let has_restarted = start.filter(|start| start.is_after(message)).is_some_and(|start| {
             state.is_some_and(|(state_obs, _)| state_obs.is_after(start))
@@ -174,7 +177,7 @@ impl<'a> Monitor<'a> {
     /// after a successful start.
     fn has_service_recovered(&self, failure: &Observation) -> bool {
         let Some(start) = latest(self.messages(&[Message::ServiceStarted]).into_iter()) else { return false };
-        // The journal's timestamps and Ceph's may be in different zones.
+        // Compare line numbers, because the journal's timestamps and Ceph's may be in different time zones.
         let precedes_start =
             |obs: &Observation| obs.source.file == start.source.file && obs.source.line < start.source.line;
         start.is_after(failure)

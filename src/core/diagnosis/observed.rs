@@ -10,7 +10,7 @@ use crate::input::observation::{Fact, Observation};
 use crate::mon::State;
 use crate::text::{Phrase, Said, Strings};
 
-/// If a monitor's log ends this long before the others, its last state may be out of date.
+/// How long before the other logs a monitor's log may end while its last state is still considered current.
 const MAX_LOG_LAG_US: i64 = 10_000_000;
 
 pub(crate) struct ObservedMonitor {
@@ -19,7 +19,7 @@ pub(crate) struct ObservedMonitor {
     pub is_member: bool,
     /// Whether the monitor's position in the list is its rank. Some outputs list the members in another order.
     pub is_ranked: bool,
-    /// `None` if the input does not say.
+    /// The monitor's state, or `None` if the input does not show it.
     pub state: Option<State>,
     /// Whether the state follows from other output, rather than being reported.
     pub is_inferred: bool,
@@ -114,7 +114,7 @@ fn observe(monitor: &Monitor<'_>, cluster: &Cluster<'_>, findings: &[Finding]) -
     }
 }
 
-/// The monitor's row in the report.
+/// Builds the monitor's row in the report's monitor list.
 pub(super) fn status(monitor: &Monitor<'_>, writer: &FindingWriter<'_>, findings: &[Finding]) -> MonitorStatus {
     let lang = writer.options.lang;
     let (text, source) = describe(&observe(monitor, writer.cluster, findings), monitor, writer);

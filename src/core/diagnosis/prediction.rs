@@ -11,11 +11,12 @@ use crate::mon::{MonId, Span};
 use crate::scenario::{Action, Origin, Scenario};
 use crate::text::{Lang, Phrase, Said};
 
-/// How long a restarted daemon is down. `PredictedRestart` and `DiagnosisRestart` state this.
+/// How long a restarted daemon is down. Keep in sync with the phrases `PredictedRestart` and `DiagnosisRestart`.
 const RESTART_DOWNTIME: Span = Span::from_secs(5);
 /// The start offsets to simulate. An outage's length depends on where in the 3 s lease cycle it begins.
 const LEASE_PHASES: [Span; 3] = [Span::ZERO, Span::from_secs(1), Span::from_secs(2)];
-/// Larger clusters are slow to simulate, so only one phase is tried.
+/// The largest cluster that is simulated at all `LEASE_PHASES`. Larger clusters are slow to simulate, so only the first
+/// phase is tried.
 const MAX_SWEPT_MONITORS: usize = 9;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -26,11 +27,11 @@ pub struct Prediction {
     pub range_ms: [u64; 2],
 }
 
-/// For how long map updates are blocked after some actions.
+/// A simulated period in which map updates are blocked, and the leader after it.
 #[derive(Clone, Copy)]
 pub(crate) struct Outage {
     pub leader: MonId,
-    /// The duration in the run that can be replayed.
+    /// The duration in the run without a start offset, which is the run that the user can replay.
     pub ms: u64,
     pub range_ms: [u64; 2],
 }
@@ -126,7 +127,7 @@ pub(super) fn for_report(report: &Report, scenario: &Scenario, lang: Lang) -> Ve
     plan.order.first().into_iter().chain(plan.order.last()).filter_map(cost).collect()
 }
 
-/// Hosts and sites whose failure would end this quorum.
+/// Returns a warning for each host or site that has several of the `members`, and whose failure would end the quorum.
 pub(crate) fn shared_locations(scenario: &Scenario, members: &[String]) -> Vec<Said> {
     let spare = members.len().saturating_sub(scenario.seats() / 2 + 1);
     let quorum = || scenario.monitors.iter().filter(|monitor| members.contains(&monitor.name));

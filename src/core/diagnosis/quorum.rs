@@ -12,17 +12,17 @@ use crate::input::timeline::Change;
 use crate::mon::State;
 
 const SECOND_US: i64 = 1_000_000;
-/// This many unrequested elections, each within `MAX_STORM_GAP_US` of the next, count as an election storm.
+/// The minimum number of unrequested elections in a storm. Each must be within `MAX_STORM_GAP_US` of the next.
 const MIN_STORM_ELECTIONS: usize = 4;
 const MAX_STORM_GAP_US: i64 = 40 * SECOND_US;
 const MIN_STORM_US: i64 = 15 * SECOND_US;
-/// A quorum of this age has outlasted any storm in the logs.
+/// The minimum age at which a quorum is considered to have outlasted any election storm in the logs.
 const MIN_STABLE_SECS: u64 = 45;
 /// How long after an election health checks can still report the previous quorum.
 const MAX_HEALTH_LAG_US: i64 = 60 * SECOND_US;
-/// A shorter time without a quorum may be an ordinary election.
+/// The minimum time without a quorum that is reported as an outage. A shorter gap may be an ordinary election.
 const MIN_OUTAGE_US: i64 = 9 * SECOND_US;
-/// A line at most this long before the end of the logs still describes the final state.
+/// The maximum time before the end of the logs at which a line still describes the final state.
 const MAX_STATE_AGE_US: i64 = 40 * SECOND_US;
 
 /// Whether the cluster has a quorum.
@@ -48,7 +48,7 @@ pub(super) struct Verdict<'a> {
     pub storm: Vec<&'a Observation>,
     /// The monitors that are known to be stopped or out of quorum.
     pub lost: Vec<&'a str>,
-    /// The running monitors whose logs end without a quorum, and since when none of them has had one.
+    /// The running monitors whose logs end without a quorum, and the time at which the last of them lost it.
     pub outage: Option<(Vec<&'a str>, Instant)>,
     /// A monitor's own state, if that is the only evidence of the quorum.
     pub witness: Option<(&'a Observation, State)>,
@@ -79,7 +79,7 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a
         conflicts.extend(election.and_then(|election| Conflict::with_storm(stable.observation, election)));
         storm.clear();
     }
-    // Outputs differ during a storm because the quorum keeps changing.
+    // Do not look for conflicts during an election storm, when outputs differ because the quorum keeps changing.
     if let Some(status) = status.as_ref().filter(|_| storm.is_empty()) {
         let claims: Vec<Claim<'a>> = inputs.status().iter().collect();
         conflicts.extend(conflict::find_for_quorum(status, &claims, inputs.monitors, inputs.observations));
@@ -137,7 +137,7 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a
     }
 }
 
-/// The output or log line in which this monitor leads its own one-member cluster.
+/// Returns the status outputs and log lines in which the monitor `name` leads its own one-member cluster.
 pub(super) fn own_cluster_evidence<'a>(name: &str, observations: &'a [Observation]) -> Vec<&'a Observation> {
     let is_evidence = |observation: &&Observation| {
         let Some(monmap) =
@@ -145,7 +145,8 @@ pub(super) fn own_cluster_evidence<'a>(name: &str, observations: &'a [Observatio
         else {
             return false;
         };
-        // Every cluster that grew from one monitor has such a monmap in its past.
+        // Any cluster that grew from one monitor once had a one-member monmap, so a logged one is evidence only if it
+        // follows a larger monmap.
         let is_larger =
             |it: &&Observation| it.monmap().is_some_and(|it| it.members.len() > 1 && it.epoch >= monmap.epoch);
         match observation.period {
@@ -232,10 +233,10 @@ impl<'a> Inputs<'a, '_> {
             || !election.monitors.is_empty()
     }
 
-    /// Whether a member's own log extends to the forming of the quorum. The quorum writes the cluster log, so only a
-    /// monitor's own log can show that it has ended.
+    /// Returns whether a member's own log extends to the time at which the quorum formed. The cluster log is not
+    /// enough: it is written only with a quorum, so it cannot show that the quorum ended.
     fn has_own_log(&self, claim: &Claim<'_>) -> bool {
-        // The timeline adds microseconds to order events that have the same timestamp.
+        // Allow 1 ms of slack, because the timeline adds microseconds to order events that have the same timestamp.
         let formed_at = claim.observation.at().map(|at| at.plus(-SECOND_US / 1_000));
         self.monitors.iter().any(|it| claim.contains(it.name) && it.log_end() >= formed_at)
     }
@@ -265,7 +266,8 @@ impl<'a> Inputs<'a, '_> {
         let states = self.monitors.iter().filter(is_candidate).filter_map(Monitor::logged_state);
         let (state_obs, state) =
             states.filter(|(_, state)| state.in_quorum()).max_by_key(|(state_obs, _)| state_obs.at())?;
-        // The log of a monitor that was killed or hangs also ends in a quorum.
+        // The log of a killed or hung monitor also ends with it in quorum, so look for later failures in the other
+        // logs.
         let is_later_failure = |obs: &Observation| {
             let is_out = matches!(obs.fact, Fact::State(state) if !state.in_quorum());
             is_out && obs.period.map(|period| period.first) > state_obs.at().map(|at| at.plus(SECOND_US))

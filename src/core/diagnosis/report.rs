@@ -50,7 +50,7 @@ pub struct Report {
     pub next: Vec<NextStep>,
     /// A plan for a rolling restart. Offered only for a healthy cluster.
     pub restart_plan: Option<RestartPlan>,
-    /// Empty until [`Report::predict`] is called.
+    /// Simulated outage and recovery times. Empty until [`Report::predict`] is called.
     pub predictions: Vec<Prediction>,
     /// The assumptions and caveats of the diagnosis.
     pub notes: Vec<String>,
@@ -71,9 +71,9 @@ pub struct Report {
 #[non_exhaustive]
 pub struct MonitorStatus {
     pub name: String,
-    /// `mon.a`, or `rank 0` if the input does not name it.
+    /// The display name: `mon.a`, or `rank 0` if the input does not name the monitor.
     pub label: String,
-    /// `None` if the input does not say.
+    /// Whether the monitor is in quorum, or `None` if the input does not show it.
     pub in_quorum: Option<bool>,
     pub text: String,
     pub source: Option<Quote>,
@@ -99,7 +99,7 @@ pub fn diagnose_for<const N: usize>(evidence: &Evidence, options: &Options, meth
     build(evidence, options, methods, &|_| {})
 }
 
-/// Like [`diagnose_for`], with the events in the logs, the predictions and the assumptions.
+/// Like [`diagnose_for`], but also adds the logs' events, the predictions, and notes on assumptions.
 pub fn full_reports<const N: usize>(input: &Reading, options: &Options, methods: [Method; N]) -> [Report; N] {
     build(&input.evidence, options, methods, &|report| {
         let scenario = input.cluster.as_ref().ok().map(|document| &document.scenario);
@@ -181,7 +181,7 @@ fn rewrite_steps(report: &mut Report, matches: &[Match<'_>], writer: &FindingWri
     }
 }
 
-/// Asks for `mon_status` from the monitors that have not answered.
+/// Returns the steps that collect `mon_status` from each monitor whose output is not in the input.
 fn status_steps(writer: &FindingWriter<'_>) -> Vec<NextStep> {
     let unasked = writer.cluster.monitors.iter().filter(|it| !it.name.is_empty() && it.answer().is_none());
     writer.steps(&COLLECTION_STEPS[..1], &unasked.map(|it| it.name).collect::<Vec<_>>(), &[])
@@ -303,7 +303,7 @@ fn notes(cluster: &Cluster<'_>, evidence: &Evidence, is_inconclusive: bool, opti
         let phrase = if has_status { Phrase::NoteStatusIsNewer } else { Phrase::NoteLogsEnd };
         notes.push(phrase.with("time", end.in_zone(options.zone)));
     }
-    // With packages, monitors send only errors to the journal.
+    // In a package installation, monitors send only errors to the journal, so the log files are needed too.
     if is_inconclusive && evidence.has_journal && matches!(options.install.method, Method::Packages | Method::Proxmox) {
         notes.push(Phrase::NoteJournal.into());
     }

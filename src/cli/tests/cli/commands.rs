@@ -169,7 +169,7 @@ fn arguments_cannot_control_the_terminal() {
         "sweep cold-start --vary ",
         "find x --faults ",
     ] {
-        // With color on, nothing downstream strips escape sequences.
+        // Force color, because otherwise the output stream would itself strip escape sequences.
         let args = format!("{prefix}\x1b]0;HELLO\x07\u{9b}\nforged");
         let stderr = capture(monscope(&args).env("CLICOLOR_FORCE", "1")).stderr;
         assert!(stderr.contains(r"\u001b]0;HELLO\u0007\u009b\u000aforged") && !stderr.contains('\x07'), "{stderr:?}");

@@ -10,7 +10,7 @@ use crate::figures::{DOCS, LANGUAGES, check_image, read, run_in};
 
 const IMAGE_SIZE: &str = "600x400";
 
-/// The text of each section of a page, and the path of its figure's scenario without the extension.
+/// Returns each section of the election page, with the path (without extension) of the scenario behind its figure.
 fn sections(suffix: &str) -> Vec<(String, String)> {
     let page = read(&format!("election{suffix}.md"));
     let section = |text: &str| {
@@ -22,7 +22,7 @@ fn sections(suffix: &str) -> Vec<(String, String)> {
     page.split("\n## ").skip(1).map(section).collect()
 }
 
-/// The time of a scenario's only note, and the branch that the note names before its colon.
+/// Returns the time of a scenario's only note, and the branch id that begins the note's text.
 fn note(scenario: &str) -> (&str, &str) {
     let notes: Vec<_> = scenario.lines().filter_map(|line| line.strip_prefix("note ")).collect();
     assert_eq!(notes.len(), 1, "{scenario}");
@@ -54,7 +54,7 @@ fn each_scenario_stops_just_after_a_branch_of_its_section() {
     }
 }
 
-/// The page finds a topic's section by its position.
+/// The web UI finds a topic's section by index, so sections must follow the order of `Topic`.
 #[test]
 fn the_sections_are_in_the_order_of_their_topics() {
     for (lang, suffix) in LANGUAGES {

@@ -66,14 +66,14 @@ fn an_unreadable_subfolder_does_not_discard_the_others() -> io::Result<()> {
     write(folder.path(), "logs/ceph-s.txt", HEALTHY_STATUS);
     let locked = folder.path().join("logs/lost+found");
     fs::create_dir(&locked)?;
-    // Copy the binary, because another user may lack access to the build folder. `cp` leaves no open handle for a
-    // parallel test to inherit.
+    // Copy the binary, because the unprivileged user may lack access to the build folder. Use `cp`, so that this
+    // process has no open handle that a parallel test's child could inherit.
     let program = folder.path().join("monscope");
     assert!(Command::new("cp").arg(monscope("").get_program()).arg(&program).status()?.success());
     assert!(Command::new("chmod").args(["-R", "a+rX"]).arg(folder.path()).status()?.success());
     fs::set_permissions(&locked, fs::Permissions::from_mode(0o000))?;
     let mut command = Command::new(program);
-    // Permissions do not stop root.
+    // Root ignores permissions, so run as an unprivileged user if the folder is still readable.
     if fs::read_dir(&locked).is_ok() {
         command.uid(NOBODY_ID).gid(NOBODY_ID);
     }

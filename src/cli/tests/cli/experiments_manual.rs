@@ -8,7 +8,7 @@ use crate::{capture, monscope};
 const PAGE: &str = include_str!("../../../../docs/experiments.md");
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/experiments");
 
-/// The arguments of each command, and the lines of its output that the page shows, indented, below it.
+/// Returns the arguments of each example command, and its expected output: the indented block after the command.
 fn examples() -> Vec<(&'static str, Vec<&'static str>)> {
     let example = |text: &'static str| {
         let (args, rest) = text.split_once("\n```\n").expect("the block ends");

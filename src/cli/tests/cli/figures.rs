@@ -13,7 +13,7 @@ pub fn read(path: &str) -> String {
     fs::read_to_string(Path::new(DOCS).join(path)).unwrap_or_else(|error| panic!("docs/{path}: {error}"))
 }
 
-/// The output of a command that must succeed without a warning.
+/// Runs the CLI in `folder`, asserts that it succeeds without warnings, and returns its standard output.
 pub fn run_in(folder: impl AsRef<Path>, args: &str) -> String {
     let output = capture(monscope(args).current_dir(folder));
     assert_eq!((output.status, output.stderr.as_str()), (0, ""), "{args}");

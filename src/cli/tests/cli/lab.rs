@@ -26,7 +26,7 @@ impl Lab {
         fs::read_to_string(self.0.path().join("record")).unwrap_or_default()
     }
 
-    /// The states of the processes in the lab's folder, as `ps` abbreviates them.
+    /// Returns the `ps` state letter of each process whose working directory is in the lab's folder.
     fn process_states(&self) -> Vec<char> {
         let processes = fs::read_dir("/proc").expect("Linux").flatten().map(|entry| entry.path());
         let lab_processes =

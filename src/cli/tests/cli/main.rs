@@ -17,10 +17,10 @@ mod snapshots;
 
 use std::process::{self, Command, Stdio};
 
-/// Status output in which mon.b leads and mon.a is down.
+/// The path of status output in which mon.b is the leader and mon.a is down.
 const STATUS: &str = "../../../../tests/pasted/mon_status.leader_down.json";
 
-/// The CLI with space-separated arguments, running in `tests/data`.
+/// Builds a command that runs the CLI in `tests/data`, with space-separated arguments.
 fn monscope(args: &str) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_monscope-cli-fixture"));
     command.args(args.split_terminator(' ')).current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data"));
@@ -54,7 +54,7 @@ fn run(args: &str) -> Output {
     capture(&mut monscope(args))
 }
 
-/// The output of a command that must succeed.
+/// Runs the CLI, asserts that it succeeds, and returns its standard output.
 fn stdout(args: &str) -> String {
     let output = run(args);
     assert_eq!(output.status, 0, "{args}: {}", output.stderr);

@@ -38,7 +38,7 @@ impl Section {
         parse_seconds(attributes(&self.text, "from")[0]).expect("`from` is in seconds")
     }
 
-    /// The scenario followed by `lines`. Its own expectations are omitted, because they assume no further actions.
+    /// Returns the scenario with `lines` appended. Omits the scenario's expectations, which assume no further actions.
     fn continue_with(&self, lines: &str) -> String {
         let setup = self.scenario.lines().filter(|line| !line.starts_with("expect "));
         setup.chain([lines]).collect::<Vec<_>>().join("\n")
@@ -49,7 +49,7 @@ fn sections(suffix: &str) -> Vec<Section> {
     read(&format!("primer{suffix}.md")).split("\n## ").skip(1).map(Section::new).collect()
 }
 
-/// Every value of an HTML attribute, in order.
+/// Returns the values of all HTML attributes called `name`, in order.
 fn attributes<'a>(text: &'a str, name: &str) -> Vec<&'a str> {
     text.split(&format!(" {name}=\"")).skip(1).filter_map(|rest| rest.split('"').next()).collect()
 }

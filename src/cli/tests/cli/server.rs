@@ -9,7 +9,7 @@ use crate::{monscope, run};
 struct Server {
     child: Child,
     port: u16,
-    /// The printed URL after its first slash.
+    /// The part of the printed URL after `http://HOST:PORT/`.
     location: String,
 }
 
@@ -23,7 +23,7 @@ impl Server {
         Self { child, port: port.parse().expect("a port"), location: location.to_owned() }
     }
 
-    /// Returns the status, the headers and the body. HTTP/1.0 avoids chunked encoding.
+    /// Sends a request and returns the status, headers and body. Uses HTTP/1.0 to avoid chunked encoding.
     fn request(&self, method: &str, path: &str, host: &str) -> (u16, String, String) {
         let mut stream = TcpStream::connect(("127.0.0.1", self.port)).expect("it is listening");
         write!(stream, "{method} {path} HTTP/1.0\r\nHost: {host}\r\n\r\n").expect("it reads");

@@ -14,7 +14,7 @@ pub(crate) use sentences::describe;
 const MAX_LISTED_EVENTS: usize = 60;
 /// The incidents that last until the monitor rejoins a quorum.
 const DEPARTURES: [Kind; 5] = [Kind::Shutdown, Kind::Stop, Kind::Lost, Kind::Freeze, Kind::CutOff];
-/// The incidents that both sides log, so that the event and the finding may name different monitors.
+/// The incident kinds that both monitors of a pair log, so an event and its finding may name different monitors.
 const MISMATCHES: [Kind; 3] = [Kind::ClockSkew, Kind::LateLease, Kind::OtherCluster];
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -90,7 +90,7 @@ impl Report {
         }
     }
 
-    /// Adds only the summary of the elections, because the timeline has the real names.
+    /// Adds only the election summary to an anonymized report. The other events would reveal real monitor names.
     pub(super) fn add_anonymous_events(&mut self, run: &Run, lang: Lang) {
         let mut episodes = run.grouped_episodes().into_iter();
         let text = count_elections(run).text(lang).trim_end().to_owned();
@@ -128,7 +128,7 @@ pub(crate) fn first_step(
     for_incident(kind).map(|step| (step.describe(method, host, name(monitor), name(first_monitor)), step.commands))
 }
 
-/// A finding's monitors as the timeline names them: an unnamed monitor by its bare rank.
+/// Returns a finding's monitor names in the timeline's format, in which an unnamed monitor is `2` rather than `rank 2`.
 pub(super) fn timeline_names(finding: &Finding) -> impl Iterator<Item = &str> {
     finding.monitors.iter().map(|name| name.trim_start_matches("rank "))
 }

@@ -78,7 +78,7 @@ fn phrase(&Episode { kind, count, certainty, .. }: &Episode) -> Phrase {
     }
 }
 
-/// The number of elections and the length of the outages. `{verdict}` is left unbound.
+/// Describes the number of elections and the length of the outages. The caller may fill in the `{verdict}` placeholder.
 pub(super) fn elections(run: &Run) -> Said {
     let open_outage = run.quorum_lost_at().map(|at| Strings::LogsOpenOutage.with("at", at.in_zone(run.zone)));
     let count = match run.elections.len() {
@@ -129,7 +129,7 @@ fn outage_sentence(run: &Run, total_us: i64) -> Said {
     Phrase::LogsOutageAndBefore.with("span", format_span(total_us - before_us)).with("before", format_span(before_us))
 }
 
-/// The time between elections, if it is regular.
+/// Describes the interval between elections. Returns `None` if they are not regularly spaced.
 fn election_interval(run: &Run) -> Option<Said> {
     let starts: Vec<Instant> = run.elections.iter().map(|election| election.at).collect();
     let intervals: Vec<i64> = starts.windows(2).map(|pair| pair[1].since(pair[0])).collect();

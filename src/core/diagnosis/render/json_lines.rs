@@ -1,4 +1,4 @@
-//! The JSON lines of `run --log`: `docs/logs.md` has every field.
+//! Renders the JSON lines of `monscope run --log`. The fields are documented in `docs/logs.md`.
 
 use serde::Serialize;
 
@@ -19,7 +19,7 @@ pub struct LogFinding {
     pub kind: &'static str,
     pub monitors: Vec<String>,
     pub text: String,
-    /// `None` if no line has a timestamp.
+    /// When the finding began, or `None` if no log line has a timestamp.
     pub from: Option<String>,
     pub to: Option<String>,
     pub confidence: Confidence,
@@ -53,13 +53,13 @@ enum Line<'a> {
     },
 }
 
-/// Elections, outages and findings, then the summary. Each ends with a line break.
+/// Returns newline-terminated JSON lines for the elections, outages and findings, followed by the summary.
 pub fn log_lines(report: &Report, run: &Run, options: &Options) -> impl Iterator<Item = String> {
     with_findings(run, log_findings(report, run, options).into_iter().map(|line| finding(&line)))
 }
 
-/// The summary of the elections, then the causes, then the incidents. Programs select lines by the timeline's kinds, so
-/// a finding is merged into the line of the event that it explains.
+/// Returns the election summary, then the causes, then the incidents. A finding is merged into the line of the event
+/// that it explains, because scripts select lines by event kind.
 pub(crate) fn log_findings(report: &Report, run: &Run, options: &Options) -> Vec<LogFinding> {
     let join = |first: &str, second: &str| {
         Phrase::ReportSentences.with("first", first).with("second", second).text(options.lang)
@@ -147,7 +147,7 @@ fn timestamp(run: &Run, at: Instant) -> Option<String> {
     run.from.map(|_| at.to_string())
 }
 
-/// Elections and outages, then the lines that [`finding`] made, then the summary.
+/// Returns JSON lines for the elections and outages, then `findings` (serialized by [`finding`]), then the summary.
 pub fn with_findings(run: &Run, findings: impl Iterator<Item = String>) -> impl Iterator<Item = String> {
     let elections = run.elections.iter().map(|election| to_json_line(&election_line(run, election)));
     let outages = run.outages.iter().map(|outage| to_json_line(&outage_line(outage)));

@@ -64,7 +64,7 @@ fn fence(language: &str, lines: impl Iterator<Item = String>) -> String {
     format!("{fence}{language}\n{text}\n{fence}")
 }
 
-/// Keeps code spans, which only monscope's own sentences have, and escapes all other markup.
+/// Escapes all Markdown markup except code spans, which occur only in monscope's own sentences.
 fn escape_prose(text: &str) -> String {
     let text = escape_controls(text);
     let is_balanced = text.matches('`').count().is_multiple_of(2);

@@ -1,4 +1,4 @@
-//! The output formats of a report, and the choices that they share. `why --format json` serializes the report itself.
+//! Renders reports, and decides which sections all formats show. `why --format json` serializes the report directly.
 
 pub(crate) mod json_lines;
 mod markdown;
@@ -9,7 +9,7 @@ use super::{Finding, MonitorStatus, QuorumState, Quote, Report, RestartPlan};
 use crate::text::{Lang, Phrase};
 
 impl Report {
-    /// Whether the verdict says too little to be the first line.
+    /// Returns whether findings should precede the quorum verdict, because the verdict is uninformative.
     pub(crate) fn findings_come_first(&self) -> bool {
         self.quorum.state == QuorumState::Unknown && !self.findings.is_empty()
             || self.is_trouble_elsewhere() && self.quorum.members.is_empty()

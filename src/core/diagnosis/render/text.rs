@@ -5,12 +5,12 @@ use crate::diagnosis::{Finding, NextStep, Quote, Report, Severity};
 use crate::text::{Lang, Phrase};
 
 const INDENT: usize = 2;
-/// The columns of the indent and the label, as in `  evidence  `.
+/// The column at which a finding's details start, after an indented label such as `  evidence  `.
 const DETAIL_MARGIN: usize = 12;
 
 #[derive(Clone, Debug, Default)]
 pub struct ReportLine {
-    /// Precedes the text, padded to at least `margin` columns.
+    /// The label printed before the text, padded to at least `margin` columns.
     pub label: String,
     pub margin: usize,
     pub text: String,
@@ -24,7 +24,7 @@ pub enum LineRole {
     Heading,
     Title(Severity),
     Note,
-    /// A line of the input.
+    /// A line quoted from the input.
     Quote,
     Command,
 }

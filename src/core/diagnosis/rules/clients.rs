@@ -1,4 +1,4 @@
-//! Errors of a client such as the `ceph` command. They are never evidence about a daemon.
+//! Rules for errors from clients such as the `ceph` command. These errors are never evidence about a daemon.
 
 use super::Confidence::Observed;
 use super::crashes::DUPLICATE_ADDRESS;
@@ -66,7 +66,7 @@ fn detect_denied<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 fn detect_other<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let is_explained = context.has_found(&[Cause::ClientSetup, Cause::ClientTimeout, Cause::ClientDenied]);
     let Some(detection) = detect(context, |it| it.is(Message::ClientError) && !is_explained) else { return Vec::new() };
-    // A client builds its monmap with the same code as a monitor.
+    // A client builds its monmap with the same code as a monitor, so it can fail the same duplicate-address assertion.
     let is_duplicate = |line: &&Observation| match line.detail.as_deref() {
         Some(Detail::Crash(crash)) => crash.text().contains(DUPLICATE_ADDRESS),
         _ => false,

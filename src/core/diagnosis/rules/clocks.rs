@@ -13,9 +13,10 @@ use crate::input::logs::Kind;
 use crate::input::observation::{Message, Observation, unnamed_rank};
 use crate::text::Phrase;
 
-/// Skews that differ by at most this fraction have the same cause.
+/// The maximum relative difference between two skews that are attributed to the same cause.
 const SKEW_TOLERANCE_RATIO: f64 = 0.25;
-/// Warnings about single messages repeat within minutes while the skew lasts.
+/// The maximum age of a per-message clock warning that is still current. These warnings repeat within minutes while the
+/// skew lasts.
 const MAX_WARNING_AGE_US: i64 = 10 * 60 * 1_000_000;
 
 const STORY: &str = "clock-skew";
@@ -69,7 +70,8 @@ fn skewed_monitors<'a>(cluster: &Cluster<'a>) -> Vec<SkewedMonitor<'a>> {
             skewed.push(SkewedMonitor { name: monitor.name, seconds: None, evidence });
         }
     }
-    // Measurements give ranks and summaries give names. Without a monmap, only a single pair can be matched.
+    // Ceph identifies a monitor by rank in skew measurements, and by name in health summaries. Without a monmap, they
+    // can be matched only if there is one of each.
     let (ranked, mut named): (Vec<_>, Vec<_>) = skewed.into_iter().partition(|it| unnamed_rank(it.name).is_some());
     match (&mut named[..], &ranked[..]) {
         ([], _) => named = ranked,
@@ -96,7 +98,8 @@ fn warnings<'a>(cluster: &Cluster<'a>, kind: Message) -> impl Iterator<Item = &'
         .filter(move |it| it.is(kind) && cluster.is_recent(it, MAX_WARNING_AGE_US) && !is_cleared(it))
 }
 
-/// Whether the monitor's clock is ahead of a peer's or behind it, if the logs show only one of the two.
+/// Returns `Some(true)` if the monitor's clock is ahead of a peer's, `Some(false)` if it is behind, and `None` if the
+/// logs show both or neither.
 fn is_ahead(cluster: &Cluster<'_>, monitor: &str) -> Option<bool> {
     let future_timestamps = || warnings(cluster, Message::FutureStamp);
     let (ahead, behind) = (
@@ -116,8 +119,8 @@ fn offset(seconds: Option<f64>, is_ahead: Option<bool>) -> crate::text::Said {
     phrase.with("span", duration(seconds))
 }
 
-/// Detects a skewed clock on the leader. Ceph measures against the leader and never reports it, so a similar skew on
-/// every peon points to the leader.
+/// Detects a skewed clock on the leader. Ceph measures skew relative to the leader and never reports the leader itself,
+/// so a similar skew on every peon points to the leader.
 fn detect_leader_skew<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
     let skewed = skewed_monitors(cluster);
@@ -157,7 +160,7 @@ fn detect_peon_skew<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     if !measured.is_empty() {
         return measured;
     }
-    // The health check can take five minutes to appear.
+    // Fall back to future-timestamp warnings, because the health check can take five minutes to appear.
     let from_timestamps = warnings(cluster, Message::FutureStamp).map(|warning| {
         Detection::new(vec![&warning.monitors[1]], Observed, vec![warning])
             .with_title(Phrase::SkewBetween)

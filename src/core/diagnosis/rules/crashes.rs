@@ -1,4 +1,4 @@
-//! Crashes and failed system calls. The values in the error decide what to check.
+//! Rules for crashes and failed system calls. The next steps depend on the assertion, signal or errno.
 
 use super::Confidence::{Inferred, Observed};
 use super::steps::{
@@ -14,10 +14,11 @@ use crate::input::observation::{Message, Observation};
 use crate::shell::Command::Cpu;
 use crate::text::{Phrase, Said, Strings};
 
-/// This many crashes or unrequested starts are a crash loop, if they average at most `MAX_LOOP_PERIOD_US` apart.
+/// The minimum number of crashes or unrequested starts in a crash loop. Their mean interval must not exceed
+/// `MAX_LOOP_PERIOD_US`.
 const MIN_LOOP_COUNT: u32 = 3;
 const MAX_LOOP_PERIOD_US: i64 = 10 * 60 * 1_000_000;
-/// Ceph prints a crash's assertion, signal and backtraces within this many lines of each other.
+/// The maximum distance, in lines, between the assertion, signal and backtraces of one crash.
 const MAX_REPORT_LINES: u64 = 150;
 
 /// Text from the assertion in `MonMap::add` that fails on a duplicate address.
@@ -97,7 +98,7 @@ impl<'a> CrashReport<'a> {
                 |line| if let Detail::Crash(crash) = line.detail.as_deref()? { Some((line, crash)) } else { None },
             )
             .collect();
-        // A file can have several crashes, and a file without timestamps has no order among the others.
+        // Keep the last crash of each file. Files without timestamps cannot be ordered relative to each other.
         let is_last = |line: &Observation| {
             let in_file = lines.iter().map(|it| it.0).filter(|it| it.source.file == line.source.file);
             latest(in_file).is_some_and(|last| last.source.line.abs_diff(line.source.line) <= MAX_REPORT_LINES)
@@ -133,7 +134,7 @@ impl<'a> CrashReport<'a> {
         self.0.iter().find(|(_, crash)| is_wanted(crash)).map(|(line, crash)| (*line, crash.text()))
     }
 
-    /// Adds the `{reason}` to a detection, with the lines that show it.
+    /// Sets a detection's title and its `{reason}` placeholder, and cites the log lines that show the reason.
     fn describe(&self, detection: Detection<'a>, title: Phrase) -> Detection<'a> {
         let Some((line, first)) = self.0.first() else { return detection };
         let frame = self.find(|it| matches!(it, Crash::Frame { .. }));
@@ -209,7 +210,7 @@ fn detect_earlier_oom<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> O
 }
 
 fn detect_earlier_crash<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    // A full disk or a corrupt store ends in a crash too.
+    // Skip a crash that is already explained, for example by a full disk or a corrupt store.
     if context.is_explained(monitor.name) && monitor.is_stopped()
         || context.has_found_for(monitor.name, &[Cause::CrashLoop])
     {
@@ -227,14 +228,14 @@ fn detect_earlier_crash<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
     }
 }
 
-/// The errno, followed by the operation and the path.
+/// Formats a system error as its errno text, followed by the operation and the path.
 pub(super) fn describe_error(error: &SystemError) -> Said {
     let call: Vec<&str> = [&error.operation, &error.path].into_iter().flatten().map(String::as_str).collect();
     let template = if call.is_empty() { "{reason}" } else { "{reason} (`{call}`)" };
     Phrase::verbatim(template).with("reason", error.reason).with("call", call.join(" "))
 }
 
-/// One finding for each errno that a monitor has logged.
+/// Returns one detection for each distinct system error that a monitor logged and no finding cites yet.
 fn detect_system_errors<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     const PERMISSION_STEPS: &[Step] = &[step(Strings::StepPathOwner, &[])];
     const MISSING_PATH_STEPS: &[Step] = &[step(Strings::StepPathExists, &[])];

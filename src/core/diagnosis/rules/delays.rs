@@ -1,4 +1,4 @@
-//! Slow operations and stalls.
+//! Rules for slow operations and stalls.
 
 use super::Confidence::{Inferred, Observed};
 use super::health::is_failing;
@@ -22,7 +22,7 @@ pub(super) const MAX_ONGOING_AGE_US: i64 = 5 * 60 * 1_000_000;
 const MIN_STALL_SECS: f64 = 30.0;
 /// The age at which an operation counts as stuck. No slow disk or election delays it this long in a working quorum.
 const MIN_STUCK_SECS: u64 = 3_600;
-/// More slow operations than this indicate a backlog instead of stuck operations.
+/// The maximum number of slow operations that are considered stuck. A higher number indicates a backlog.
 const MAX_STUCK_OPERATIONS: u64 = 100;
 
 const LIST_OPERATIONS: Step = step(Strings::StepOperations, &[Operations]);
@@ -80,13 +80,13 @@ pub(super) fn age(line: &Observation) -> Option<u64> {
     ops.age_secs.or_else(|| u64::try_from(line.at()?.since(ops.since?) / 1_000_000).ok())
 }
 
-/// Rounds down to whole days or hours, because the operation is still waiting.
+/// Formats an operation's age. Long ages are rounded down to whole hours or days, because the age is a lower bound.
 pub(super) fn describe_age(seconds: u64) -> Said {
     let unit = [86_400, 3_600].into_iter().find(|unit| seconds >= 10 * unit).unwrap_or(1);
     duration((seconds / unit * unit) as f64)
 }
 
-/// States the count, age and type of the operations, and chooses the steps from them.
+/// Adds the count, age and type of the slow operations to a detection, and chooses its next steps accordingly.
 fn describe<'a>(cluster: &Cluster<'a>, monitor: &Monitor<'a>, mut detection: Detection<'a>) -> Detection<'a> {
     let lines = || detection.evidence.iter().filter_map(|line| Some((line.slow_ops()?, age(line))));
     let Some((ops, age)) = lines().max_by_key(|(ops, age)| (!ops.is_shared, *age)) else { return detection };

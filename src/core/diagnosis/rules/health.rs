@@ -1,4 +1,5 @@
-//! Ceph's own health checks about monitors. `clocks.rs` has `MON_CLOCK_SKEW`, and the verdict covers `MON_DOWN`.
+//! Rules for Ceph's monitor health checks, except `MON_CLOCK_SKEW` (see `clocks.rs`) and `MON_DOWN`, which the quorum
+//! verdict covers.
 
 use super::Confidence::Observed;
 use super::Role::HealthCheck;
@@ -14,7 +15,8 @@ use crate::input::observation::{Fact, Message, Observation, StepResult};
 use crate::shell::Command::{Compact, PlacementGroups};
 use crate::text::{Phrase, Strings};
 
-/// The leader logs the checks that are failing at least once an hour.
+/// The maximum age of a logged health check that is still considered failing. The leader logs failing checks at least
+/// once an hour.
 const MAX_CHECK_AGE_US: i64 = 70 * 60 * 1_000_000;
 /// The default of `mon_data_avail_warn`.
 const DEFAULT_WARNING_PERCENT: u32 = 30;
@@ -115,7 +117,7 @@ fn failing_checks<'a>(cluster: &Cluster<'a>, kind: Message, code: fn(&Observatio
 
 fn detect_netsplit<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let detect = |check: &'a Observation| {
-        // A line that is cut off names only one end.
+        // Require both ends of the link, because a truncated line names only one.
         let ends = check.monitors.iter().map(String::as_str).filter(|_| check.monitors.len() == 2);
         let detection = Detection::new(ends.collect(), Observed, vec![check]);
         const TEST_SITES: &[Step] = &[step(Strings::StepSiteLink, &[])];

@@ -11,7 +11,7 @@ use crate::input::observation::{Fact, Message, Observation};
 use crate::input::timeline::Change;
 use crate::text::{Phrase, Strings};
 
-/// A timeout detects a failed monitor within this time.
+/// The maximum time that the other monitors need to detect a failed monitor by timeout.
 const MAX_DETECTION_US: i64 = 15_000_000;
 
 pub(super) const RULES: &[Rule] = &[
@@ -82,8 +82,8 @@ fn departures<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> (u32, Vec
     (evidence.iter().map(|it| it.count).sum(), evidence)
 }
 
-/// Whether a monitor is back in quorum. A killed monitor's log also ends in a quorum, so its own state counts only if
-/// it is newer than the departures.
+/// Returns whether a monitor is back in quorum. Its own logged state is trusted only if it is newer than `departures`,
+/// because a killed monitor's log also ends with it in quorum.
 fn has_rejoined(context: &Context<'_, '_>, monitor: &Monitor<'_>, departures: &[&Observation]) -> bool {
     let is_stale = monitor.state().is_some_and(|(state_obs, _)| {
         state_obs.period.is_some()

@@ -22,9 +22,9 @@ use crate::shell::Command::{
 };
 use crate::text::{Phrase, Strings};
 
-/// A monitor that is rejected retries at least this often.
+/// The maximum interval between the retries of a rejected monitor. An older rejection is no longer current.
 const MAX_RETRY_US: i64 = 5 * 60 * 1_000_000;
-/// Even a large store is copied in less time than this.
+/// The duration after which a sync is considered endless. Even a large store is copied in less time.
 const MAX_SYNC_US: i64 = 10 * 60 * 1_000_000;
 
 pub(super) const RULES: &[Rule] = &[
@@ -154,7 +154,8 @@ const FSID_MISMATCH: Mismatch = Mismatch {
 };
 
 impl Mismatch {
-    /// Both sides log a rejection, so a monitor is blamed only if the others had a quorum without it.
+    /// Detects this mismatch among `candidates`. Both sides log a rejection, so one monitor is blamed only if the rest
+    /// had a quorum without it.
     fn detect<'a>(&self, cluster: &Cluster<'a>, candidates: &[&Monitor<'a>]) -> Vec<Detection<'a>> {
         let logged = candidates.iter().filter_map(|monitor| self.detect_in_own_log(cluster, monitor));
         let (mut detections, undecided): (Vec<_>, Vec<_>) = logged.partition(|it| is_outvoted(cluster, it));
@@ -186,7 +187,7 @@ impl Mismatch {
     }
 
     fn merge_undecided<'a>(&self, cluster: &Cluster<'a>, mut sides: Vec<Detection<'a>>) -> Option<Detection<'a>> {
-        // A monitor's standard error repeats its log without naming it.
+        // Drop the unnamed monitor's detection: standard error repeats a monitor's log lines without its name.
         if sides.len() > 1 {
             sides.retain(|side| side.monitors != [""]);
         }
@@ -272,7 +273,8 @@ fn detect_own_cluster<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> O
 }
 
 fn detect_wrong_key<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    // A client with an old ticket causes this line too, but only a monitor rejects a monitor.
+    // A client with an old ticket also causes `verify_authorizer` errors, so those alone do not prove a wrong monitor
+    // key.
     let may_be_client =
         |obs: &&Observation| !obs.is(KEY_MISMATCH.message) || obs.source.summary.starts_with("verify_authorizer");
     let mut detections = KEY_MISMATCH.detect(context.cluster, &unexplained_monitors(context));

@@ -66,7 +66,7 @@ fn detect_setting_changes<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         )
     };
     let mut detections: Vec<Detection<'a>> = context.cluster.observations.iter().filter_map(detect).collect();
-    // A later change may undo an earlier one.
+    // List the changes chronologically, because a later one may undo an earlier one.
     detections.sort_by_key(|detection| detection.evidence[0].at());
     detections
 }

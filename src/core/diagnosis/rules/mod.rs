@@ -28,7 +28,7 @@ use crate::input::observation::{Message, Observation};
 use crate::text::{Arg, Lang, Phrase, Said};
 pub(super) use steps::{COLLECTION_STEPS, Condition, RESTART_PLAN, Scope, Step, for_incident};
 
-/// Rules run in this order, and a monitor that is out of quorum gets only the first explanation that fits.
+/// All rule tables, in the order in which they run. An out-of-quorum monitor gets only the first matching explanation.
 const TABLES: &[&[Rule]] = &[
     health::RULES,
     clocks::RULES,
@@ -122,7 +122,7 @@ pub(super) enum Role {
 }
 
 enum Detector {
-    /// The monitor has logged one of these messages, and has not recovered since.
+    /// Matches a monitor that has logged one of these messages and has not recovered since.
     Messages(&'static [Message]),
     Monitor(for<'a> fn(&Context<'a, '_>, &Monitor<'a>) -> Option<Detection<'a>>),
     Cluster(for<'a> fn(&Context<'a, '_>) -> Vec<Detection<'a>>),
@@ -188,14 +188,17 @@ pub(super) struct Detection<'a> {
     /// The supporting observations, strongest first.
     pub evidence: Vec<&'a Observation>,
     pub values: Vec<(&'static str, Arg)>,
-    /// The value of `{time}`, which is formatted in the reader's time zone.
+    /// When the monitor was last seen. Fills the `{time}` placeholder, in the report's time zone.
     pub last_seen: Option<Instant>,
     /// Sentences that precede the likely cause.
     pub remarks: Vec<Said>,
-    /// Overrides the rule's severity. The following fields also override the rule's.
+    /// Overrides the rule's severity.
     severity: Option<Severity>,
+    /// Overrides the rule's next steps.
     pub steps: Option<&'static [Step]>,
+    /// Overrides the rule's title.
     pub title: Option<Phrase>,
+    /// Overrides the rule's likely cause.
     pub likely: Option<Phrase>,
 }
 
@@ -301,7 +304,7 @@ pub(super) fn apply<'a>(cluster: &Cluster<'a>) -> Vec<Match<'a>> {
             Detector::Monitor(detect) => monitors.filter_map(|monitor| detect(&context, monitor)).collect(),
             Detector::Cluster(detect) => detect(&context),
         };
-        // A monitor's standard error repeats its log without naming it.
+        // Drop the unnamed monitor's detection: standard error repeats a monitor's log lines without its name.
         if detections.len() > 1 {
             detections.retain(|detection| detection.monitors != [""]);
         }

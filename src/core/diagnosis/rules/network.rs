@@ -15,11 +15,11 @@ use crate::mon::State;
 use crate::shell::Command::{QuorumEnter, ResumeOperator, Start, Stop};
 use crate::text::{Phrase, Strings};
 
-/// A monitor that starts normally joins its first election within this time.
+/// The maximum time from a normal start to a monitor's first election.
 const MAX_JOIN_US: i64 = 60_000_000;
-/// A monitor sends its first probes within this time.
+/// The maximum time from a monitor's start to its first probes.
 const MAX_STARTUP_US: i64 = 2_000_000;
-/// A quorum that is younger than this and has already ended suggests repeated elections.
+/// The maximum age of a short-lived quorum. A quorum that ends this soon suggests repeated elections.
 const MAX_SHORT_QUORUM_SECS: u64 = 10;
 
 pub(super) const RULES: &[Rule] = &[
@@ -165,7 +165,7 @@ fn links_from_timeline<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
             cluster.observations.iter().filter(|it| matches!(it.fact, Fact::Election(_)) && it.is_after(incident));
         let is_repaired = later.next_back().is_some_and(is_together)
             || cluster.quorum().is_some_and(|it| is_together(it.observation));
-        // Once the elections have stopped, one end may have been stopped too.
+        // Without an ongoing storm, the link is only a suspect: the monitor at one end may have been stopped since.
         let confidence = if cluster.verdict.storm.is_empty() { Possible } else { Inferred };
         (has_unnamed_split || !is_repaired).then(|| {
             link_detection([a, b], confidence, vec![incident]).with_evidence(cluster.verdict.storm.last().copied())

@@ -1,4 +1,5 @@
-//! Health checks that are not about monitors. A failed host or site explains a missing monitor.
+//! Rules for health checks that are not about monitors, including host and site failures that explain a missing
+//! monitor.
 
 use super::Confidence::{Inferred, Observed, Possible};
 use super::health::is_failing;

@@ -1,4 +1,4 @@
-//! Monitors that are down or hung, and those for which no other rule has an explanation.
+//! Rules for stopped or hung monitors, and fallbacks for monitors whose absence no other rule explains.
 
 use super::Confidence::{Inferred, Observed, Possible};
 use super::Severity::Warning;
@@ -87,7 +87,7 @@ fn detect_stopped<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Optio
     let socket_errors = monitor.messages(&[Message::SocketMissing]);
     let has_message = |kind: Message| evidence.iter().any(|it| it.is(kind));
     if evidence.is_empty() {
-        // The same error appears on the wrong host, or with the wrong name.
+        // A missing admin socket is weak evidence: the command may have run on the wrong host or with the wrong name.
         let is_alive = monitor.answer().is_some() || monitor.stuck_state().is_some();
         let detection = Detection::for_monitor(monitor, Possible, socket_errors).filter(|_| !is_alive)?;
         let title = if context.cluster.is_member(monitor.name) == Some(false) && context.cluster.is_monmap_current() {
@@ -126,7 +126,7 @@ fn detect_hung<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detecti
     Detection::for_monitor(monitor, Possible, silence.into_iter().collect())
 }
 
-/// Monitors that are running without a quorum, while the state of the others is unknown.
+/// Detects monitors that are running without a quorum while the state of their peers is unknown.
 fn detect_isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
     if cluster.quorum().is_some()
@@ -135,7 +135,7 @@ fn detect_isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     {
         return Vec::new();
     }
-    // A log that is still probing when it ends is worth reporting, however short it is.
+    // Also report a monitor that is probing when its log ends, however short the log is.
     let state = |monitor: &Monitor<'a>| {
         let probing =
             monitor.logged_state().filter(|(_, state)| *state == State::Probing && monitor.in_quorum.is_none());

@@ -36,7 +36,7 @@ const SYMPTOMS: &[Message] = &[
 /// Messages that other rules report even if they are no longer current.
 const ALWAYS_REPORTED: &[Message] = &[Message::Terminated, Message::OutOfMemory, Message::Removed];
 const MAX_UNRECOGNIZED: usize = 6;
-/// systemd uses these statuses if it cannot set up the process; see `systemd.exec(5)`.
+/// The exit statuses with which systemd reports that it could not set up the process; see `systemd.exec(5)`.
 const SYSTEMD_STATUSES: std::ops::RangeInclusive<u8> = 200..=245;
 
 pub(super) const RULES: &[Rule] = &[
@@ -141,12 +141,13 @@ fn detect_catching_up<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> O
     detect_recent(context, monitor, &[Message::CatchingUp]).filter(|_| !has_settled)
 }
 
-/// Adds each symptom that no finding shows to the finding that explains it, and states its values.
+/// Adds each uncited symptom to the evidence of the finding that explains it, with remarks on details such as wait
+/// times and exit statuses.
 pub(super) fn cite_symptoms<'a>(cluster: &Cluster<'a>, matches: &mut [Match<'a>]) {
     for monitor in &cluster.monitors {
         let mut symptoms = monitor.current_messages(SYMPTOMS);
         let remarks = describe_symptoms(monitor, &symptoms);
-        // Members of the quorum also wait during a clock skew or repeated elections.
+        // Quorum members also have slow operations during clock skew or repeated elections.
         let slow_ops = monitor.messages(&[Message::SlowOps]).into_iter().filter(|_| monitor.in_quorum == Some(true));
         symptoms.extend(slow_ops.filter(|line| is_ongoing(cluster, monitor, line)));
         let is_cited = |line: &Observation| {

@@ -152,7 +152,7 @@ fn detect_store_error<'a>(monitor: &Monitor<'a>, kind: Message) -> Option<Detect
         Detail::System(error) if line.is(kind) || error.path.as_ref()?.contains("store.db") => Some((line, error)),
         _ => None,
     });
-    // Ceph turns most of RocksDB's errors into `Invalid argument`, after it has logged the real one.
+    // Prefer a specific errno: Ceph logs RocksDB's real error first, and then usually reports it as `Invalid argument`.
     let Some((line, error)) = errors.min_by_key(|(_, error)| error.class == ErrorClass::Other) else {
         return Some(detection);
     };
@@ -161,7 +161,7 @@ fn detect_store_error<'a>(monitor: &Monitor<'a>, kind: Message) -> Option<Detect
     Some(match error.class {
         ErrorClass::Limit => detection.with_likely(Strings::CrashLimits).with_steps(&[CHECK_LIMITS, START]),
         ErrorClass::Memory => detection.with_likely(Strings::CrashMemory).with_steps(&[CHECK_MEMORY, START]),
-        // A new store on the same device would fail too.
+        // Do not suggest a rebuild, because a new store on the same device would fail too.
         ErrorClass::Device => detection.with_likely(Strings::DeviceLikely).with_steps(&[CHECK_STORE]),
         _ => detection,
     })

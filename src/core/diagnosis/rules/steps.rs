@@ -25,12 +25,13 @@ pub(in crate::diagnosis) enum Scope {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(in crate::diagnosis) enum Condition {
     Always,
-    /// Only if status output shows a quorum without the monitor. Otherwise its store may be the last good one.
+    /// Shown only if status output shows a quorum without the affected monitor, whose store could otherwise be the last
+    /// good copy.
     WithQuorum,
     WithoutQuorum,
-    /// Only for the monitors for which the input does not have the output yet.
+    /// Shown only for monitors whose output of the step's commands is not already in the input.
     UnlessKnown,
-    /// If the input has the output for all monitors, only this instruction remains.
+    /// Replaced by this phrase, without commands, if the input already has the commands' output for every monitor.
     ShortenedIfKnown(Phrase),
 }
 
@@ -51,8 +52,8 @@ impl Step {
         self.only_if(Condition::UnlessKnown)
     }
 
-    /// Returns the step's instruction, preceded by any prerequisites for this installation method. `host` is where the
-    /// monitors in `mon` are running, and `first` is the first monitor of the finding.
+    /// Returns the step's instruction, preceded by any prerequisites of the installation method. `mon` names the target
+    /// monitors, `host` says where they run, and `first_monitor` names the finding's first monitor.
     pub(in crate::diagnosis) fn describe(&self, method: Method, host: Said, mon: Said, first: Said) -> Said {
         let replaces_monitor = self.commands.iter().any(|command| command.replaces_monitor(method));
         let host = match method {

@@ -32,7 +32,7 @@ pub struct Recorded {
 }
 
 impl Recorded {
-    /// Like [`Self::new`], with the findings of the diagnosis in the overview.
+    /// Like [`Self::new`], but keeps the input's evidence, so that the overview includes the diagnosis.
     pub fn of_input(Input { mut run, evidence, .. }: Input) -> Self {
         diagnosis::add_next_steps(&mut run, &evidence.install);
         Self { evidence, ..Self::new(run) }
@@ -54,12 +54,13 @@ impl Recorded {
         self.states.time_of(at)
     }
 
-    /// See [`Recording::clock`].
+    /// Formats `at` as a wall-clock time. See [`Recording::clock`].
     pub fn clock(&self, at: Time) -> String {
         self.states.clock(at)
     }
 
-    /// See [`Recording::log_rows`]. For repeated calls, keep a [`Recording`].
+    /// Returns the event log's rows, as [`Recording::log_rows`] does. Each call builds a [`Recording`], so keep one
+    /// instead if you call this repeatedly.
     pub fn told(&self, now: Time, mon: Option<usize>, limit: usize, lang: Lang) -> (Vec<Told>, usize) {
         let mon = mon.map(|mon| MonId(mon.try_into().unwrap_or(u8::MAX)));
         Recording::of_logs(self, lang).log_rows(now, mon, limit)
