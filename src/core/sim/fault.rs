@@ -197,8 +197,9 @@ impl World {
         process.since = now;
         self.wire.paused(now, mon, false, &mut self.queue);
         let mut waiting = std::mem::take(&mut process.deferred);
-        // Requeue by due time, keeping the order of ties. With messenger sessions, timers go first: a real daemon fires
-        // them before it reads its sockets, even if a pending message would have canceled them.
+        // Requeue the deferred entries by due time, keeping the order of ties. With messenger sessions, timers go
+        // first: a real daemon fires its timers before it reads its sockets, even those that a pending message would
+        // have canceled.
         let timers_first = self.wire.session() == Session::Messenger;
         let priority = |due: &Due| u64::from(timers_first && matches!(due, Due::Arrival { .. }));
         waiting.sort_by_cached_key(|(at, due)| priority(due) << 63 | at.0);

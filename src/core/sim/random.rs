@@ -10,7 +10,7 @@ use crate::mon::{MonId, Span};
 use crate::sim::Share;
 use crate::sim::network::all_links;
 
-/// The use of a random stream. Discriminants select the stream, so existing ones must not change.
+/// The purpose of a random stream. Each discriminant selects a stream, so existing discriminants must not change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
     /// Message latencies.
@@ -32,7 +32,7 @@ impl Chance {
         Self(Pcg32::new(mix_bits(seed ^ mix_bits(stream)), stream))
     }
 
-    /// The stream for one run of an experiment. It is independent of the streams of all links.
+    /// Creates the stream for one run of an experiment. The stream is independent of all link streams.
     pub(crate) fn for_run(seed: u64, run: u32) -> Self {
         let stream = u64::from(u32::MAX) << 32 | u64::from(run);
         Self(Pcg32::new(mix_bits(seed ^ mix_bits(stream)), stream))
@@ -80,7 +80,7 @@ const fn mix_bits(x: u64) -> u64 {
 mod tests {
     use super::*;
 
-    /// Changing these values would change how shared runs replay.
+    /// Pins the generator's output, because any change to it would change how shared runs replay.
     #[test]
     fn the_first_values_of_a_stream_are_pinned() {
         let mut rng = Chance::of_link(42, Purpose::Latency, MonId(0), MonId(1));

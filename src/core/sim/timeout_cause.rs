@@ -7,7 +7,8 @@ use super::world::ArmedTimer;
 use crate::mon::{Kind, MonId, Monitor, RankSet, State, Timer};
 use crate::sim::{EventId, World};
 
-/// The number of recent losses to keep. Timers last only seconds, and losses are rare.
+/// The number of recent message losses to keep. A short history is enough, because timers last only seconds and losses
+/// are rare.
 const MAX_RECENT_LOSSES: usize = 256;
 
 /// The protocol exchange that a message belongs to, used to match losses to timers.
@@ -105,10 +106,11 @@ pub(super) fn explain(world: &World, mon: MonId, timer: Timer, arming: ArmedTime
         .or_else(|| ids().find_map(|peer| clock_jump(world, (mon, peer), timer, arming)))
 }
 
-/// The clock jump that made a timer fire early, or that delayed the lease that it was waiting for.
+/// Returns the clock change that made `timer` fire early, or that delayed the lease that the timer was waiting for.
 fn clock_jump(world: &World, (mon, peer): (MonId, MonId), timer: Timer, arming: ArmedTimer) -> Option<EventId> {
     let own_jump = world.process(mon).jump.filter(|jump| jump.is_forward && jump.by > arming.armed_by);
-    // The leader's last lease may still have been in flight when its clock jumped.
+    // Look back to the leader's last renewal, because that lease may still have been in flight when the leader's clock
+    // jumped.
     let since = world
         .armed_timer(peer, Timer::LeaseRenew)
         .map_or(arming.armed_by, |renewal| renewal.armed_by.min(arming.armed_by));
@@ -116,7 +118,7 @@ fn clock_jump(world: &World, (mon, peer): (MonId, MonId), timer: Timer, arming: 
     own_jump.or(leader_jump.filter(|_| timer == Timer::LeaseTimeout)).map(|jump| jump.by)
 }
 
-/// Returns the fault that a leader is itself waiting on, which keeps it from granting leases.
+/// Returns the fault that keeps a peon from answering `leader`, and so keeps `leader` from granting leases.
 fn leader_stall_cause(world: &World, leader: MonId) -> Option<EventId> {
     if world.monitor(leader).state != State::Leader {
         return None;

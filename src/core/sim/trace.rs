@@ -39,13 +39,15 @@ named! {
         Violation => "violation",
         /// A commit finishes writing to disk. `cause` is the event that queued it.
         Write => "write",
-        /// A leader compared the clocks; see [`Event::skewed`]. It occurs only in runs in which a clock was set.
+        /// A leader compares its peons' clocks with its own; see [`Event::skewed`]. Occurs only in runs in which a
+        /// clock was set.
         Timecheck => "timecheck",
     }
 }
 
 impl EventKind {
-    /// Returns whether events of this kind record a monitor handling an input, and so have a path.
+    /// Returns whether events of this kind record a monitor handling an input, and so list the branches taken in
+    /// [`Event::path`].
     pub const fn is_handled(self) -> bool {
         matches!(self, Self::Boot | Self::Command | Self::Deliver | Self::Timer | Self::Write)
     }
@@ -73,14 +75,15 @@ named! {
 /// The maximum number of branches stored in an event.
 pub const PATH_MAX: usize = 8;
 
-/// The number of branches packed into one word of the rolling hash. Only longer paths add a second word.
+/// The number of branches packed into one word of the rolling hash. A second word is hashed only if an event has more
+/// branches.
 const BRANCHES_PER_WORD: usize = 4;
 
 /// An entry in the trace. To keep it small, branch values and full monitor states are recomputed on demand.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
     pub id: EventId,
-    /// The direct cause: the send for a delivery, the arming for a timer, or the input for a send.
+    /// The direct cause: the send event of a delivery, the event that armed a timer, or the input that produced a send.
     pub cause: Option<EventId>,
     /// The event that explains a timeout or a loss, or that a violation contradicts.
     pub missing: Option<EventId>,
@@ -178,7 +181,8 @@ fn path_word(path: &[Option<Branch>]) -> u64 {
 /// 50,000 messages fits.
 pub const EVENTS_KEPT: usize = 3 << 16;
 
-/// The maximum number of marks kept. At the limit, the oldest state changes are evicted first; actions never are.
+/// The maximum number of marks (see [`Event::is_kept`]) in a trace. At the limit, the oldest state changes are evicted
+/// first. Actions are never evicted.
 pub const MARKS_KEPT: usize = 1 << 15;
 
 /// The retained events of a run: a contiguous window, plus the marks ([`Event::is_kept`]) of the whole run. The window
@@ -242,7 +246,8 @@ impl Trace {
         self.marks.push(event);
     }
 
-    /// Evicts old marks, keeping each monitor's last state change before the cutoff if there is room.
+    /// Evicts marks from the older half of the list, keeping each monitor's last state change in that half if there is
+    /// room.
     fn evict_marks(&mut self) {
         let cutoff = self.marks[MARKS_KEPT / 2].id;
         let mut last_state_changes = [None; MONITORS_MAX];

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-/// Texts by id.
+/// A map from phrase id to text, for one language.
 pub(super) type Catalog = BTreeMap<&'static str, &'static str>;
 
 /// Yields each entry as `(id, text)`, or the line itself if it is malformed.

@@ -6,7 +6,7 @@ use super::Phrase;
 use super::catalog::{self, Catalog};
 use crate::compat::text::override_english;
 
-/// The sources of the catalogs in `locales/<tag>/`.
+/// Expands to the contents of the catalog files in `locales/<tag>/`.
 macro_rules! catalogs {
     ($tag:literal) => {
         catalogs!($tag: branches ceph cli clock comparison diagnosis document editor experiment experiment_forms figure
@@ -18,7 +18,7 @@ macro_rules! catalogs {
     };
 }
 
-// All other English texts are next to their ids in the source.
+// The English catalog holds only the branch texts. All other English text is defined in the Rust source.
 static EN: LazyLock<Catalog> = LazyLock::new(|| catalog::load(catalogs!("en": branches)));
 static ZH: OnceLock<Catalog> = OnceLock::new();
 
@@ -27,7 +27,8 @@ pub fn install_embedded_catalogs() {
     ZH.get_or_init(|| catalog::load(catalogs!("zh")));
 }
 
-/// Makes `lang` available, if necessary from the catalog that `source` returns. Returns whether that worked.
+/// Loads the catalog for `lang` from `source`, unless it is already loaded. Returns whether the language is now
+/// available.
 pub fn install_catalog(lang: Lang, source: impl FnOnce() -> Option<String>) -> bool {
     if lang == Lang::Zh
         && lang.catalog().is_none()

@@ -11,9 +11,9 @@
 //! assert_eq!(message.text(Lang::Zh), "3 行");
 //! ```
 
-/// Defines a table of phrases. Those before `@internal` are released as constants of [`Phrase`]. New phrases follow
+/// Defines a table of phrases. Phrases before `@internal` are released as constants of [`Phrase`]. New phrases follow
 /// `@internal` and become constants of [`Strings`], so that they can be renamed or removed later. A released phrase
-/// that only `compat` uses, or nothing does, is marked `#[deprecated]`.
+/// that is unused outside `compat` is marked `#[deprecated]`.
 macro_rules! phrases {
     ($($(#[$attr:meta])* $name:ident = $text:literal,)* $(@internal $($new:ident = $new_text:literal,)*)?) => {
         phrases!(@define Phrase: $($(#[$attr])* $name = $text,)*);
@@ -111,7 +111,8 @@ pub(crate) const PHRASES: &[(&str, &[Phrase])] = &[
     ("peers", peers::ALL),
 ];
 
-/// A translatable template. `{name}` is a placeholder; a lone `}` is literal, a `{` never is.
+/// A translatable template, in which `{name}` is a placeholder. An unmatched `}` is literal text, but `{` always starts
+/// a placeholder.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Phrase {
     pub(crate) id: &'static str,
@@ -119,7 +120,7 @@ pub struct Phrase {
 }
 
 impl Phrase {
-    /// A template without an id, which is used as it is in every language.
+    /// Creates a phrase that has no id, and so is never translated.
     pub(crate) const fn verbatim(template: &'static str) -> Self {
         Self { id: "", english: template }
     }

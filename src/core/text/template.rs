@@ -34,7 +34,8 @@ impl Said {
         text
     }
 
-    /// Renders the text before and after the unbound placeholder `slot`, where the caller shows something else.
+    /// Renders the text before and after the unbound `placeholder`, so that the caller can insert its own content
+    /// there.
     pub(crate) fn text_around(&self, placeholder: &str, lang: Lang) -> (String, String) {
         let (mut before, mut after) = (String::new(), None);
         self.render(lang, &mut |piece| match piece {
@@ -49,7 +50,7 @@ impl Said {
         self.values.iter().find_map(|(key, value)| (*key == name).then_some(value))
     }
 
-    /// Emits the text with its values substituted. Style marks and unbound placeholders are passed on as names.
+    /// Emits the text with its values substituted. Style marks and unbound placeholders are emitted as `Piece::Name`.
     pub(crate) fn render(&self, lang: Lang, emit: &mut dyn FnMut(Piece<'_>)) {
         self.substitute(lang.template(self.phrase), lang, emit);
     }

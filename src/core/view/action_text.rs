@@ -25,7 +25,7 @@ pub enum Telling<'a> {
     Command,
 }
 
-/// Describes an action. `name` returns a monitor's name without `mon.`.
+/// Describes an action. `name_of` returns a monitor's name without the `mon.` prefix.
 pub fn action<'n>(action: &Action, name: &dyn Fn(&MonId) -> &'n str, form: Telling<'_>, lang: Lang) -> String {
     let full_name = |id: &MonId| Phrase::Mon.with("mon", name(id)).text(lang);
     let [past, command, _] = action.told();

@@ -14,7 +14,7 @@ use crate::player::Player;
 use crate::scenario::{By, StateName};
 use crate::sim::{Event, EventKind};
 
-/// An outage this long gets its own announcement. A cluster that can recover unaided has done so by then.
+/// The duration after which an outage gets its own announcement. A cluster that can recover unaided does so sooner.
 const LONG_OUTAGE_THRESHOLD: Span = Span::from_secs(30);
 
 /// The state of the cluster, at the level of detail that is announced.
@@ -199,7 +199,7 @@ fn is_primary_event(player: &Player, event: &Event) -> bool {
     }
 }
 
-/// Converts a line to speech text. Dimmed runs are set off by a comma, so that the screen reader pauses.
+/// Converts a line to speech text. A comma precedes dimmed text, so that the screen reader pauses.
 fn to_speech_text(line: &Line) -> String {
     let mut out = String::new();
     for run in &line.0 {

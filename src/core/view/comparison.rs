@@ -10,7 +10,7 @@ use crate::player::Player;
 use crate::scenario::{Change, Scenario};
 use crate::text::Strings;
 
-/// Smaller differences in the time blocked are not reported, because random latencies can cause them.
+/// The smallest difference in blocked time that is reported. Random latencies alone can cause smaller ones.
 pub(super) const MIN_BLOCKED_DIFFERENCE: Span = Span::from_ms(500);
 
 /// The names of the two runs of a comparison: `classic` and `connectivity`.
@@ -72,7 +72,7 @@ pub struct Row {
     pub blocked: Span,
 }
 
-/// The outcomes of both runs up to their current time. The row of a run that stopped at a limit ends at that time.
+/// The outcomes of both runs up to their current time, or up to the time at which a run hit a limit and stopped.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
     pub sentence: String,
@@ -95,12 +95,12 @@ impl Difference {
 pub(super) fn row(player: &Player, label: String, lang: Lang) -> Row {
     let Outcome { leader, elections, blocked, .. } = Outcome::of(player.world());
     if let Some(stop) = stopped_at(player) {
-        // The clock has moved on, but nothing was simulated.
+        // Exclude the time since the run stopped, during which the clock advanced but nothing was simulated.
         let unsimulated = if leader.is_none() { player.now().since(stop).min(blocked) } else { Span::ZERO };
         return Row { label, leader: lang.owned(Strings::CompareUnknown), elections, blocked: blocked - unsimulated };
     }
     let leader = leader_name(player.scenario(), leader, lang);
-    // Until the first quorum forms, the time blocked is that of the initial election.
+    // Don't report a brief initial election as blocked time.
     let is_starting = player.world().startup().is_none() && blocked < Span::from_secs(1);
     Row { label, leader, elections, blocked: if is_starting { Span::ZERO } else { blocked } }
 }
@@ -112,7 +112,7 @@ pub(super) fn leader_name(scenario: &Scenario, leader: Option<MonId>, lang: Lang
     }
 }
 
-/// States the most important difference.
+/// Returns a sentence that states the most important difference between two runs.
 fn describe_difference([first, second]: &[Row; 2], lang: Lang) -> String {
     let ordered = |is_first_greater: bool| if is_first_greater { (first, second) } else { (second, first) };
     let (longer, shorter) = ordered(first.blocked > second.blocked);

@@ -2,7 +2,7 @@
 
 use crate::experiment::Distribution;
 
-/// Equal bins from zero to beyond the largest value. Bins and ticks start at round values.
+/// An axis of equal-width bins, from zero to beyond the largest value. Bins and ticks start at round values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct HistogramAxis {
     pub bin_width: u64,
@@ -24,7 +24,7 @@ impl HistogramAxis {
         self.bin_width * self.bins
     }
 
-    /// At most `max_ticks` round values to label, from zero on. Each is the start of a bin.
+    /// Returns at most `max_ticks` round values to label, starting at zero. Each value is the start of a bin.
     pub fn ticks(self, max_ticks: u64) -> impl Iterator<Item = u64> {
         let fits = |step: &u64| step.is_multiple_of(self.bin_width) && self.end().div_ceil(*step) <= max_ticks;
         let step = round_numbers().find(fits).unwrap_or(self.end());

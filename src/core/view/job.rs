@@ -16,7 +16,7 @@ pub struct Request {
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Job {
-    /// Reads the files that accompany the request. If it is cancelled, it diagnoses what it has read so far.
+    /// Diagnoses the files that accompany the request. A canceled job diagnoses the input read so far.
     Diagnose {
         /// How many of the files are already part of the case.
         known_files: usize,
@@ -29,9 +29,9 @@ pub enum Job {
     Animation { run: Drawing, light: Vec<String>, dark: Vec<String> },
     /// Draws a ZIP file with a PNG for each step. The file names begin with `name`.
     Slides { run: Drawing, colours: Vec<String>, name: String },
-    /// Responds with [`Response::Swept`], both as progress and as the result.
+    /// Runs a sweep, and sends [`Response::Swept`] both as progress and as the result.
     Sweep { scenario: String, spec: SweepSpec },
-    /// Reports [`Response::Scanned`] as progress, and responds with [`Response::Searched`].
+    /// Searches for a matching run. Sends [`Response::Scanned`] as progress, and [`Response::Searched`] as the result.
     Find { scenario: String, spec: SearchSpec },
 }
 
@@ -40,7 +40,7 @@ pub enum Job {
 pub struct Drawing {
     pub scenario: String,
     pub font: String,
-    /// The width of the font, relative to the assumed one.
+    /// The font's width relative to the estimates in `draw::text_width`.
     pub text_scale: f32,
 }
 
@@ -53,7 +53,7 @@ pub enum Response {
     Section(Section),
     File(Vec<u8>),
     Failed(String),
-    /// For each variant, the runs since the previous response.
+    /// For each variant of a sweep, the tally of the runs completed since the previous response.
     Swept(Vec<Tally>),
     /// The number of runs searched so far.
     Scanned(u32),
@@ -68,7 +68,7 @@ pub struct SearchReport {
     pub found: Result<FoundRun, String>,
 }
 
-/// A [`Found`](crate::experiment::Found) as text.
+/// A search result ([`Found`](crate::experiment::Found)), with its scenario and faults as text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FoundRun {
     pub scenario: String,

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::case::Block;
 use crate::mon::branches::Procedure;
 
-/// The sections, in the order of the document.
+/// Identifies a section of `docs/election.md`. Variants are in document order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Topic {
     QuorumExit,

@@ -1,4 +1,4 @@
-//! Keeps the picture consistent with the note or question beside it.
+//! Adapts the cluster view and the timeline to a lesson's current note, question or task.
 
 use super::note::{Piece, pieces};
 use super::stage::scene::{DeedScene, Scene};
@@ -15,7 +15,7 @@ pub fn conceal_answer(scene: &mut Scene) {
     for mon in &mut scene.monitors {
         mon.timer = None;
     }
-    // Messages sent at this instant are the reaction to the action that the question is about.
+    // Hide messages sent at this instant, because they show the reaction that the question asks about.
     let now = scene.now;
     scene.flights.retain(|flight| flight.sent < now);
     // Phases are computed ahead of time, so the focus would reveal the winner.
@@ -32,8 +32,8 @@ pub fn highlighted_monitor(lesson: &Lesson, player: &Player, scene: &Scene) -> O
     })
 }
 
-/// The state for the icon beside a monitor's name in a note. A note can be about either of two compared runs, so
-/// there is none if they differ.
+/// Returns the state for the icon beside a monitor's name in a note. Returns `None` if the state differs between two
+/// compared runs, because the note could refer to either.
 pub fn icon_state(mon: MonId, scene: &Scene, compared: Option<&Scene>) -> Option<StateName> {
     let mon = scene.mon(mon)?;
     let mut others = compared.iter().flat_map(|scene| &scene.monitors);
@@ -55,7 +55,8 @@ pub fn task_summary(lesson: &Lesson, scene: &Scene, lang: Lang) -> Option<String
     Some(phrase.with("action", action).with("span", span).with("blocked", blocked).text(lang))
 }
 
-/// How many monitors have a lane in the timeline. A monitor that only an unchosen answer creates needs none.
+/// Returns the number of monitors with a lane in the timeline, excluding those that only an unchosen answer would
+/// start.
 pub fn lane_count(player: &Player) -> usize {
     let scenario = player.scenario();
     if scenario.asks.is_empty() {

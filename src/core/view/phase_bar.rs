@@ -1,4 +1,4 @@
-//! The phase bar: one round of an election, which is also the timeline's axis.
+//! The phase bar, which shows the phases of one election round and serves as the timeline's axis.
 
 use std::ops::Range;
 
@@ -12,10 +12,11 @@ use crate::text::Strings;
 /// The nominal screen time of a steady phase, which determines its width in the bar.
 const STEADY_WEIGHT_US: u64 = 800_000;
 
-/// The axis of a phase without a known end doubles from this length, so that the timeline is rarely repainted.
+/// The initial length assumed for a phase without a known end. It doubles as needed, so that the timeline is rarely
+/// repainted.
 const INITIAL_OPEN_PHASE_LENGTH: Span = Span::from_secs(8);
 
-/// With more rounds than this, one bar is not enough to navigate the run.
+/// The maximum number of election rounds for which the bar is shown without an overview of the whole run.
 const MAX_ROUNDS_WITHOUT_OVERVIEW: usize = 3;
 
 /// One phase in the bar.
@@ -66,7 +67,7 @@ impl PhaseBar {
             let phase = all_phases[index];
             let elapsed = player.now().since(phase.start).0 / INITIAL_OPEN_PHASE_LENGTH.0 + 1;
             let open_end = phase.start + Span(INITIAL_OPEN_PHASE_LENGTH.0 * elapsed.next_power_of_two());
-            // A steady phase does not reveal when the script's next fault comes.
+            // Hide the future end of a steady phase, which would reveal the time of the script's next fault.
             let end =
                 phase.end.filter(|end| !kind(index).is_steady() || *end <= player.known_until()).unwrap_or(open_end);
             PhaseSegment { index, kind: kind(index), start: phase.start, end, share: weight(index) / total }
@@ -86,7 +87,7 @@ impl PhaseBar {
         }
     }
 
-    /// The simulated duration to show in a segment, once that part of an election is over.
+    /// Returns the simulated duration to show in a segment, or `None` if its phase is steady or has not ended.
     pub fn duration(&self, segment: &PhaseSegment) -> Option<Span> {
         (segment.index < self.current && !segment.kind.is_steady()).then(|| segment.end.since(segment.start))
     }

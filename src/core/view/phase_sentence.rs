@@ -11,7 +11,7 @@ use crate::player::phases::{Phase, PhaseKind, Phases};
 use crate::scenario::Strategy;
 use crate::text::Strings;
 
-/// With more missing voters than this, they are counted instead of named.
+/// The maximum number of missing voters to list by name. Above this limit, only their count is shown.
 const MAX_NAMES: usize = 3;
 
 /// The statement that a phase's sentence makes about the cluster.
@@ -52,7 +52,7 @@ pub enum Claim {
         mon: MonId,
         epoch: u32,
     },
-    /// `strategy` is `None` if the monitors use different ones.
+    /// `mon` is collecting votes. `strategy` is `None` if the monitors use different election strategies.
     Voting {
         mon: MonId,
         votes: usize,
@@ -194,7 +194,8 @@ impl Claim {
     }
 }
 
-/// The current state of the cluster, or of one side of a partition. A method returns a claim only if it holds.
+/// Derives claims from the current state of the cluster, or of one side of a partition. Methods that return
+/// `Option<Claim>` return `None` if their claim does not hold.
 struct Frame<'a> {
     player: &'a Player,
     phase: Phase,
@@ -206,7 +207,7 @@ impl Frame<'_> {
         self.side.is_empty() || self.side.contains(&mon)
     }
 
-    /// The monitors in `state` that are neither paused nor out of elections.
+    /// Returns the monitors in `state`, except those that are paused or have left with `quorum exit`.
     fn in_state(&self, state: State) -> impl Iterator<Item = &Monitor> {
         let world = self.player.world();
         world.monitors().iter().filter(move |monitor| {
@@ -221,7 +222,8 @@ impl Frame<'_> {
         monitor.armed(timer).map(|armed| armed.at.since(self.player.now()))
     }
 
-    /// The phase's candidate if it is one now, and otherwise the candidate with the most votes.
+    /// Returns the phase's candidate if it is still a candidate, and otherwise the one with the most votes in the
+    /// newest epoch.
     fn candidate(&self) -> Option<&Monitor> {
         self.in_state(State::Electing).filter(|monitor| monitor.elector.electing_me()).max_by_key(|monitor| {
             let is_phase_candidate = self.phase.candidate == Some(monitor.id);

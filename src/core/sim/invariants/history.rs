@@ -113,7 +113,8 @@ impl History {
             reporter.ensure(known.value == *value, Property::Committed, Some(known.event));
             return;
         }
-        // A paused leader can finish writing a version that is too old to be remembered, and so cannot be compared.
+        // A paused leader can finish writing a version that was already evicted from `versions`, so there is no value
+        // to compare with.
         if self.versions.len() == MAX_RECENT_ENTRIES && self.versions.iter().all(|known| number < known.number) {
             return;
         }
@@ -124,7 +125,7 @@ impl History {
 
     fn check_quorums_intersect(&mut self, observation: &Observation<'_>, reporter: &mut Reporter<'_>) {
         let map_epoch = observation.monitor.monmap.epoch;
-        // The monitors of a new cluster can have different seed monmaps, all with epoch 0.
+        // Skip monmap epoch 0, in which the monitors of a new cluster can have different seed monmaps.
         for (_, quorum) in observation.victories().filter(|_| map_epoch > 0) {
             let members = observation.monitor.monmap.addrs_of(quorum);
             let is_disjoint = |other: &&Quorum| other.map_epoch == map_epoch && !other.members.meets(members);
@@ -149,7 +150,8 @@ impl History {
     }
 }
 
-/// Checks SAFE-9. A full sync is exempt, because it copies the provider's proposal numbers.
+/// Checks SAFE-9: proposal numbers never decrease, and new ones end in the proposer's rank. A full sync is exempt,
+/// because it copies the provider's proposal numbers.
 pub(super) fn check_proposal_numbers(
     observation: &Observation<'_>,
     previous: &PreviousState,
@@ -161,7 +163,7 @@ pub(super) fn check_proposal_numbers(
         return;
     }
     let mut holds = paxos.last_pn >= last_pn && paxos.accepted_pn >= previous.accepted_pn;
-    // The rank may change while the input is handled.
+    // Accept both the old and the new rank, because handling the input may have changed it.
     let ranks = [observation.monitor.rank, previous.rank].map(|rank| rank.map(|rank| u64::from(rank.0)));
     for effect in observation.effects {
         if let Effect::Persist(Write::LastPn(pn)) = effect {

@@ -1,4 +1,5 @@
-//! Checks SAFE-6 and SAFE-7: each epoch has at most one active leader, which the election strategy permits.
+//! Checks SAFE-6 and SAFE-7: each epoch has at most one active leader, and the election strategy permits that monitor
+//! to lead.
 
 use std::collections::VecDeque;
 
@@ -31,7 +32,7 @@ pub(super) struct Leadership {
     activations: VecDeque<EpochEvent>,
     victories: VecDeque<EpochEvent>,
     rounds: VecDeque<EpochEvent>,
-    /// The latest event that may have kept an election message from its receiver.
+    /// The latest event that may have prevented the delivery of an election message.
     last_disturbance: Option<EventId>,
 }
 
@@ -75,14 +76,15 @@ impl Leadership {
         }
     }
 
-    /// Checks SAFE-6c. The world discards the violation if a fault is still in effect.
+    /// Checks SAFE-6c: at most one monitor wins an undisturbed round. `World` discards the violation if a fault is
+    /// still in effect.
     fn check_single_victory(&self, monitor: &Monitor, epoch: u32, reporter: &mut Reporter<'_>) {
         let Some(other) = find_rival(&self.victories, epoch, monitor.id) else {
             return;
         };
         let round = epoch.wrapping_sub(1);
         let first = self.rounds.iter().find(|entry| entry.epoch == round);
-        // A round that is too old to be in `rounds` counts as disturbed.
+        // A round that was evicted from `round_starts` is treated as disturbed.
         let undisturbed = first.is_some_and(|first| Some(first.event) > self.last_disturbance);
         reporter.ensure(!undisturbed, Property::OneVictory, Some(other.event));
     }
@@ -125,8 +127,8 @@ fn is_active_leader(monitor: &Monitor) -> bool {
     monitor.state == State::Leader && monitor.paxos.phase == Phase::Active && monitor.quorum.len() > 1
 }
 
-/// Returns whether the strategy permits this monitor's leader. The current monmap is the election's, because a new
-/// monmap ends the quorum.
+/// Returns whether the election strategy permits this monitor's leader. A monmap change ends the quorum, so the current
+/// monmap is the one that the election used.
 fn has_valid_leader(monitor: &Monitor) -> bool {
     let (strategy, disallowed) = match monitor.monmap.rules.strategy {
         Strategy::Classic => (Strategy::Classic, RankSet::EMPTY),

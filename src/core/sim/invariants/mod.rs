@@ -45,7 +45,7 @@ named! {
         OneVote => "SAFE-5",
         /// SAFE-6a: a monitor follows at most one leader in an epoch.
         OneLeaderFollowed => "SAFE-6a",
-        /// SAFE-6b: at most one leader of an epoch finishes its collect.
+        /// SAFE-6b: at most one leader of an epoch finishes the Paxos collect phase.
         OneLeaderActive => "SAFE-6b",
         /// SAFE-6c: if all messages arrive in time, at most one monitor declares victory in an epoch.
         OneVictory => "SAFE-6c",
@@ -59,7 +59,7 @@ named! {
         QuorumsMeet => "SAFE-10",
         /// SAFE-11: scores stay in range, reports only get newer, and peers never overwrite a monitor's own report.
         Scores => "SAFE-11",
-        /// An assertion in Ceph that a correct run never triggers.
+        /// None of Ceph's own assertions fails.
         Assertion => "ASSERT",
     }
 }
@@ -179,8 +179,8 @@ impl<'a> Observation<'a> {
     }
 }
 
-/// The number of recent rounds, victories, collects, quorums and versions to keep. Epochs only grow, so old ones cannot
-/// matter, and only a leader that was paused during a write can commit an older version again.
+/// The number of recent rounds, victories, collects, quorums and versions to keep. A short history is enough: epochs
+/// only grow, and only a leader that was paused during a write can commit an older version again.
 const MAX_RECENT_ENTRIES: usize = 16;
 
 fn push_bounded<T>(recent: &mut VecDeque<T>, entry: T) {

@@ -64,7 +64,7 @@ fn check_parity(observation: &Observation<'_>, previous: &PreviousState, reporte
     };
     let are_messages_valid = observation.election_messages().all(|election| match election.op {
         ElectionOp::Propose => is_odd(election.epoch),
-        // The fall-through of PROPOSE-3 may ack in a settled epoch.
+        // Branch PROPOSE-3 falls through to the voting code, and so can send an ack in an even epoch.
         ElectionOp::Ack => is_odd(election.epoch) || observation.took_branch(Branch::Propose3),
         ElectionOp::Victory { .. } => !is_odd(election.epoch),
         ElectionOp::Nak { .. } => true,
@@ -97,7 +97,7 @@ fn check_acks(
     reporter: &mut Reporter<'_>,
 ) {
     let monitor = observation.monitor;
-    // In an election triggered by a new monmap, the monitor counts its own ack under its previous rank.
+    // Skip the monitor's own ack, which has its previous rank if a new monmap triggered the election.
     let mut check_voters = |voters: RankSet, round: u32| {
         for voter in voters.iter().filter(|voter| ![monitor.rank, previous.rank].contains(&Some(*voter))) {
             let id = monitor.monmap.addr(voter).and_then(&owner);

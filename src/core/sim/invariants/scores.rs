@@ -18,8 +18,8 @@ pub(super) struct Reports {
 }
 
 impl Reports {
-    /// Checks the monitor's scores. After a removal (`has_shrunk`), totals have no upper bound: as in Ceph, reports for
-    /// ranks that no longer exist can keep circulating.
+    /// Checks the monitor's connectivity scores. After a monitor is removed (`has_monmap_shrunk`), total scores have no
+    /// upper bound: as in Ceph, reports for ranks that no longer exist can keep circulating.
     pub(super) fn check(&mut self, observation: &Observation<'_>, has_shrunk: bool, reporter: &mut Reporter<'_>) {
         let Some(elector) = observation.monitor.elector.modern() else {
             return;

@@ -165,7 +165,7 @@ impl Wire {
         }
     }
 
-    /// Clears the retransmission state of an open session's endpoints once their successful retry has passed.
+    /// Clears the retransmission state of an open session's endpoints once their `resumes_at` time has passed.
     pub(super) fn clear_finished_retries(&mut self, now: Time, a: MonId, b: MonId) {
         if self.session_state(a, b) == SessionState::Broken {
             return;

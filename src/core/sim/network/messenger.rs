@@ -71,7 +71,7 @@ pub(super) struct Messenger {
     /// The sender's endpoint of each link.
     pub(super) endpoints: Vec<Endpoint>,
     pub(super) rngs: Vec<Chance>,
-    /// Indexed by the link from the lower `MonId` to the higher.
+    /// The state of each session, at the index of the link from the lower `MonId` to the higher.
     pub(super) states: Vec<SessionState>,
 }
 

@@ -43,7 +43,7 @@ pub struct Flight {
     pub sent: Time,
     /// The departure time, reset when a held message is released. Can be in the future, pending a retransmission.
     pub left: Time,
-    /// The progress at departure, in thousandths. Zero unless a cut held the message.
+    /// The distance already traveled at departure, in thousandths of the link. Zero unless a cut held the message.
     pub from_way: u16,
     /// The arrival time, or `None` while the message is held.
     pub due: Option<Time>,
@@ -75,7 +75,7 @@ impl Flight {
 }
 
 /// The number of messages in flight above which a link drops its oldest held message for each new one. This bounds
-/// memory during a permanent cut. The largest cluster stays below it for half an hour.
+/// memory during a permanent cut. The largest cluster stays below the limit for half an hour of simulated time.
 pub const HELD_MAX: usize = 1 << 12;
 
 /// The number of held messages that a link keeps regardless of [`HELD_MAX`].
@@ -125,18 +125,19 @@ impl Link {
 pub struct Wire {
     monitors: usize,
     links: Vec<Link>,
-    /// The generator for each link's latencies.
+    /// The random number generator for each link's latencies.
     rngs: Vec<Chance>,
     flights: Vec<Option<Flight>>,
     free_slots: Vec<u32>,
-    /// The sorted slots of messages that are not held. Avoids scanning the thousands that a cut can hold.
+    /// The sorted slots of messages that are not held. This index avoids scanning the thousands of messages that a cut
+    /// can hold.
     scheduled_slots: Vec<u32>,
     counts: [u32; Kind::COUNT],
     next_token: u32,
     /// The default latency range.
     pub latency: (Span, Span),
     session: Session,
-    /// Empty unless the session model is lossy.
+    /// The state of the lossy session model. Empty under other models.
     lossy: Lossy,
     messenger: Messenger,
     /// Actions on messages that have not been sent yet.
@@ -146,7 +147,7 @@ pub struct Wire {
 /// A link's sender and receiver.
 pub type Ends = (MonId, MonId);
 
-/// Returns the ends of every link, in storage order.
+/// Returns the sender and receiver of every link, ordered by sender and then by receiver.
 pub fn all_links(monitors: usize) -> impl Iterator<Item = Ends> {
     let ids = move || (0..monitors).map(|i| MonId(i as u8));
     ids().flat_map(move |from| ids().map(move |to| (from, to)))
@@ -338,7 +339,7 @@ impl Wire {
             self.unschedule(slot);
             self.counts[flight.message.body.kind() as usize] -= 1;
         }
-        // Clear the table once it is empty, so that it does not stay large after a burst.
+        // Clear `flights` once all slots are free, so that it does not stay large after a burst.
         if self.free_slots.len() == self.flights.len() {
             self.flights.clear();
             self.free_slots.clear();
@@ -456,7 +457,8 @@ impl Wire {
             let (outgoing, incoming) = (self.index(mon, other), self.index(other, mon));
             self.links[outgoing].held.clear();
             self.links[incoming].held.clear();
-            // A new session is ordered only after the old session's surviving messages.
+            // Reset the ordering constraint on links whose messages are lost: a new session's messages only have to
+            // follow those that survive.
             self.links[incoming].last_due = Time::ZERO;
             if matches!(end, End::Broken | End::Silent) {
                 self.links[outgoing].last_due = Time::ZERO;

@@ -4,7 +4,7 @@ use super::{Flight, LostAtOnce, Wire};
 use crate::mon::{Span, Time};
 use crate::sim::{Address, Deed, EventId, Loss, Queue, Session};
 
-/// A request to tamper with a message, and the event that made it.
+/// A request to tamper with a message, and the event that issued the request.
 #[derive(Clone, Copy, Debug)]
 pub struct Order {
     pub message: Address,
@@ -27,8 +27,8 @@ impl Wire {
         self.apply_action(now, *slots.first()?, order.deed, queue)
     }
 
-    /// Applies the deferred orders for a message that was just sent. Returns the reason if it is lost, which can be the
-    /// earlier `loss`.
+    /// Applies the deferred orders for a message that was just sent, unless `loss` shows that the message is already
+    /// lost. Returns the reason for the loss, if any.
     pub(super) fn apply_pending_orders(
         &mut self,
         now: Time,

@@ -7,21 +7,25 @@ use super::start::FSID;
 use crate::mon::{Kind, MonId, Monitor, RankSet, Span, State, Time};
 use crate::sim::World;
 
-/// A late message from an election can undo its quorum within this time, plus a round trip.
+/// The time after an election, plus one round trip, during which a late message from that election can end the new
+/// quorum.
 const ELECTION_RACE_WINDOW: Span = Span::from_secs(1);
 
-/// If the same quorum is elected again more often than this, that is an election storm and not startup.
+/// The maximum number of times that startup may re-elect the same quorum. Further repeats are treated as an election
+/// storm.
 const MAX_STARTUP_REPEATS: u8 = 3;
 
-/// Statistics up to the first quorum with a committed monmap. The elections that directly follow are included if no
-/// action precedes them, and they only add monitors that missed the first one, or restore a quorum that a race undid.
+/// Statistics for the period up to the first quorum with a committed monmap.
+///
+/// Until an action occurs, the period extends to later elections that only add monitors or restore a quorum that a race
+/// ended.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Startup {
     pub end: Time,
     pub victories: u32,
     pub unwritable: Span,
     quorum: RankSet,
-    /// Whether that quorum ended so soon that a race explains it.
+    /// Whether `quorum` ended so soon after its election that a late election message explains the end.
     was_brief: bool,
     repeats: u8,
     /// Whether later elections can no longer be part of the startup.
@@ -97,7 +101,7 @@ impl World {
     }
 
     fn track_startup(&mut self) {
-        // A new cluster commits its first monmap, and then holds another election.
+        // Ignore quorums in monmap epoch 0: a new cluster holds another election after it commits its first monmap.
         let Some(leader) =
             self.serving_leader.map(|leader| self.monitor(leader)).filter(|leader| leader.monmap.epoch > 0)
         else {

@@ -1,21 +1,21 @@
-//! Wall clocks: setting one, and the leader's time checks, which raise `MON_CLOCK_SKEW`.
+//! Wall clock changes, and the leader's time checks, which raise `MON_CLOCK_SKEW`.
 //!
-//! The schedule is that of `Monitor::timecheck_*`. A check sends no messages and measures exactly, so runs with
-//! correct clocks need no events for it.
+//! Checks follow the schedule of Ceph's `Monitor::timecheck_*`. A simulated check sends no messages and has no
+//! measurement error, so runs with correct clocks skip the checks entirely.
 
 use super::ArmedTimer;
 use crate::mon::rank::MONITORS_MAX;
 use crate::mon::{ClockOffset, LeaseState, MonId, Options, Span, State, Time};
 use crate::sim::{Due, Event, EventId, EventKind, Trace, World};
 
-// `Event::index` has one bit for each monitor.
+// A time check stores one bit per monitor in `Event::index`, so all monitors must fit in a `u32`.
 const _: () = assert!(MONITORS_MAX <= u32::BITS as usize);
 
-/// A peon that `MON_CLOCK_SKEW` names.
+/// A peon's clock skew, as listed in the `MON_CLOCK_SKEW` warning.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Skew {
     pub mon: MonId,
-    /// The difference from the leader's clock when it was measured. Ceph's warning gives no sign.
+    /// The absolute difference from the leader's clock at the time check. Ceph's warning does not give the direction.
     pub amount: Span,
 }
 
@@ -24,7 +24,7 @@ pub struct Skew {
 pub struct Jump {
     /// The action that set the clock.
     pub by: EventId,
-    /// A forward jump makes timers fire early; a backward jump delays them.
+    /// Whether the clock jumped forward, which makes timers fire early. A backward jump delays them.
     pub is_forward: bool,
 }
 
@@ -32,7 +32,7 @@ pub struct Jump {
 pub(super) struct Timecheck {
     token: u32,
     at: Time,
-    /// `timecheck_rounds_since_clean`
+    /// The number of consecutive checks that found skew (Ceph's `timecheck_rounds_since_clean`).
     rounds_with_skew: u32,
 }
 
@@ -66,7 +66,7 @@ impl World {
         if !std::mem::replace(&mut self.has_set_clocks, true) {
             self.schedule_first_timechecks();
         }
-        // A clock that is set at time zero was already wrong when the daemon started.
+        // Setting a clock at time zero is not a jump: the clock was already wrong when the daemon started.
         if now == Time::ZERO || !self.processes[i].up || !self.monitors[i].has_wall_clock_timers() {
             return;
         }
@@ -82,15 +82,16 @@ impl World {
         }
     }
 
-    /// Lets a new peon compare its clock with the leader's before its first lease: see `is_blocked_by_skew`.
+    /// Stores the election winner's clock offset on `mon`, so that `is_blocked_by_skew` works before the first lease
+    /// arrives.
     pub(super) fn note_leader_clock(&mut self, mon: MonId, winner: MonId) {
         if self.monitor(mon).state == State::Electing {
             self.monitors[mon.index()].paxos.lease_clock = self.clock_offset(winner);
         }
     }
 
-    /// Schedules each leader's next check. All earlier checks would have been clean, so the schedule that started at
-    /// its victory still applies.
+    /// Schedules each leader's next time check. Earlier checks would have found no skew, so the regular interval still
+    /// applies, counted from the leader's victory.
     fn schedule_first_timechecks(&mut self) {
         for i in 0..self.monitors.len() {
             let monitor = &self.monitors[i];
@@ -125,7 +126,7 @@ impl World {
         if self.serving_leader == Some(mon) {
             return Some(self.run_timecheck(mon, rounds, None, trace));
         }
-        // A round ends only when the whole quorum has answered.
+        // Retry later without a result, because a check completes only when the whole quorum answers.
         self.schedule_timecheck(mon, self.now + timecheck_delay(&self.monitor(mon).options, rounds), rounds);
         None
     }
@@ -144,7 +145,7 @@ impl World {
     }
 }
 
-/// The time until the next check. (`timecheck_reset_event`)
+/// Returns the delay until the next time check, as in Ceph's `timecheck_reset_event`.
 fn timecheck_delay(options: &Options, rounds_with_skew: u32) -> Span {
     let backoff = Span(options.mon_timecheck_skew_interval.0.saturating_mul(rounds_with_skew.into()));
     let interval = options.mon_timecheck_interval.max(Span(1));

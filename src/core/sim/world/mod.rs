@@ -39,7 +39,7 @@ pub struct Process {
     pub exited_by: Option<EventId>,
     /// The latest timeout that sent the monitor back to probing.
     pub gave_up_by: Option<EventId>,
-    /// The latest clock jump that moved its timers.
+    /// The latest clock jump that moved this process's timers.
     pub jump: Option<Jump>,
     pub starts: Starts,
     /// Whether the monitor starts as a monmap member. A `boot` without arguments skips non-members.
@@ -100,7 +100,8 @@ pub struct World {
     pub(crate) leaderless: Outages,
     serving_leader: Option<MonId>,
     unwritable: Outages,
-    /// The script index of the last action, and the total time with map updates blocked before it.
+    /// The script index of the last action, and the total time for which map updates had been blocked when that action
+    /// ran.
     pub(super) last_action: Option<(u32, Span)>,
     /// The number of matching events for each filter registered with [`Self::count`].
     event_counts: Vec<(Stretch, u32)>,
@@ -138,7 +139,7 @@ impl World {
         self.sites.get(usize::from(site.0))?.as_deref()
     }
 
-    /// Whether the invariants apply. They do not if monitors start with unrelated monmaps.
+    /// Returns whether the invariants apply to this run, which requires that the monitors start with the same monmap.
     pub(crate) const fn can_be_checked(&self) -> bool {
         self.min_quorum_size == 0
     }
@@ -311,7 +312,7 @@ const fn discards_message(branch: Branch) -> bool {
     matches!(branch, Branch::Gate2 | Branch::Gate3 | Branch::Dispatch1)
 }
 
-/// Returns whether the branch keeps an election message from the elector, or keeps its vote from counting.
+/// Returns whether the branch discards an election message or rejects the proposal or vote that it carries.
 const fn rejects_election_message(branch: Branch) -> bool {
     use Branch as B;
     let is_discarded =

@@ -118,7 +118,8 @@ impl World {
         self.startup
     }
 
-    /// The longest time with map updates blocked after the startup or, until that is over, during it.
+    /// Returns the longest time with map updates blocked since startup ended, or since time zero if no quorum has
+    /// formed yet.
     pub(crate) fn longest_unwritable_after_startup(&self) -> Span {
         self.unwritable.longest_recent(self.now)
     }
@@ -165,7 +166,7 @@ impl World {
     }
 
     /// Returns whether a message has been in flight for half the election timeout, so that an equally slow reply would
-    /// miss it.
+    /// arrive after the timeout.
     pub(super) fn is_late(&self, flight: &Flight) -> bool {
         self.now.since(flight.sent).0 * 2 >= self.monitor(flight.to).options.mon_election_timeout.0
     }

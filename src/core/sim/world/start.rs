@@ -20,7 +20,7 @@ const DEFAULT_ELECTION_EPOCH: u32 = 2;
 /// The simulated cluster's fsid. Other clusters get higher values.
 pub(super) const FSID: u32 = 1;
 
-/// The argument of [`World::new`]: a cluster, or a scenario as in release `432a30c`.
+/// A type that [`World::new`] accepts: a cluster or, for compatibility with release `432a30c`, a scenario.
 pub trait ToCluster {
     fn to_cluster(&self) -> Cow<'_, Cluster>;
 }
@@ -31,7 +31,7 @@ impl ToCluster for Cluster {
     }
 }
 
-/// Generic arguments get no deref coercion, which callers may rely on.
+/// Accepts references and smart pointers, because deref coercion does not apply to generic arguments.
 impl<T: Deref<Target: ToCluster>> ToCluster for T {
     fn to_cluster(&self) -> Cow<'_, Cluster> {
         (**self).to_cluster()

@@ -1,4 +1,4 @@
-//! Turns files into a case, a scenario or a refusal.
+//! Reads input files into a troubleshooting case or a scenario, or reports why they cannot be used.
 
 use super::private::PrivateData;
 use super::report::{CaseReport, Context};
@@ -19,7 +19,7 @@ use crate::text::{Lang, Phrase, Said};
 use crate::view::Recording;
 use crate::view::diagnosis::guides;
 
-/// With more files than this, the summary gives a count instead of their names.
+/// The maximum number of files that the summary lists by name. Above this limit, it gives only their count.
 const MAX_NAMED_FILES: usize = 4;
 
 /// Reads the files of one case.
@@ -43,7 +43,7 @@ impl Session {
         &mut self.reader
     }
 
-    /// Marks the files read so far as known. The following ones are refused if none of them is usable.
+    /// Starts a batch of files to add to those already read. The batch is refused if none of its files is usable.
     pub fn begin_new_files(&mut self) {
         self.reader.end();
         self.first_new_file = self.reader.file_count();
@@ -54,7 +54,7 @@ impl Session {
         self.warnings.push(warning.into().text(self.lang));
     }
 
-    /// Diagnoses the files that were read. `guide` looks up a troubleshooting guide by its title.
+    /// Diagnoses the files that were read. `load_guide` returns the troubleshooting guide with the given title.
     pub fn finish(self, guide: impl Fn(Phrase) -> Vec<Block>) -> Outcome {
         let Self { mut reader, lang, first_new_file, mut warnings } = self;
         let masked_files = reader.take_masked_copy();
@@ -87,7 +87,7 @@ impl Session {
 /// Describes the problems with the files from index `first_file` on.
 fn describe_problems(input: &Reading, first_file: usize, lang: Lang) -> Vec<String> {
     let files = &input.evidence.files[first_file..];
-    // Files from two clusters are refused together, whichever of them is new.
+    // If no evidence remains, report problems with earlier files too: files from two clusters are all refused.
     let is_new = |(file, _): &&(String, crate::DocError)| input.evidence.is_empty() || files.contains(file);
     let problems: Vec<_> = input.problems.iter().filter(is_new).cloned().collect();
     match files {
@@ -108,9 +108,10 @@ fn build_case(mut input: Reading, warnings: Vec<String>, lang: Lang, guide: impl
     std::mem::swap(&mut evidence, &mut input.evidence);
     let run = &input.run;
     let has_status = input.evidence.has_status();
-    // A few log lines beside status output would show less than the status does.
+    // If there is status output, show a timeline only for logs that contain an election. Otherwise the status is more
+    // informative.
     let has_timeline = !run.is_empty() && !run.members().is_empty() && (!has_status || !run.elections.is_empty());
-    // An imported scenario could represent only one side of conflicting evidence.
+    // Skip the imported scenario if the evidence conflicts, because a scenario could represent only one side.
     let imported = input.cluster.as_ref().ok().map(|opened| &opened.scenario).filter(|_| !report.quorum.has_conflict);
     let imported = imported.filter(|it| it.origin != Origin::Written && (has_status || run.is_empty()));
     let parts = CaseParts {
@@ -124,7 +125,7 @@ fn build_case(mut input: Reading, warnings: Vec<String>, lang: Lang, guide: impl
     let mut named = parts.into_variant(run, &reports, lang);
     named.private.real_names = name_mapping(&real_names);
     named.warnings = [warnings, file_warnings(&input.problems, lang)].concat();
-    // Remarks about a file that the problems do not already cover.
+    // Add the log parser's remarks, except for files that already have a warning in `input.problems`.
     let is_new = |remark: &&Said| {
         remark.value("file").is_some_and(|file| input.problems.iter().all(|(known, _)| *file != known.into()))
     };
@@ -172,7 +173,7 @@ impl CaseParts {
         Self { evidence, timeline, imported, log_scenario, is_anonymous: true }
     }
 
-    /// Builds a variant from `reports`, which differ only in their next steps.
+    /// Builds a variant from one report per deployment method. The reports differ only in their suggested next steps.
     fn into_variant(self, run: &Run, reports: &[Report; Method::ALL.len()], lang: Lang) -> Variant {
         let first_report = &reports[0];
         let Self { evidence, timeline, imported, log_scenario, is_anonymous } = self;

@@ -1,7 +1,7 @@
 //! A case: everything that the Troubleshoot page shows about one real cluster, as plain data.
 //!
-//! The worker builds it and then forgets the evidence. Reading large logs again would be slow, so a case has the report
-//! for every deployment method, both with and without names.
+//! The worker builds the case and then discards the evidence. Reading large logs again would be slow, so a case stores
+//! a report for every deployment method, each with real and with anonymized names.
 
 mod build;
 pub(crate) mod private;
@@ -41,7 +41,7 @@ pub struct Case {
     pub guides: Vec<Guide>,
 }
 
-/// A case with the cluster's own names, or with neutral ones.
+/// One version of a case, with either the cluster's real names or anonymized ones.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Variant {
     /// Which files were read, and the period of the logs.

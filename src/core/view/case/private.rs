@@ -13,8 +13,8 @@ pub(super) struct PrivateData {
     pub namespace: Option<String>,
 }
 
-/// Returns masked copies to store instead of the original files, if those contain a secret key. The list is empty if
-/// the copies would be too large.
+/// Returns copies of the input files with secret keys masked, to store instead of the originals. Returns `None` if no
+/// file contains a key, and an empty list if the copies would be too large.
 pub fn masked_files(case: &Case) -> Option<&[(String, Vec<u8>)]> {
     case.named.private.masked_files.as_deref()
 }

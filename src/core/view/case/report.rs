@@ -1,4 +1,4 @@
-//! The report as data for the page.
+//! Converts a diagnosis report into the plain data that the Troubleshoot page displays.
 
 use serde::{Deserialize, Serialize};
 
@@ -62,7 +62,7 @@ impl Entry {
 /// The inputs that a report needs besides the diagnosis.
 pub(super) struct Context<'a> {
     pub run: &'a Run,
-    /// `None` if the case has no timeline.
+    /// The recording built from the logs, or `None` if the case has no timeline.
     pub recording: Option<&'a Recording>,
     pub has_status: bool,
 }
@@ -120,7 +120,8 @@ fn format_date_range(from: logs::Instant, to: Option<logs::Instant>, lang: Lang)
 impl Context<'_> {
     fn finding(&self, report: &Report, index: usize, lang: Lang) -> Entry {
         let finding = &report.findings[index];
-        // Prefer the start of the events, because the finding's own evidence can be an election after the fault.
+        // Prefer the start of the earliest event that the finding explains, because the finding's own evidence can be
+        // an election that followed the fault.
         let events = report.events.iter().filter(|it| it.explained_by.contains(&index) && it.episode.occurrences == 1);
         let start = events.map(Event::start).min().or(finding.when.as_ref().map(|when| when.span.from));
         Entry {

@@ -56,7 +56,8 @@ pub(super) fn from_status(scenario: &Scenario, report: &Report, lang: Lang) -> V
         let Some(show) = absent.show.filter(|show| simulations.iter().all(|known| known.label != show.label)) else {
             continue;
         };
-        // The simulator has no disks or keys, so a start always succeeds.
+        // Note the assumption that the fault is fixed: the simulator has no disk or key faults, so a start always
+        // succeeds.
         let is_started = scenario.monitors.iter().any(|it| it.name == absent.mon && it.starts == Starts::Down);
         let result = is_started.then(|| lang.owned(Phrase::CaseAssumesFixed));
         simulations.push(Simulation::new(SimulationKind::Monitor, show, result));

@@ -14,7 +14,7 @@ pub enum Symptom {
 impl Symptom {
     pub const ALL: [Self; 3] = [Self::StatusHangs, Self::MonitorOut, Self::RepeatedElections];
 
-    /// The value of `example` in a URL.
+    /// Returns the value of the `example` URL parameter that selects this symptom.
     pub const fn id(self) -> &'static str {
         match self {
             Self::StatusHangs => "no-quorum",

@@ -1,6 +1,6 @@
 //! A report in the form of the `diagnosis` line of `monscope run`.
 //!
-//! The findings come from [`crate::diagnosis`]. This adds simulated runs that the page can replay.
+//! The findings come from [`crate::diagnosis`]. This module adds simulated runs that the page can replay.
 
 pub(crate) mod line;
 mod outside;
@@ -23,10 +23,11 @@ pub struct Diagnosis {
     /// says so.
     pub leader: Option<String>,
     pub monitors: usize,
-    /// How many monitors were heard from, and how many a quorum needs.
+    /// The number of monitors that are known to be running.
     pub alive: usize,
+    /// The number of monitors that a quorum needs.
     pub needed: usize,
-    /// The verdict, then the findings that `outside` does not have.
+    /// The sentences of the verdict, followed by the findings that are not listed in `outside`.
     pub says: Vec<String>,
     /// Simulated ways to restore the quorum.
     pub cures: Vec<Cure>,
@@ -41,7 +42,7 @@ pub struct Diagnosis {
     pub findings: Vec<Finding>,
 }
 
-/// A next step. Its commands are separated by line breaks.
+/// A suggested troubleshooting step, with newline-separated commands for each deployment method.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Check {
     pub text: String,

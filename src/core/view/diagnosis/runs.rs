@@ -13,7 +13,7 @@ use crate::text::{Lang, Phrase};
 
 const MAX_FIXES: usize = 3;
 const MAX_LOSSES: usize = 9;
-/// A replay starts this long before its first action.
+/// The time by which the start of a replay precedes its first action.
 const LEAD_IN: Span = Span::from_secs(1);
 
 /// A run to replay.
@@ -26,11 +26,11 @@ pub struct Show {
     pub at_ms: u64,
 }
 
-/// Monitors whose start would restore the quorum, if they are down.
+/// A simulated attempt to restore the quorum by starting monitors that are assumed to be down.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Cure {
     pub start: Vec<String>,
-    /// How long it takes until maps can be updated, in the run that `show` replays. `None` if it does not help.
+    /// The time until maps can be updated in the run that `show` replays, or `None` if the quorum is not restored.
     pub takes_ms: Option<u64>,
     pub text: String,
     pub show: Show,
@@ -43,13 +43,15 @@ pub struct Loss {
     pub mon: String,
     /// Whether losing this monitor breaks the quorum.
     pub fatal: bool,
-    /// How long map updates are blocked if the monitor restarts, and if it stays down. `None` means until it returns.
+    /// How long map updates are blocked if the monitor restarts, or `None` if they do not resume.
     pub restart_ms: Option<u64>,
+    /// How long map updates are blocked if the monitor stays down, or `None` if they stay blocked until it returns.
     pub stop_ms: Option<u64>,
     pub text: String,
     pub show: Show,
-    /// The ranges of `restart_ms` and `stop_ms` over several runs.
+    /// The range of `restart_ms` over several runs.
     pub restart_range_ms: Option<[u64; 2]>,
+    /// The range of `stop_ms` over several runs.
     pub stop_range_ms: Option<[u64; 2]>,
 }
 
@@ -64,7 +66,7 @@ pub(in crate::view) struct SuggestedRuns {
 }
 
 impl SuggestedRuns {
-    /// Returns `None` if the scenario was not imported.
+    /// Simulates the runs that `report` suggests. Returns `None` if the scenario was not imported from Ceph output.
     pub fn new(scenario: &Scenario, report: &Report, lang: Lang) -> Option<Self> {
         let Origin::Ceph { down, .. } = &scenario.origin else { return None };
         let (simulator, quorum, size) = (Simulator::new(scenario), &report.quorum, scenario.seats());
@@ -102,7 +104,7 @@ fn simulate_fixes(
     missing: usize,
     lang: Lang,
 ) -> Vec<Cure> {
-    // A monitor with a full disk or a broken store would only exit again.
+    // Exclude monitors with a fault such as a full disk or a broken store, which would exit again if started.
     let can_start = |monitor: &&Outside| {
         let mut causes = report.findings.iter().filter(|it| it.is_explanation && it.monitors.contains(&monitor.mon));
         monitor.reason.is_startable()
@@ -135,7 +137,8 @@ fn simulate_losses(
     if tolerance.is_some_and(Tolerance::is_beyond_simulation) {
         return Vec::new();
     }
-    // The simulator has no disks, so it would predict a restart that fails.
+    // Exclude monitors with an error finding: the simulator has no disk faults, so it would show a successful restart
+    // where a real one may fail.
     let is_at_risk = |name: &str| {
         report
             .findings

@@ -16,8 +16,8 @@ impl Commands {
         Self { numbers: vec![width, height, pixel_ratio, from, to], words: String::new() }
     }
 
-    /// Appends shapes, each encoded as a form tag, a form parameter, the pen, the instance count and the instances.
-    /// Text is followed by its number of runs, and by the color and weight of each run.
+    /// Appends shapes. Each is encoded as a tag for its [`Form`], the form's parameter, the pen, the instance count and
+    /// the instances. A text shape also has its number of styled runs, and then each run's color and weight.
     pub fn add(&mut self, shapes: &[Shape]) {
         let color_index = |color: &str| HUES.iter().position(|name| *name == color);
         let encode_color = |color: &str| color_index(color).map_or(-1.0, |index| index as f32);

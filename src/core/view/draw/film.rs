@@ -1,6 +1,6 @@
 //! Writes an animation as SVG that plays without a script.
 //!
-//! Most animation elements are kept short, because a viewer's work per frame grows with the number of active ones.
+//! Most SVG animation elements have a short duration, because the cost of a frame grows with the number of active ones.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -24,7 +24,8 @@ impl Track {
                 index += 1;
             }
         }
-        // The range of slopes from the last kept keyframe that stays within tolerance of all those skipped since.
+        // For each axis, `slopes` holds the range of slopes for which a line from the last kept keyframe passes within
+        // tolerance of every keyframe skipped since.
         const UNBOUNDED_SLOPES: [(f32, f32); 2] = [(f32::MIN, f32::MAX); 2];
         let mut slopes = UNBOUNDED_SLOPES;
         let mut kept: Vec<(u32, [f32; 2])> = values.first().copied().into_iter().collect();
@@ -192,8 +193,9 @@ pub fn svg(film: &Film, colors: Colours<'_>) -> String {
     out
 }
 
-/// The id prefixes for groups of stationary shapes and for moving sprites.
+/// The id prefix for groups of stationary shapes.
 const GROUP_ID_PREFIX: &str = "p";
+/// The id prefix for moving sprites.
 const SPRITE_ID_PREFIX: &str = "m";
 
 fn write_use(svg: &mut SvgWriter<'_>, prefix: &str, index: usize) {
@@ -295,7 +297,7 @@ impl<'a> AnimationWriter<'a> {
                 labels.iter().for_each(|shape| self.svg.shape(shape));
                 self.write_motion(track);
                 self.svg.out.push_str("</g>");
-                // Messages released by a heal overlap exactly, so write only one of them.
+                // Skip duplicate motions: messages that are released together when a link heals overlap exactly.
                 if !self.written_motions.insert(self.svg.out[start..].to_owned()) {
                     self.svg.out.truncate(start);
                 }

@@ -1,4 +1,4 @@
-//! The shapes of messages, badges and marks, as path data around the origin. They fit 16 px.
+//! Icons for messages, badges and link markers, as SVG path data around the origin. Each is about 16 px across.
 
 use super::Pen;
 use crate::mon::Kind;

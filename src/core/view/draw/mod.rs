@@ -54,7 +54,7 @@ pub const HUES: [&str; 32] = [
 /// The colors and font of a theme.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Palette {
-    /// The values of [`HUES`].
+    /// The CSS color for each name in [`HUES`], in the same order.
     pub colours: Vec<String>,
     pub font: String,
 }

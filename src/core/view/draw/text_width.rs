@@ -1,6 +1,6 @@
 //! Estimates the width of text without a browser.
 //!
-//! The table follows a wide common font (DejaVu Sans); the page passes the factor by which its own font is narrower.
+//! Character widths are those of a wide common font (DejaVu Sans). The page passes a scale factor for its own font.
 
 use crate::view::wording::{Line, Role};
 
@@ -30,7 +30,7 @@ pub fn wrapped(line: &Line, width: f32, size: f32, scale: f32) -> Vec<Line> {
     lines
 }
 
-/// The text that the page measures to compare its font with this table.
+/// The text that the page measures to compute its font's scale factor relative to these estimates.
 pub const SAMPLE: &str = "candidate · epoch 9, 1 of 3 votes · decides in 5.0 s";
 
 fn char_width_em(c: char) -> f32 {

@@ -8,7 +8,7 @@ use crate::view::Shape;
 #[derive(Default)]
 pub(super) struct Layers(Vec<(Shape, Vec<Range<usize>>)>);
 
-/// The end of the range of a shape that is still visible.
+/// The placeholder end of a step range whose shape is still visible.
 const OPEN_END: usize = usize::MAX;
 
 impl Layers {

@@ -23,13 +23,13 @@ pub use slides::slides;
 pub struct Shot {
     pub from: Time,
     pub to: Time,
-    /// Whether to show the notes below the ring and pause at each one.
+    /// Whether to show the scenario's notes below the cluster view and pause at each one.
     pub notes: bool,
     /// Whether to keep the page's playback speed, so that the page can take over from the animation. Otherwise, long
     /// waits are shortened.
     pub as_on_page: bool,
     pub width: f32,
-    /// The total height, or `None` to fit the ring and the notes.
+    /// The total height, or `None` to fit the cluster view and the notes.
     pub height: Option<f32>,
     /// The font's width relative to the table in [`super::draw::text_width`].
     pub text: f32,
@@ -41,9 +41,9 @@ pub struct Shot {
 /// How long to keep simulating after the last action or note.
 const MAX_SETTLE_TIME: Span = Span::from_secs(30);
 
-/// How long before its first action the animation of a run without notes starts.
+/// The simulated time shown before the first action, if the run has no notes.
 const LEAD_IN: Span = Span::from_secs(1);
-/// The maximum simulated time that is shown of a run without notes.
+/// The maximum simulated duration of the animation, if the run has no notes.
 const MAX_DURATION: Span = Span::from_secs(300);
 
 /// Returns the default time range: from the first note, or just before the first action, until the cluster settles

@@ -4,7 +4,7 @@ use crate::mon::Span;
 use crate::player::Player;
 use crate::player::phases::Phases;
 
-/// Unless the animation has to keep the page's time, a steady period takes at most this many microseconds.
+/// The maximum screen time of a period without elections. Does not apply if the animation keeps the page's speed.
 const MAX_STEADY_US: u64 = 1_600_000;
 
 /// The speedup for the repeated rounds of an election storm, whose messages would make the file much larger.
@@ -48,7 +48,7 @@ impl Pace {
         self.0.push(Interval { us: u64::from(ms) * 1_000, kind: Kind::Hold });
     }
 
-    /// When each step is shown, in milliseconds from the start.
+    /// Returns the time at which each step is shown, in milliseconds from the start of the animation.
     pub fn times(&self, is_shortened: bool) -> Vec<u32> {
         let mut at_us = 0;
         let mut times = vec![0];

@@ -20,12 +20,13 @@ use crate::view::still::{HEADLINE_STYLE, text_bounds, title};
 use crate::view::wording::Line;
 use crate::view::{Layout, Room, Scene, StagePicture, gather, note};
 
-/// Messages with less screen time are omitted, because they would not be noticed.
+/// The minimum screen time for a message to be included. Briefer messages would not be noticed.
 const MIN_FLIGHT_MS: u32 = 300;
-/// Dimmed messages take longer to notice, and they make up much of a file.
+/// The minimum screen time for a dimmed message. Dimmed messages take longer to notice, and account for much of the
+/// file size.
 const MIN_DIMMED_FLIGHT_MS: u32 = 900;
 
-/// Monitors, labels and links change only at multiples of this time.
+/// The interval to which changes of monitors, labels and links are rounded.
 const TICK_MS: u32 = 200;
 
 /// How long the last frame is shown before the animation repeats.
@@ -42,7 +43,7 @@ type StepRanges = Vec<Range<usize>>;
 
 struct RecordedFlight {
     scale: f32,
-    /// The message's appearance at each step. An animation uses one for the whole flight.
+    /// The message's appearance at each step. The animation uses the middle entry for the whole flight.
     styles: Vec<(Emphasis, Option<MessageLabel>)>,
     path: Steps<Point>,
 }
@@ -60,7 +61,7 @@ struct Frame {
 pub(super) struct Recorder<'a> {
     shot: &'a Shot,
     title: String,
-    /// Precedes each headline.
+    /// The text that precedes each headline.
     label: Line,
     notes: Vec<(u64, String)>,
     monitor_centers: Vec<Point>,
@@ -70,14 +71,14 @@ pub(super) struct Recorder<'a> {
     frame: Option<Frame>,
     phases: Phases,
     moving: Moving,
-    /// The count of messages at the wall of a partition.
+    /// The labels that show how many messages are held at the boundary of a partition.
     queue_labels: Layers,
     background: Layers,
     leader_arrows: Layers,
     foreground: Layers,
     /// The paths of messages, ordered by kind as the page draws them, and then by send order.
     flights: BTreeMap<(Kind, u32), RecordedFlight>,
-    /// The steps in which held messages are shown at each position, whichever message represents the queue.
+    /// The shapes of held messages and the steps in which they are visible, keyed by position rather than by message.
     held_messages: BTreeMap<HeldKey, (Vec<Shape>, StepRanges)>,
     /// The timer arcs, keyed by their monitor's position and their color.
     timers: BTreeMap<(u32, u32, &'static str), (f32, Steps<f32>)>,
@@ -86,7 +87,7 @@ pub(super) struct Recorder<'a> {
     fallback_image: Option<Vec<Shape>>,
 }
 
-/// The bits of a held message's coordinates, its kind and its queue.
+/// Identifies a held message's icon: its x and y coordinates as `f32` bits, its kind and its queue.
 type HeldKey = (u32, u32, Kind, Queue);
 
 impl<'a> Recorder<'a> {
@@ -336,7 +337,7 @@ fn note_lines(text: &str, shot: &Shot) -> Vec<Line> {
     wrapped(&note::line(text), shot.width - 2.0 * MARGIN, NOTE_FONT.size, shot.text)
 }
 
-/// A message, drawn around the origin.
+/// Returns the shapes of a message, centered on the origin.
 fn message_shapes(kind: Kind, scale: f32, emphasis: Emphasis, label: Option<MessageLabel>) -> Vec<Shape> {
     let scale = scale * emphasis.scale();
     let halo = (emphasis != Emphasis::Dimmed).then(|| Shape::circle(Pen::fill("bg"), (0.0, 0.0), 10.5 * scale));

@@ -333,7 +333,8 @@ impl<'a> Printer<'a> {
         names
     }
 
-    /// Returns the synchronization fields: the monitor's clients as a flat list of values, and its own provider.
+    /// Returns the synchronization fields: a flat list describing the peers that sync from this monitor, and the peer
+    /// that this monitor syncs from.
     fn sync(&self) -> Vec<Field> {
         let mut clients: Vec<Value> = Vec::new();
         for client in &self.monitor.sync_clients {

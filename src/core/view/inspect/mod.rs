@@ -310,7 +310,7 @@ impl Inspector<'_> {
         };
         let (running, idle): (Vec<Timer>, Vec<Timer>) =
             Timer::ALL.into_iter().partition(|timer| self.monitor.armed(*timer).is_some());
-        // The other timers are listed only while they are armed.
+        // Timers that are not in this list are shown only while they are armed.
         let always_shown = [Timer::Election, Timer::Probe, Timer::LeaseTimeout];
         let idle = idle.into_iter().filter(|timer| always_shown.contains(timer));
         let timers: Vec<Timer> = running.into_iter().chain(idle).collect();

@@ -11,7 +11,7 @@ const UPTIME_GRACE: Span = Span::from_secs(60);
 /// The default of `mon_down_added_grace`.
 const ADDED_GRACE: Span = Span::from_secs(180);
 
-/// Whether the leader of `member`'s quorum does not yet report that `absent` is down.
+/// Returns whether a grace period keeps the leader of `member`'s quorum from reporting `absent` as down.
 pub(super) fn is_in_grace_period(player: &Player, member: &Monitor, absent: MonId) -> bool {
     let world = player.world();
     let leader = member.leader.and_then(|rank| world.owner(member.monmap.addr(rank)?));
@@ -28,7 +28,7 @@ pub(super) fn is_in_grace_period(player: &Player, member: &Monitor, absent: MonI
         })
 }
 
-/// When the script last asked for a monitor to enter the monmap. `None` if it has been a member all along.
+/// Returns the time at which the script last added `mon` to the monmap, or `None` if it never did.
 fn time_added(player: &Player, mon: MonId) -> Option<Time> {
     let mut is_member = player.scenario().monitors.get(mon.index())?.seat;
     let mut added = None;

@@ -31,18 +31,18 @@ impl Names<'_> {
         Some(self.mon(owner))
     }
 
-    /// The monitors with these ranks in `map`, without `mon.`: `b c d e`.
+    /// Formats the names of the monitors with these ranks in `map`, without the `mon.` prefix: `b c d e`.
     pub(in crate::view) fn ranks(&self, map: &MonMap, ranks: RankSet) -> String {
         let owner = |rank| self.player.world().owner(map.addr(rank)?);
         self.short_list(ranks.iter().map(owner))
     }
 
-    /// The quorum of a victory, by the ranks that the monitors had at that time.
+    /// Formats the quorum of a victory event as names, using the ranks that applied at that time.
     pub(in crate::view) fn quorum_of(&self, victory: &Event) -> String {
         let changes_ranks = |entry: &Scripted| matches!(entry.action, Action::Add(_) | Action::Remove(_));
         let scenario = self.player.scenario();
         if scenario.is_new() || self.player.script().iter().any(changes_ranks) {
-            // This replays part of the run, so it is done only when necessary.
+            // Looking up the winner's monmap replays part of the run, so do it only if ranks can have changed.
             let winner = victory.cause.and_then(|cause| self.player.look(cause));
             return match winner {
                 Some(winner) => self.ranks(&winner.after.monmap, victory.quorum),

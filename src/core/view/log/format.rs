@@ -102,7 +102,7 @@ pub fn icon(event: &Event) -> Option<Glyph> {
         EventKind::Deliver | EventKind::Send | EventKind::Drop => event.message.map(glyph::of),
         EventKind::Victory => Some(glyph::of(Kind::Victory)),
         EventKind::Timer | EventKind::Timecheck => Some(new_glyph(glyph::CLOCK, Paint::Hollow, "clock")),
-        // A mouse pointer, because an action can be a fix as well as a fault.
+        // Use a neutral mouse pointer icon, because an action can be either a fault or a fix.
         EventKind::User => Some(new_glyph("M-5-7V7L-.5 3H6Z", Paint::Hollow, "clock")),
         EventKind::Violation | EventKind::Abort => Some(new_glyph("M-6-6L6 6M6-6L-6 6", Paint::Bold, "fault")),
         _ => None,
@@ -252,7 +252,7 @@ impl LineWriter<'_> {
     }
 }
 
-/// The result of a time check.
+/// Describes the result of a time check: the monitors with clock skew, if any.
 pub fn timecheck(player: &Player, event: &Event, lang: Lang) -> Line {
     let names: Vec<String> = event.skewed().map(|mon| Names { player, lang }.mon(mon)).collect();
     let phrase = if names.is_empty() { Phrase::LogSkewNone } else { Phrase::LogSkewFound };

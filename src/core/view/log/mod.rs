@@ -11,7 +11,7 @@ pub use self::format::{LogLine, branches, icon, line, message, outcome, short_na
 use crate::mon::{Span, Time};
 use crate::sim::{Event, EventId, EventKind};
 
-/// A gap between events of at least this length gets its own row.
+/// The minimum time between two events for the gap to get its own row.
 const MIN_QUIET_GAP: Span = Span::from_secs(1);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,8 +19,8 @@ pub enum LogRow {
     /// An event, by its zero-based index in the run.
     Event(u32),
     Quiet(Span),
-    /// A placeholder for the discarded events of a long run. Holds the index of the last mark among them; seeking to
-    /// that mark restores the lines around it.
+    /// A placeholder for the evicted events of a long run. Holds the index of the last event retained from that period
+    /// (see [`Event::is_kept`]). Seeking to that event restores the lines around it.
     Earlier(u32),
 }
 
@@ -107,7 +107,7 @@ impl Log {
         }
     }
 
-    /// Returns the number of rows that belong to the run's first `events` events.
+    /// Returns the number of rows that belong to the run's first `event_count` events.
     pub fn rows_upto(&self, events: u32) -> usize {
         let is_later = |row: &LogRow| matches!(row, LogRow::Event(index) if *index >= events);
         // A gap row belongs to the event that ends the gap.

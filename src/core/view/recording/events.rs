@@ -23,7 +23,7 @@ struct Entry {
     cause: Option<usize>,
 }
 
-/// An index into the run's elections or incidents.
+/// The type of an entry, with its index into the run's elections or incidents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum EntryKind {
     Call(usize),
@@ -32,11 +32,12 @@ enum EntryKind {
 }
 
 const SECOND_US: i64 = 1_000_000;
-/// A monitor can probe for this long after it starts.
+/// The maximum time between a monitor's start and an election that is attributed to that start.
 const MAX_PROBE_US: i64 = 600 * SECOND_US;
-/// The loss of a monitor causes an election within this time.
+/// The maximum time between the loss or return of a monitor and an election that is attributed to it.
 const MAX_DETECTION_US: i64 = 30 * SECOND_US;
-/// A command takes effect at once, but clocks differ slightly.
+/// The maximum time between a command and an election that is attributed to it. Commands take effect at once, but
+/// clocks differ slightly.
 const MAX_COMMAND_US: i64 = 5 * SECOND_US;
 
 /// The maximum number of log lines quoted for one event.
@@ -54,7 +55,7 @@ fn entries(run: &Run) -> Vec<Entry> {
         }
     }
     for (index, (kind, _, when)) in run.incidents().enumerate() {
-        // The elections already show these.
+        // Skip incidents that the election entries already describe.
         if !matches!(kind, Kind::LeftOut | Kind::SlowStore | Kind::NoMajority) {
             push(when.from, EntryKind::Incident(index));
         }
@@ -140,11 +141,11 @@ pub(super) struct Sentence {
     pub at: Instant,
     pub text: String,
     pub known: Known,
-    /// `None` for the call and the result of an election.
+    /// The kind of incident, or `None` if the event is the start or result of an election.
     pub incident: Option<Kind>,
-    /// Indices into [`Run::monitors`].
+    /// The monitors involved, as indices into [`Run::monitors`].
     pub monitors: Vec<usize>,
-    /// The index of the sentence about its cause.
+    /// The index of the event that caused this one.
     pub cause: Option<usize>,
     pub lines: Vec<Proof>,
 }

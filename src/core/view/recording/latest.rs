@@ -1,4 +1,4 @@
-//! Ends a recording of logs with the state in the report, so that the last picture agrees with the text.
+//! Appends the state from the diagnosis report to a recording of logs, so that the final frame agrees with the report.
 
 use super::{Monitor, Origin, Period, Quorum, Recording, Status};
 use crate::diagnosis::{Cause, Report};
@@ -9,16 +9,17 @@ use crate::mon::rank::MONITORS_MAX;
 use crate::text::Lang;
 use crate::view::Known;
 
-/// Status output has no timestamp, so it is placed directly after the logs.
+/// The duration of the appended state. Status output has no timestamp, so that state directly follows the logs.
 const LATEST_STATE_DURATION_US: u64 = 1_000;
 
-/// The report calls a monitor without a name `rank 2`. The stage, like Ceph, calls it `mon.2`.
+/// Converts a name from the report for the cluster view. An unnamed monitor, such as `rank 2`, becomes `2`, which is
+/// displayed as `mon.2`, as in Ceph.
 pub(super) fn stage_name(name: &str) -> String {
     unnamed_rank(name).map_or_else(|| name.to_owned(), |rank| rank.to_string())
 }
 
 impl Recording {
-    /// The `timeline` of the logs, followed by the state in the report, with the report's findings.
+    /// Combines the `timeline` of the logs with the report's final state, and marks the report's findings.
     pub(crate) fn from_case(timeline: Option<Self>, report: &Report, evidence: &Evidence, lang: Lang) -> Option<Self> {
         let mut recording = match (timeline, Self::of_report(report, evidence)) {
             (Some(mut timeline), Some(latest)) if timeline.has_duration() => {
@@ -33,7 +34,8 @@ impl Recording {
         Some(recording)
     }
 
-    /// The timeline infers a stop from the end of a log, but a hung monitor stops logging too.
+    /// Changes the final state from down to unknown for monitors that the report finds absent or hung. The timeline
+    /// infers a stop from the end of a log, but a hung monitor stops logging too.
     fn retract_unconfirmed_stops(&mut self, report: &Report) {
         let uncertain = report.findings.iter().filter(|finding| matches!(finding.kind, Cause::Absent | Cause::Hung));
         for name in uncertain.flat_map(|finding| &finding.monitors) {
@@ -49,7 +51,7 @@ impl Recording {
         let Some(ids) = ids.collect::<Option<Vec<u8>>>() else { return };
         let is_ranked = latest.monitors.iter().any(|monitor| monitor.is_rank_known);
         latest.renumber(&ids, &self.names);
-        // Without a newer monmap, the monitors keep their places in the ring.
+        // If the report has no ranks, keep those from the logs, so that the monitors don't move in the cluster view.
         for (monitor, logged) in latest.monitors.iter_mut().zip(&self.monitors).filter(|_| !is_ranked) {
             if monitor.rank.is_some() || monitor.periods.is_empty() {
                 (monitor.rank, monitor.is_rank_known) = (logged.rank, logged.is_rank_known);
@@ -77,7 +79,8 @@ impl Recording {
         self.names.iter().position(|other| *other == name)
     }
 
-    /// This recording's id for a monitor of `latest`. `None` if there is no room for another monitor.
+    /// Returns this recording's id for a monitor of `latest`, adding the monitor if necessary. Returns `None` if there
+    /// is no room to add it.
     fn find_or_add(&mut self, latest: &Self, id: usize) -> Option<u8> {
         let name = &latest.names[id];
         // Logs identify some monitors only by rank.
@@ -97,7 +100,7 @@ impl Recording {
         })
     }
 
-    /// Moves the monitors of a single instant to `ids`, which are indices into `names`.
+    /// Renumbers the monitors of a single-instant recording: monitor `i` becomes `ids[i]`, an index into `names`.
     fn renumber(&mut self, ids: &[u8], names: &[String]) {
         let monitors = std::mem::replace(&mut self.monitors, vec![Monitor::default(); names.len()]);
         for (monitor, id) in monitors.into_iter().zip(ids) {

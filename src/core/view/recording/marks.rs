@@ -10,7 +10,8 @@ use crate::mon::Time;
 use crate::player::phases::finding_mark::{FindingMark, MarkSymbol};
 use crate::text::{Lang, Phrase, Strings};
 
-/// Ceph repeats a warning every few seconds, so one that is this close to the end of the logs still applies.
+/// The maximum interval between repeats of a Ceph warning. A warning this close to the end of the logs is treated as
+/// still active.
 const MAX_REPEAT_US: u64 = 10_000_000;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -158,7 +159,8 @@ impl Recording {
                     let is_back = monitor.status(Time(at)).0.is_in_quorum();
                     at..if is_back { at + 1 } else { rejoined.map_or(latest, |period| period.0) }
                 };
-                // The absences between the first and the last occurrence may have other causes.
+                // If the finding recurs, mark only its first and last absence, because absences in between may have
+                // other causes.
                 let is_single = finding.when.as_ref().is_some_and(|when| when.count == 1);
                 let final_absence = if is_single { first } else { last }..absence(last).end.min(latest);
                 return [absence(first), final_absence].into_iter().filter(|span| span.start < latest).collect();
@@ -167,7 +169,8 @@ impl Recording {
         vec![span]
     }
 
-    /// When the timeline last contradicts a finding, whose evidence may include earlier occurrences of the fault.
+    /// Returns the time after which the timeline no longer contradicts a finding. The finding's evidence may include
+    /// earlier occurrences from which the monitor recovered.
     fn last_recovery(&self, finding: &Finding, mark: &FindingMark) -> u64 {
         if let MarkSymbol::Link(peer) = mark.symbol {
             let last_shared_quorum = self

@@ -25,33 +25,36 @@ use crate::experiment::real_run::RealRun;
 use crate::input::logs::Instant;
 use crate::mon::{MonId, State, Time};
 
-/// The longest chain of causes in a row of the log.
+/// The maximum number of causes listed in one row of the log.
 const MAX_CAUSES: usize = 8;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Recording {
     origin: Origin,
-    /// Microseconds since 1970, in UTC.
+    /// The start of the recording, in microseconds since the Unix epoch.
     start_us: i64,
     end_us: u64,
     names: Vec<String>,
     monitors: Vec<Monitor>,
     elections: Vec<Election>,
-    /// Time, voter and candidate.
+    /// The logged votes, as `(time, voter, candidate)`.
     votes: Vec<(u64, u8, u8)>,
-    /// When map updates were blocked. The last outage may have no end.
+    /// The start and end of each period with map updates blocked. The last outage may have no end.
     outages: Vec<(u64, Option<u64>)>,
-    /// The pairs of monitors that cannot reach each other, from each time on.
+    /// The changes in connectivity: each has a time, and all pairs of monitors that cannot reach each other from then
+    /// on.
     cuts: Vec<(u64, Vec<(u8, u8)>)>,
     /// Monitors out of quorum that are known to reach each other.
     groups: Vec<Vec<u8>>,
     events: Vec<Event>,
-    /// The state in the report, with the same monitors. It follows the logs.
+    /// The final state from the diagnosis report, shown after the logs end. It uses the same monitor ids as this
+    /// recording.
     latest: Option<Box<Self>>,
     /// Whether `latest` takes status output into account.
     has_status: bool,
     marks: Vec<marks::TimedMark>,
-    /// A run of the lab, which also has each monitor's own epoch, vote and leader. The worker never sends one.
+    /// The `monscope lab` run behind this recording, which adds each monitor's own epoch, vote and leader. Not
+    /// serialized, because the worker never produces one.
     #[serde(skip)]
     real: Option<RealRun>,
 }
@@ -74,7 +77,7 @@ enum Quorum {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 struct Monitor {
-    /// `None` outside the monmap.
+    /// The monitor's rank, or `None` if it is not in the monmap.
     rank: Option<u8>,
     /// Whether `rank` is the real rank. If not, it is only a position on the ring, and must not be shown.
     is_rank_known: bool,
@@ -130,7 +133,7 @@ struct Election {
     at: u64,
     won_at: Option<u64>,
     winner: Option<u8>,
-    /// Empty if unknown.
+    /// The members of the resulting quorum. Empty if they are unknown.
     quorum: Vec<u8>,
     epoch: Option<u32>,
 }
@@ -158,7 +161,7 @@ impl Recording {
         Time(self.end_us)
     }
 
-    /// False for status output, which shows a single instant.
+    /// Returns whether the recording spans any time. A recording of status output shows only one instant.
     pub const fn has_duration(&self) -> bool {
         self.end_us > 0
     }
@@ -168,12 +171,12 @@ impl Recording {
         &self.names
     }
 
-    /// The time of a log line, limited to the recording.
+    /// Converts a log timestamp to a time in the recording, clamped to its start and end.
     pub fn time_of(&self, at: Instant) -> Time {
         Time(u64::try_from(at.since(Instant(self.start_us))).unwrap_or_default().min(self.end_us))
     }
 
-    /// `09:14:23` in UTC, preceded by month and day if the recording is longer than a day.
+    /// Formats a time in UTC as `09:14:23`, preceded by the month and day if the recording is longer than a day.
     pub fn clock(&self, at: Time) -> String {
         self.wall_clock().text(at)
     }
@@ -190,7 +193,7 @@ impl Recording {
         for event in &mut self.events {
             event.lines.clear();
             event.text = match &event.incident {
-                // The sentence may quote commands and addresses.
+                // Replace the whole text of an incident, because it may quote commands and addresses.
                 Some(kind) => {
                     let names = event.monitors.iter().filter_map(|mon| new_names.get(usize::from(*mon)));
                     let names: Vec<String> = names.map(|name| format!("mon.{name}")).collect();
@@ -206,10 +209,11 @@ impl Recording {
         self.names = new_names;
     }
 
-    /// Up to `count` events around `now`, of one monitor or of all, and how many of them have happened.
+    /// Returns up to `count` log rows around `now`, optionally only for `mon`, and the number of those rows that are
+    /// not in the future.
     pub fn log_rows(&self, now: Time, mon: Option<MonId>, count: usize) -> (Vec<Told>, usize) {
         let is_wanted = |event: &&Event| mon.is_none_or(|mon| event.monitors.contains(&mon.0));
-        // Rows give their time in milliseconds, and seeking to that time must reach them.
+        // Compare whole milliseconds, so that seeking to a row's `at_ms` puts that row in the past.
         let (past, future) = self.events.split_at(self.events.partition_point(|it| it.at / 1_000 <= now.0 / 1_000));
         let (events, past_count) =
             window_around_now(past.iter().filter(is_wanted), future.iter().filter(is_wanted), count);

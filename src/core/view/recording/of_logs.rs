@@ -61,7 +61,7 @@ impl Recording {
             outages: run.outages.iter().map(|outage| (time(outage.from), outage.to.map(time))).collect(),
             ..Self::default()
         };
-        // An incident is certain only at the end of the period in which it must have happened.
+        // By default, date an incident at the end of its possible time range, by which it has certainly happened.
         let incidents = run.incidents().map(|(kind, mons, when)| {
             let at = match kind {
                 Kind::Restart => when.from,
@@ -127,7 +127,8 @@ impl Recording {
 }
 
 impl Monitor {
-    /// A role held before the first election was held from the start, because a change would have been logged.
+    /// Extends a leader or peon role seen before the first election back to the start, because a change of role would
+    /// have been logged.
     fn extend_first_role(&mut self, first_election: u64) {
         if let [Period(start, Status::Unknown, _), Period(from, Status::Leader | Status::Peon, _), ..] =
             self.periods[..]
@@ -152,7 +153,7 @@ fn period(from: u64, stretch: &Stretch) -> Period {
     Period(from, status, stretch.is.into())
 }
 
-/// The indices into [`Run::monitors`] of the monitors on the stage, by rank.
+/// The indices into [`Run::monitors`] of the displayed monitors, in rank order.
 struct Members(Vec<usize>);
 
 impl Members {

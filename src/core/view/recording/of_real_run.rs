@@ -1,4 +1,5 @@
-//! Builds a recording from a run of the lab. It has no messages or timers, because the logs do not show them.
+//! Builds a recording from a `monscope lab` run. The recording has no messages or timers, because the logs do not show
+//! them.
 
 use super::{Monitor, Period, Recording, Status};
 use crate::experiment::real_run::{RealEvent, RealRun, RealState};
@@ -9,7 +10,7 @@ use crate::view::{Known, Scene};
 pub fn real_recording(real: &RealRun, scenario: &Scenario) -> Recording {
     let monitor = |mon: MonId| {
         let rank = scenario.rank_of(mon).map(|rank| rank.0);
-        // A log does not show that its process is down.
+        // Each monitor starts as down. That state is inferred, because a stopped process logs nothing.
         let periods = real.events.first().map(|_| Period(0, Status::Down, Known::Concluded)).into_iter().collect();
         Monitor { rank, is_rank_known: rank.is_some(), periods, ..Monitor::default() }
     };
@@ -50,7 +51,7 @@ const fn status(state: State) -> Status {
     }
 }
 
-/// Completes a scene that has only the monitors' states.
+/// Adds the logged epochs, votes, leaders and cuts to a scene that has only the monitors' states.
 pub(super) fn add_details(scene: &mut Scene, state: &RealState) {
     let ranks = scene.monitors.iter().map(|mon| mon.rank.or(state.joined.get(&mon.id).map(|id| Rank(id.0))));
     let ranks: Vec<Option<Rank>> = ranks.collect();

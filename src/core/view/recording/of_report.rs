@@ -20,7 +20,8 @@ impl Recording {
         let is_member = |monitor: &ObservedMonitor| report.quorum.members.contains(&monitor.name);
         let winner = ids_where(&|monitor| is_member(monitor) && monitor.state == Some(State::Leader)).first().copied();
         let election = Election { winner, quorum: ids_where(&is_member), ..Election::default() };
-        // With several answers, the evidence does not say which monitor reached which.
+        // Show a reachable group only if exactly one monitor answered. Otherwise the evidence does not say which
+        // monitor reached which.
         let mut answers = observed.iter().filter(|monitor| monitor.has_answered);
         let prober = answers.next().filter(|_| answers.next().is_none());
         let reached = prober.map(|prober| ids_where(&|monitor| prober.reached.contains(&monitor.name)));

@@ -12,11 +12,11 @@ use crate::view::timeline::{Facts, Landmark, Notes, Scale};
 use crate::view::wording::{Lang, Phrase};
 use crate::view::{Direction, Provenance, Scene, Source, Stride, Told, Verdict};
 
-/// At speed 1, playback follows the compressed scale at this pace. A short outage then plays in real time, and a quiet
-/// hour takes four seconds.
+/// The playback rate at speed 1, in pixels of the timeline's compressed scale. A short outage then plays in real time,
+/// and a quiet hour takes four seconds.
 const PIXELS_PER_SECOND: f64 = 40.0;
 
-/// A recording with a current instant.
+/// A recording and its playback position.
 #[derive(Clone, Debug)]
 pub struct Replay {
     recording: Rc<Recording>,
@@ -28,7 +28,7 @@ pub struct Replay {
 }
 
 impl Replay {
-    /// Starts at the end: the last state that was observed.
+    /// Creates a replay positioned at the end of the recording, which is the last observed state.
     pub fn new(recording: Rc<Recording>) -> Self {
         let mut replay =
             Self { facts: recording.facts(), changes: recording.changes(), recording, now: Time::ZERO, position: 0.0 };
@@ -49,7 +49,7 @@ impl Recording {
     /// The time of the next or previous event.
     pub(crate) fn adjacent_event_time(&self, now: Time, direction: Direction, only_elections: bool) -> Option<Time> {
         let events = self.events.iter().filter(|event| !only_elections || event.incident.is_none());
-        // A recording has either events or a real run, so the times stay in order.
+        // Chaining keeps the times sorted, because a recording never has both `events` and a lab run.
         let real = self.real.iter().flat_map(|real| &real.events);
         let real = real.filter(|(.., event)| !matches!(event, RealEvent::Role { .. })).map(|(at, ..)| at.0);
         adjacent_time(events.map(|event| event.at).chain(real), now, direction)

@@ -11,7 +11,7 @@ use crate::view::timeline::facts::Step;
 use crate::view::timeline::{Annotations, Facts, Folding, LaneAnnotations};
 use crate::view::{Known, MonScene, Provenance, Scene};
 
-/// On the compressed scale, this much time is as wide as a message of a simulation.
+/// The nominal duration of an election. The compressed timeline gives it the width of one simulated message.
 const TYPICAL_ELECTION: Span = Span::from_secs(2);
 
 impl Monitor {
@@ -19,7 +19,7 @@ impl Monitor {
         let period = started_by(&self.periods, now, |period| period.0).last();
         let (status, known) = period.map_or((Status::Unknown, Known::Unknown), |period| (period.1, period.2));
         match status {
-            // A monitor that has exited stays in state electing.
+            // After `quorum exit`, a monitor stays in the electing state.
             Status::Outside | Status::Unknown if self.has_exited(now) => (Status::Electing, Known::Concluded),
             _ => (status, known),
         }
@@ -55,14 +55,14 @@ impl Recording {
         let outage = started_by(&self.outages, now, |outage| outage.0).last();
         let outage = outage.filter(|(_, to)| to.is_none_or(|to| now.0 < to));
         let may_lead = outage.is_none() && matches!(self.origin, Origin::Logs | Origin::Status(Quorum::Present));
-        // A deposed leader may still report that it leads.
+        // Prefer a leader in the latest quorum, because a deposed leader may still report that it leads.
         let leaders = || monitors.iter().filter(|mon| may_lead && mon.state == Some(State::Leader));
         let leader = leaders().find(|mon| !mon.quorum.is_empty()).or_else(|| leaders().next());
         let cuts = started_by(&self.cuts, now, |change| change.0).last().into_iter().flat_map(|(_, cuts)| cuts);
         Scene {
             now,
             leader: leader.map(|mon| mon.id),
-            // Zero would mean that the cluster is starting.
+            // Report at least 1 µs, because an outage since time zero is treated as cluster startup.
             unwritable_since: outage.map(|(from, _)| Time((*from).max(1))),
             cuts: cuts.flat_map(|&(a, b)| [(MonId(a), MonId(b)), (MonId(b), MonId(a))]).collect(),
             groups: self.groups.iter().map(|group| group.iter().copied().map(MonId).collect()).collect(),
@@ -156,7 +156,7 @@ impl Recording {
         let processes = self.monitors.iter().flat_map(|monitor| monitor.starts.iter().chain(&monitor.stops));
         let instants = processes.copied().chain(self.events.iter().map(|event| event.at));
         let mut active_periods: Vec<(u64, u64)> = elections.chain(instants.map(|at| (at, at))).collect();
-        // Expanding the scale out of order takes quadratic time.
+        // Sort first, because `Facts::open` takes quadratic time on unsorted periods.
         active_periods.sort_unstable();
         for (from, to) in active_periods {
             facts.open(Time(from), Time(to));

@@ -73,7 +73,8 @@ impl Recording {
     }
 }
 
-/// The headline that a simulation has in the same state. It needs each monitor's own epoch.
+/// Returns the headline for an election in progress or a double victory, worded as in a simulation. Requires each
+/// monitor's own epoch, which lab runs provide.
 fn election_headline(scene: &Scene, lang: Lang) -> Option<Line> {
     let leaders =
         |epoch| scene.monitors.iter().filter(move |mon| mon.state == Some(State::Leader) && mon.epoch == Some(epoch));

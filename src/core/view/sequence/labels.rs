@@ -1,4 +1,4 @@
-//! The text of a diagram: its labels, and its text alternative.
+//! The labels of a sequence diagram, and its description for screen readers.
 
 use super::rounds::MAX_ROUNDS;
 use super::rows::{Content, Family, Fate, GapEnd, Message, Monitors, Row, Sequence};
@@ -9,7 +9,7 @@ use crate::view::draw::glyph;
 use crate::view::verdict::{self, Telling};
 use crate::view::wording::{Line, Role, thousandths};
 
-/// A longer list of monitors is replaced by its length.
+/// The maximum number of monitors to list by name. Above this limit, only their count is shown.
 const MAX_NAMES: usize = 5;
 
 #[derive(Clone, Copy)]

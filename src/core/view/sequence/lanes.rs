@@ -66,7 +66,7 @@ impl Lanes {
             }
         }
         let gaps = all.len().saturating_sub(1) as f32;
-        // A shared lifeline has a longer heading.
+        // Leave extra room on the right if any lifeline is shared, because its heading is longer.
         let right = if all.len() < monitors.len() { right - 16.0 } else { right };
         let spacing = ((right - left) / gaps.max(1.0)).min(MAX_SPACING);
         let first = (left + right - spacing * gaps) / 2.0;
@@ -88,7 +88,7 @@ impl Lanes {
         self.lane_of(monitor).is_some_and(|lane| lane.members.len() > 1)
     }
 
-    /// The leftmost and rightmost lifeline of some monitors.
+    /// Returns the x coordinates of the leftmost and rightmost lifelines of `monitors`.
     pub fn extent(&self, monitors: impl IntoIterator<Item = MonId>) -> (f32, f32) {
         let positions = monitors.into_iter().map(|monitor| self.x(monitor));
         positions.fold((f32::MAX, f32::MIN), |(left, right), x| (left.min(x), right.max(x)))

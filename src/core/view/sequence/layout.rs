@@ -17,7 +17,7 @@ use crate::view::still::Picture;
 use crate::view::wording::Line;
 
 const MIN_WIDTH: f32 = 300.0;
-/// A narrower diagram has no times and phase names.
+/// The minimum diagram width at which times and phase names are shown.
 const MIN_WIDE_LAYOUT_WIDTH: f32 = 560.0;
 const HEADER_HEIGHT: f32 = 60.0;
 const TOUCH_ROW_HEIGHT: f32 = 44.0;
@@ -33,7 +33,7 @@ const CHEVRON: &str = "M-4-2L0 2L4-2";
 #[derive(Clone, Debug, PartialEq)]
 pub struct SequenceOptions {
     pub width: f32,
-    /// The width of the font, relative to the assumed one.
+    /// The font's width relative to the estimates in `draw::text_width`.
     pub text_scale: f32,
     pub lang: Lang,
     /// Whether to make every row tall enough to tap.
@@ -47,7 +47,7 @@ pub struct SequenceOptions {
 pub struct SequenceArea {
     /// The index of the row.
     pub row: usize,
-    /// `None` if the row cannot be expanded.
+    /// Whether the row is expanded, or `None` if it cannot be expanded.
     pub is_expanded: Option<bool>,
     pub top: f32,
     pub height: f32,
@@ -102,7 +102,7 @@ impl SequenceLayout {
         }
     }
 
-    /// The diagram as a file, with its text alternative.
+    /// Renders the diagram as an SVG file that includes a description for screen readers.
     pub fn to_svg(&self, run_title: &str, lang: Lang, palette: &Palette) -> String {
         let title = Strings::SequenceFileTitle.with("title", run_title).text(lang);
         let picture = Picture::new(self.size, title, [&self.header[..], &self.body].concat());
@@ -120,8 +120,9 @@ struct Canvas<'a> {
     arrows: Arrows<'a>,
     width: f32,
     is_wide: bool,
-    /// The edges of the area between the margins.
+    /// The x coordinate of the left edge of the area between the margins.
     left: f32,
+    /// The x coordinate of the right edge of the area between the margins.
     right: f32,
     /// The top of the next row.
     y: f32,
@@ -184,7 +185,7 @@ impl Canvas<'_> {
         shapes
     }
 
-    /// Removes characters from the start, because host names tend to differ at the end.
+    /// Shortens `name` to fit `max_width` by removing leading characters, because host names tend to differ at the end.
     fn shorten(&self, name: &str, max_width: f32) -> String {
         let mut tails = name
             .char_indices()
@@ -234,7 +235,8 @@ impl Canvas<'_> {
         (bands, lifelines)
     }
 
-    /// The background of the rows from `top` on, with their epoch. An odd epoch means that an election is in progress.
+    /// Returns the background and epoch label for the rows drawn since `top`. An odd epoch gets the color of an
+    /// election in progress.
     fn band(&self, epoch: u32, top: f32) -> Vec<Shape> {
         let (color, text_color) = if epoch % 2 == 1 { ("electing", "electing-ink") } else { ("leader", "leader-ink") };
         let rectangle = |radius, pen, bounds| Shape::new(Form::Boxes(radius), pen, vec![bounds]);
@@ -285,7 +287,7 @@ impl Canvas<'_> {
         y
     }
 
-    /// Returns the height of the row that starts at `top`.
+    /// Ends the row that starts at `top`, padding it on touch screens, and returns its height.
     fn end_row(&mut self, top: f32) -> f32 {
         if self.options.is_touch {
             self.y = self.y.max(top + TOUCH_ROW_HEIGHT);
@@ -353,7 +355,7 @@ impl Canvas<'_> {
             self.lanes.extent(monitors.iter().copied())
         };
         let (left, width) = self.fit_box(extent, self.measure(text, true) + 24.0);
-        // `wrap` measures regular text, which is narrower.
+        // Divide by the width factor of bold text, because `wrap` measures this line at regular weight.
         let lines = self.wrap(&Line::plain(text), (width - 16.0) / 1.1);
         let (top, height) = (self.y + 5.0, 10.0 + LINE_HEIGHT * lines.len() as f32);
         self.shapes
@@ -470,7 +472,7 @@ const fn state_colors(state: Option<State>) -> [&'static str; 3] {
     }
 }
 
-/// Each state has its own kind of line, so that color is not the only cue.
+/// Returns one segment of a lifeline. Each state has its own line style, so that color is not the only cue.
 fn lifeline(state: Option<State>, x: f32, top: f32, bottom: f32) -> Option<Shape> {
     let [color, ..] = state_colors(state);
     let pen = match state {

@@ -14,13 +14,15 @@ use crate::view::wording::Line;
 /// An arrowhead that points to the right, with its tip at the origin.
 const ARROWHEAD: &str = "M0 0L-8-4V4Z";
 const PAUSE_ICON: &str = "M-2-4V4M2-4V4";
-/// The distance from a lifeline to the tip of an arrow, and to a proposal that bends down beside it.
+/// The distance from a lifeline to the tip of an arrow.
 const TIP_OFFSET: f32 = 5.0;
+/// The distance from a lifeline to the vertical part of a proposal's arrow, which bends down to the row of its ack.
 const BEND_OFFSET: f32 = 19.0;
-/// With more monitors, the votes are drawn as one bar.
+/// The maximum number of monitors whose votes get separate boxes. Above this limit, the votes are drawn as one bar.
 const MAX_VOTE_BOXES: usize = 9;
 
-/// Returns the mark for the outcome of one copy. `direction` is 1 if the message travels right, and otherwise −1.
+/// Returns the mark that shows a message's outcome at one receiver. `direction` is 1 if the message travels right, and
+/// otherwise −1.
 pub(super) fn fate_mark(fate: Fate, color: &'static str, (x, y): Point, direction: f32) -> Shape {
     let head = |pen| Shape::path(pen, ARROWHEAD, [x, y, if direction < 0.0 { 180.0 } else { 0.0 }, 1.0]);
     match fate {
@@ -38,9 +40,10 @@ pub(super) struct Arrows<'a> {
     bounds: (f32, f32),
     text_scale: f32,
     is_wide: bool,
-    /// The y coordinate of each proposal that has been drawn.
+    /// The y coordinate of each proposal that has been drawn, by message index.
     proposals: BTreeMap<usize, f32>,
-    /// Each emphasized proposal, with the lifelines on which it bends down to an ack.
+    /// The points at which an emphasized proposal's arrow bends down to an ack, as
+    /// `(message index, x of the voter's lifeline)`.
     bends: BTreeSet<(usize, i32)>,
     /// The horizontal positions of the bends that pass the current row.
     open_bends: Vec<f32>,
@@ -166,7 +169,8 @@ impl<'a> Arrows<'a> {
         self.shapes.push(label);
     }
 
-    /// Draws one box for each monitor, with a line after the majority, on the side of the candidate that is free.
+    /// Draws the vote count beside the candidate's lifeline: one box per monitor, with a line at the majority
+    /// threshold.
     fn draw_votes(&mut self, votes: &Votes, candidate: f32, voter: f32, y: f32) {
         let total = votes.electorate.len().max(1);
         let is_bar = total > MAX_VOTE_BOXES;

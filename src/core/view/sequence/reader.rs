@@ -10,25 +10,27 @@ use crate::player::Player;
 use crate::player::phases::{PhaseKind, Phases};
 use crate::sim::{Event, EventId, EventKind, World};
 
-/// A shorter pause between messages gets no row.
+/// The minimum pause between messages that gets its own row.
 const MIN_GAP: Span = Span::from_ms(500);
 
-/// After the last row, the replay continues for this long to see which messages arrive.
+/// How long the replay continues after the last row, to find out which messages arrive.
 const ARRIVAL_SPAN: Span = Span::from_secs(1);
 
-/// A round whose end is unknown is followed until it has been idle for this long.
+/// The idle time after which the replay of a round without a known end stops.
 const STALL_SPAN: Span = Span::from_secs(120);
 
 const MAX_ROWS: usize = 150;
 const MAX_EVENTS: u32 = 150_000;
 
-/// With more monitors, the messages of the other candidates are counted in one row.
+/// The largest cluster in which every candidate's messages get their own rows. In larger ones, the non-leading
+/// candidates share a row.
 const MAX_MONITORS_WITH_ALL_CANDIDATES: usize = 7;
-/// With more monitors, consecutive acks to the leading candidate share a row.
+/// The largest cluster in which each ack gets its own row. In larger ones, consecutive acks to the leading candidate
+/// share a row.
 const MAX_MONITORS_WITH_SEPARATE_ACKS: usize = 12;
 
 impl Sequence {
-    /// The diagram of some rounds of the player's run, including their future up to an unanswered question.
+    /// Builds the diagram for `rounds` of the player's run, including future events up to the next unanswered question.
     pub fn new(player: &Player, phases: &Phases, rounds: &SequenceRounds) -> Self {
         let Some(first) = rounds.phases.first() else { return Self::default() };
         let mut replay = player.replay_before(first.first_event);
@@ -70,21 +72,22 @@ struct Reader<'a> {
     player: &'a Player,
     rounds: &'a SequenceRounds,
     sequence: Sequence,
-    /// Each monitor's state and votes before the current step.
+    /// Each monitor's state before the current step.
     states: Vec<State>,
+    /// The votes that each monitor had received before the current step.
     votes: Vec<Votes>,
-    /// The rows from this index on still lack their states.
+    /// The index of the first row whose `states` have not been filled in yet.
     first_unsettled_row: usize,
     /// The states after the latest activity.
     last_states: Vec<State>,
     epoch: u32,
-    /// The message and the copy that each send event belongs to.
+    /// The message index and transfer index for each send event.
     copies_by_send: BTreeMap<EventId, (usize, usize)>,
-    /// The rows of the groups that can still grow.
+    /// The family and row index of each group that can still take more messages.
     open_groups: Vec<(Family, usize)>,
     /// The latest step that added to the diagram or delivered one of its messages.
     last_activity: (Option<EventId>, Time),
-    /// The epoch and members of a quorum that not all of them have joined yet.
+    /// The epoch and members of a new quorum, until every member has joined it.
     pending_quorum: Option<(u32, Monitors)>,
 }
 
@@ -118,7 +121,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Gives the rows before a pause the states in which the pause began.
+    /// Fills in `states` for all remaining rows, using the monitors' states after the latest activity.
     fn settle_rows(&mut self) {
         self.sequence.rows[self.first_unsettled_row..]
             .iter_mut()
@@ -182,7 +185,7 @@ impl<'a> Reader<'a> {
         let Some(&(index, copy)) = event.cause.and_then(|send| self.copies_by_send.get(&send)) else { return };
         let message = &mut self.sequence.messages[index];
         let transfer = &mut message.transfers[copy];
-        // The network can duplicate a message. The first copy to arrive decides.
+        // Ignore duplicates of a message that has already arrived.
         if !matches!(transfer.fate, Fate::Undelivered | Fate::Lost) {
             return;
         }
@@ -215,7 +218,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// The index of the message that a copy belongs to. Adds the message if this is its first copy.
+    /// Returns the index of the diagram message that a send belongs to, adding the message if this is its first send.
     fn message_for(&mut self, trigger: &Event, kind: Kind, epoch: u32, sender: MonId, to: MonId) -> usize {
         let this_step =
             self.sequence.messages.iter().enumerate().rev().take_while(|(_, message)| message.event == trigger.id);
@@ -271,7 +274,8 @@ impl<'a> Reader<'a> {
     }
 
     fn is_leading(&self, trigger: &Event, monitor: MonId, epoch: u32) -> bool {
-        // The leading candidate is known from the outcome, which a question must not give away.
+        // While a question is unanswered, treat every candidate as leading, so that the emphasis does not reveal the
+        // winner.
         let hides_outcome = self.rounds.question.is_some();
         let phase = self.rounds.phase_at(trigger.id.get());
         hides_outcome || phase.is_some_and(|phase| (phase.candidate, phase.epoch) == (Some(monitor), epoch))
@@ -293,14 +297,14 @@ impl<'a> Reader<'a> {
         self.add_row(trigger, phase, Content::Group(family, vec![message]));
     }
 
-    /// Adds a row that no group may count across.
+    /// Adds a row and closes all open groups, so that later messages start new groups below it.
     fn add_interruption(&mut self, trigger: &Event, content: Content) {
         self.begin_step(trigger);
         self.open_groups.clear();
         self.add_row(trigger, None, content);
     }
 
-    /// Adds a gap if this step ends a pause.
+    /// Records activity at `trigger`, and adds a gap row if that ends a pause.
     fn begin_step(&mut self, trigger: &Event) {
         let (previous, since) = std::mem::replace(&mut self.last_activity, (Some(trigger.id), trigger.at));
         let span = trigger.at.since(since);
@@ -344,7 +348,8 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// Pings, lease renewals and client requests go on all the time, and are not part of an election.
+/// Returns whether a sent message appears in the diagram. Pings, lease renewals and client requests are routine
+/// traffic, and are omitted.
 fn is_drawn(send: &Event, trigger: &Event) -> bool {
     match send.message {
         Some(Kind::Lease) => trigger.timer != Some(Timer::LeaseRenew),
@@ -359,7 +364,7 @@ fn members(world: &World, owner: MonId, ranks: RankSet) -> impl Iterator<Item = 
     members.filter(move |(rank, _)| ranks.contains(*rank)).map(|(_, monitor)| monitor)
 }
 
-/// The votes of a monitor. It has none unless it is a candidate.
+/// Returns the votes that a monitor has received, which are empty unless it is a candidate.
 fn votes_of(world: &World, candidate: MonId) -> Votes {
     let monitor = world.monitor(candidate);
     if monitor.state != State::Electing || !monitor.elector.electing_me() {

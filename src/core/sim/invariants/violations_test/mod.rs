@@ -40,9 +40,9 @@ struct Setup<'a> {
 
 /// A stable quorum of three, led by mon.a.
 const SETTLED: Setup<'_> = setup_with(3, &[]);
-/// mon.a has three of five votes and waits for its timer.
+/// An election in which mon.a has three of five votes and is waiting for its election timer.
 const CANDIDATE: Setup<'_> = setup_with(5, &[0, 1, 2]);
-/// mon.c voted for mon.b, which waits for mon.a's vote.
+/// An election in which mon.c has voted for mon.b, which is waiting for mon.a's vote.
 const VOTED: Setup<'_> = setup_with(3, &[1, 2]);
 const CONNECTIVITY: Setup<'_> = SETTLED.with_strategy(Strategy::Connectivity);
 
