@@ -13,7 +13,7 @@ use crate::{Sources, course};
 /// The folders of `www` whose files are copied to the site's root, because the released URLs are flat.
 const FLATTENED_DIRS: [&str; 3] = ["element", "page", "workers"];
 
-/// The parts of `monscope.css`, in cascade order.
+/// The style sheets that are concatenated into `monscope.css`, in cascade order.
 const ELEMENT_STYLES: [&str; 16] = [
     "monscope",
     "controls",
@@ -33,7 +33,7 @@ const ELEMENT_STYLES: [&str; 16] = [
     "print",
 ];
 
-/// The parts of `figure.css`.
+/// The style sheets that are concatenated into `figure.css`, in cascade order.
 const FIGURE_STYLES: [&str; 5] = ["monscope", "controls", "sequence", "prose", "figure"];
 
 pub(crate) fn write(sources: &Sources, site: &Path) -> Result<()> {
@@ -50,7 +50,7 @@ pub(crate) fn write(sources: &Sources, site: &Path) -> Result<()> {
 /// Adds the files that turn the site into the package that `monscope embed` writes.
 pub fn add_package_files(sources: &Sources, site: &Path) -> Result<()> {
     let files = [
-        // MkDocs would treat a README.md as a page that conflicts with index.html.
+        // Rename the README, because MkDocs would treat README.md as a page that conflicts with index.html.
         ("www/README.md", "README.txt"),
         ("www/package.json", "package.json"),
         ("LICENSE-APACHE", "LICENSE-APACHE"),

@@ -30,8 +30,8 @@ pub(crate) fn write(sources: &Sources, site: &Path) -> Result<()> {
 
 /// Replaces each text of a script with its translation into `tag`, if it has one, and removes all translation lines.
 ///
-/// This works on lines, because linking the scenario parser would make `trunk serve` compile the core twice. The
-/// course's tests compare the result with what the parser reads.
+/// The script is processed line by line instead of being parsed, because linking the scenario parser would make
+/// `trunk serve` compile the core twice. The course's tests check the result against the parser.
 pub fn localize_lesson(script: &str, tag: &str) -> Result<String> {
     let mut lines: Vec<Vec<&str>> = Vec::new();
     // Answers are renamed last, because the lines below a label still use the original name.

@@ -25,7 +25,7 @@ pub fn copy_dir(from: &Path, to: &Path) -> Result<()> {
     list_files(from)?.iter().try_for_each(|(name, path)| copy_file(path, &to.join(name)))
 }
 
-/// Copies content only: the source may be read-only, and later steps rewrite the copy.
+/// Copies a file's contents but not its permissions: the source may be read-only, and later steps rewrite the copy.
 pub(crate) fn copy_file(from: &Path, to: &Path) -> Result<()> {
     if let Some(parent) = to.parent() {
         fs::create_dir_all(parent)?;

@@ -7,7 +7,8 @@ use crate::Profile;
 const CHARSET: &str = r#"<meta charset="utf-8">"#;
 const SECURITY_POLICY: &str = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'";
 
-/// Removes Trunk's directives, which have lines of their own, and adds the security policy to a release.
+/// Removes the lines of Trunk's `<link data-trunk>` directives, and adds the content security policy in a release
+/// build.
 pub(crate) fn finish(html: &str, profile: Profile) -> Result<String> {
     let mut in_directive = false;
     let is_content = |line: &&str| {

@@ -20,7 +20,7 @@ pub use assets::add_package_files;
 pub use course::localize_lesson;
 pub use files::{copy_dir, list_files};
 
-/// The directories of the two source packages. The core is inside the page's directory only in a checkout.
+/// The source directories of the page and core packages. Both are needed because they are nested only in a checkout.
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Sources {
@@ -37,7 +37,7 @@ impl Sources {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Profile {
-    /// Has no security policy, which would block Trunk's inline reload script.
+    /// Omits the content security policy, because it would block Trunk's inline reload script.
     Debug,
     /// Has a security policy, and is minified if esbuild is installed.
     Release,
@@ -53,7 +53,7 @@ pub fn assemble(sources: &Sources, site: &Path, profile: Profile) -> Result<()> 
     if profile == Profile::Release {
         minify::run(site)?;
     }
-    // The elements fetch these files, because bundlers and their servers transform files named *.css.
+    // The custom elements fetch their styles as .txt files, because bundlers and their servers transform *.css files.
     fs::copy(site.join("monscope.css"), site.join("monscope.sheet.txt"))?;
     fs::rename(site.join("figure.css"), site.join("figure.sheet.txt"))?;
     Ok(())

@@ -28,7 +28,7 @@ pub(crate) fn write(docs: &Path, site: &Path, profile: Profile) -> Result<()> {
     write_page("index", &summary.replace("\n# ", "\n## ").replacen("Summary", "Manual", 1))?;
     for chapter in local_targets(&summary) {
         let stem = chapter.trim_end_matches(".md");
-        // The article has its own page.
+        // Skip the introductory article, which `article::write` renders outside the manual.
         if !chapter_path(stem).starts_with("manual/") {
             continue;
         }
@@ -41,7 +41,7 @@ pub(crate) fn write(docs: &Path, site: &Path, profile: Profile) -> Result<()> {
     Ok(())
 }
 
-/// The targets of links and images that are files in `docs/`.
+/// Returns the link and image targets that are files in `docs/`.
 fn local_targets(markdown: &str) -> impl Iterator<Item = String> {
     let targets = Parser::new(markdown).filter_map(|event| match event {
         Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => Some(dest_url.into_string()),

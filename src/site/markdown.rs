@@ -45,7 +45,7 @@ impl Page<'_> {
     }
 }
 
-/// The path in the site of the chapter `docs/STEM.md`.
+/// Returns the site path of the page for `docs/STEM.md`.
 pub(crate) fn chapter_path(stem: &str) -> String {
     let folder = if stem.split('.').next() == Some("primer") { "" } else { "manual/" };
     format!("{folder}{stem}.html")
@@ -68,7 +68,7 @@ fn render_body(markdown: &str, root: &str) -> String {
                 *id = Some(if count == 0 { name.clone() } else { format!("{name}-{count}") }.into());
                 anchors.push(name);
             }
-            // Alignment needs inline styles, which the security policy blocks.
+            // Drop column alignment: it needs inline styles, which the security policy blocks.
             Event::Start(Tag::Table(columns)) => columns.fill(Alignment::None),
             _ => {}
         }
@@ -80,7 +80,7 @@ fn render_body(markdown: &str, root: &str) -> String {
     body.replace("<pre>", r#"<pre tabindex="0">"#).replace("<table>", r#"<table tabindex="0">"#)
 }
 
-/// The id that mdBook gives the heading whose content starts `events`.
+/// Returns the id that mdBook would give a heading. `events` begins with the heading's content.
 fn anchor(events: &[Event<'_>]) -> String {
     let mut text = String::new();
     for event in events.iter().take_while(|event| !matches!(event, Event::End(TagEnd::Heading(_)))) {

@@ -9,7 +9,7 @@ use crate::files::list_files;
 
 const ELEMENTS: [&str; 2] = ["monscope-element.js", "monscope-figure.js"];
 
-/// The elements' static imports. Bundling them saves a round trip before the first paint.
+/// The scripts that the custom elements import statically. Bundling them saves a round trip before the first paint.
 const BUNDLED_IMPORTS: [&str; 5] = ["loader.js", "paper.js", "poster.js", "room.js", "telling.js"];
 
 pub(crate) fn run(site: &Path) -> Result<()> {

@@ -19,7 +19,8 @@ fn main() -> Result<()> {
     Ok(())
 }
 
-/// Runs the CLI instead of linking it, so that `trunk serve` does not also compile the core natively on every change.
+/// Writes the preview images of the built-in scenarios. Runs the CLI instead of linking it, so that `trunk serve` does
+/// not also compile the core natively on every change.
 fn write_previews(root: &Path, site: &Path) -> Result<()> {
     let status = Command::new(env!("CARGO"))
         .current_dir(root)

@@ -11,7 +11,8 @@ use web_sys::File;
 
 use crate::{Host, examples, guides};
 
-/// The size of each file slice. The Streams API delivers smaller chunks, and takes three times as long.
+/// The size of each file slice. Slices are used because the Streams API, with its smaller chunks, takes three times as
+/// long.
 const CHUNK_BYTES: u64 = 4 << 20;
 /// The input size above which progress is reported. Smaller inputs are read too quickly to need it.
 const MIN_PROGRESS_BYTES: u64 = 4_000_000;
@@ -25,7 +26,7 @@ pub async fn files(files: &[File], known_files: usize, host: &Host, lang: Lang) 
         }
         let is_complete = match read(file, &mut session, bytes_total, host).await {
             Ok(is_complete) => is_complete,
-            // A dropped folder looks like a file until it is read.
+            // Only warn: the unreadable entry may be a dropped folder, which looks like a file until it is read.
             Err(_) => {
                 session.warn(Phrase::CaseUnreadable.with("file", file.name()));
                 true

@@ -32,8 +32,8 @@ impl<'a> TimeSlicer<'a> {
         Self { host, slice_end_ms: 0.0, next_report_ms: 0.0 }
     }
 
-    /// Call this after each run. At the end of a slice it yields, and reports progress if that is due. Returns `false`
-    /// if the job was canceled.
+    /// Yields to the event loop if the time slice has ended, first reporting progress if that is due. Call this after
+    /// each run. Returns `false` if the job was canceled.
     async fn proceed(&mut self, progress: impl FnOnce() -> Response) -> bool {
         let now = now_ms();
         if now < self.slice_end_ms {
@@ -55,7 +55,7 @@ pub async fn sweep(scenario: &str, spec: &SweepSpec, host: &Host, lang: Lang) ->
     let variants = sweep.variants().len();
     let mut unsent = vec![Tally::default(); variants];
     let mut slicer = TimeSlicer::new(host);
-    // The variants take turns, so that partial results can be compared.
+    // Interleave the variants, so that partial results cover all of them equally.
     for (run, variant) in (0..sweep.runs()).flat_map(|run| (0..variants).map(move |variant| (run, variant))) {
         unsent[variant].merge(&sweep.measure(variant, run..run + 1).map_err(|error| error.text(lang))?);
         if !slicer.proceed(|| Response::Swept(unsent.iter_mut().map(std::mem::take).collect())).await {

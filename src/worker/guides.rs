@@ -10,7 +10,7 @@ const GUIDES: &[(Lang, &str)] = &[
     (Lang::Zh, include_str!("../../docs/troubleshooting.zh.md")),
 ];
 
-/// The guide with this title, in English if it has no translation.
+/// Returns the blocks of the guide with this title, in English if it has no translation.
 pub fn text(title: Phrase, lang: Lang) -> Vec<Block> {
     let markdown = [lang, Lang::En].into_iter().find_map(|lang| {
         let (_, guides) = GUIDES.iter().find(|(guide_lang, _)| *guide_lang == lang)?;

@@ -3,7 +3,8 @@
 use monscope_core::view::case::Block;
 use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
-/// Keeps paragraphs, lists and code. Links and emphasis become plain text, and figures are dropped.
+/// Parses Markdown into paragraphs and lists, keeping inline code. Links and emphasis become plain text, and images are
+/// dropped.
 pub fn parse(markdown: &str) -> Vec<Block> {
     let (mut blocks, mut text, mut is_in_list) = (Vec::new(), String::new(), false);
     for event in Parser::new(markdown) {

@@ -19,6 +19,7 @@ pub struct FindForm {
     /// The preset goal, or `None` to search for `condition`.
     preset: Option<GoalPreset>,
     condition: String,
+    /// Whether to search for a run in which `condition` is false instead of true.
     violate: bool,
     faults: Vec<FaultKind>,
     max_faults: String,
@@ -117,7 +118,7 @@ fn start(handle: &Handle) -> Result<(), Said> {
     let scenario = handle.page.run.with_player(Player::as_made);
     let is_comparison = !scenario.compare.is_empty();
     let results = FindResults { goal, preset, runs: 0, max_runs: spec.runs, is_comparison, report: None };
-    // The worker validates the rest, which keeps the search out of the page's download.
+    // The worker validates the condition and limits, which keeps the search code out of the page's wasm module.
     handle.start(&scenario, Job::Find { scenario: scenario.to_text(), spec }, results);
     Ok(())
 }
@@ -230,7 +231,7 @@ fn found_run(handle: &Handle, found: &FoundRun, goal: &Said) -> Html {
     let onclick = handle.on(move |handle, _| match scenario::read(&text) {
         Ok(scenario) => {
             handle.open(scenario, at);
-            // The goal may hold for only a few milliseconds.
+            // Pause, because the goal may hold for only a few milliseconds.
             handle.page.run.set_playing(false);
         }
         Err(error) => handle.update(|state| state.error = Some(error.text(lang))),

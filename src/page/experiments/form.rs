@@ -29,7 +29,7 @@ pub fn text_field(label: &'static str, value: &str, placeholder: Option<&'static
     }
 }
 
-/// A radio button of `group`, or a checkbox if there is no group.
+/// Renders a radio button in `group`, or a checkbox if `group` is `None`.
 pub fn check_input(group: Option<&'static str>, label: &str, checked: bool, onchange: Callback<Event>) -> Html {
     let kind = if group.is_some() { "radio" } else { "checkbox" };
     html! { <label class="check"><input type={kind} name={group} {checked} {onchange} />{ label }</label> }
@@ -60,6 +60,7 @@ pub fn format_count(number: u32) -> String {
     }
 }
 
+/// The layout that Sweep and Find share: a form with state `F`, the job's progress, and results of type `R`.
 pub struct Frame<F, R> {
     pub fields: Html,
     pub start_label: Phrase,
@@ -78,7 +79,7 @@ impl<F: 'static, R: Results> Frame<F, R> {
                 handle.update(|state| state.error = Some(error.text(lang)));
             }
         });
-        // Beside an error, the previous job's summary would seem to contradict it.
+        // Hide the previous job's summary while an error is shown, because the two would seem contradictory.
         let last_job = state.job.as_ref().filter(|_| state.error.is_none());
         let running = state.job.as_ref().filter(|job| job.status == Status::Running);
         html! {

@@ -16,7 +16,7 @@ use crate::page::browser::scripts::run_job;
 use crate::page::state::{Change, PageHandle, use_page};
 use crate::page::widgets::focus;
 
-/// The page width in pixels below which the sheet covers the stage. Must match `experiments.css`.
+/// The page width in pixels below which the Experiments sheet covers the cluster view. Must match `experiments.css`.
 const MIN_TWO_COLUMN_WIDTH: i32 = 960;
 
 /// The results that a job has produced so far.
@@ -45,7 +45,7 @@ pub struct StartedJob<R> {
     pub status: Status,
     /// The title of the job's scenario, which may no longer be loaded.
     pub title: String,
-    /// The run's load count when one of the results was last opened.
+    /// The run's load count when a result was last opened. While the count is unchanged, that result is still loaded.
     loads_when_opened: Option<u32>,
     controller: AbortController,
 }
@@ -93,7 +93,7 @@ pub struct FormUi {
 
 impl FormUi {
     fn update(&self, is_running: bool) {
-        // The Cancel button is about to be removed.
+        // Move the focus off the Cancel button, which is about to be removed.
         if !is_running && self.cancel_button.cast::<Element>().is_some_and(|it| it.matches(":focus") == Ok(true)) {
             focus(self.start_button.cast());
         }
@@ -134,7 +134,7 @@ impl<F: 'static, R: Results> JobHandle<F, R> {
         self.ui.update(is_running);
     }
 
-    /// A callback that changes the form.
+    /// Returns a callback that applies `change` to the form.
     pub fn edit<T>(&self, change: impl Fn(&mut F, T) + 'static) -> Callback<T> {
         self.on(move |handle, value| handle.update(|state| change(&mut state.form, value)))
     }
@@ -177,7 +177,7 @@ impl<F: 'static, R: Results> JobHandle<F, R> {
         });
     }
 
-    /// Plays a result. The sheet stays open unless it covers the stage.
+    /// Plays a scenario from the results. The Experiments sheet stays open unless it covers the cluster view.
     pub fn open(&self, scenario: Scenario, at: Time) {
         let root = self.ui.start_button.cast::<Element>().and_then(|it| it.closest(".monscope").ok()?);
         let is_beside_stage = root.is_some_and(|root| root.client_width() >= MIN_TWO_COLUMN_WIDTH);

@@ -33,7 +33,8 @@ pub fn Experiments() -> Html {
         return Html::default();
     };
     let content = match open {
-        // Reset the form when the run gets its own fault, because the draft may refer to the fault that the form added.
+        // Reset the form when the run gains a scripted fault: the draft may refer to a fault that the form added
+        // instead.
         Experiment::Compare => {
             let key = u8::from(subject.own_fault().is_some());
             html! { <CompareForm {key} {subject} /> }

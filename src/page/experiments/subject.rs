@@ -12,6 +12,7 @@ use yew::prelude::*;
 use super::form::check_input;
 use crate::page::state::PageHandle;
 
+/// The scenario that an experiment examines, and the faults that the form offers to add to it.
 #[derive(PartialEq)]
 pub struct Subject {
     scenario: Scenario,
@@ -44,7 +45,8 @@ impl Subject {
         self.questions.iter().find(|it| it.topic == topic).or(self.questions.first())
     }
 
-    /// The run with the question's fault, and the question as its title.
+    /// Returns the scenario with the fault for `topic` added. The question becomes its title unless `keeps_title` is
+    /// set.
     pub fn scenario(&self, topic: Option<FaultTopic>) -> Scenario {
         let mut scenario = self.scenario.clone();
         if let Some(question) = self.question(topic) {
@@ -63,7 +65,7 @@ impl Subject {
         action(&scripted.action, &name, Telling::Command, self.lang)
     }
 
-    /// Offers the questions, and states the fault that the experiment will have.
+    /// Renders a radio button for each question, and a sentence describing the fault that the experiment uses.
     pub fn view(&self, topic: Option<FaultTopic>, choose: &Callback<Option<FaultTopic>>) -> Html {
         let (lang, chosen) = (self.lang, self.question(topic));
         let describe = |phrase: Phrase, fault: &Scripted| {

@@ -29,12 +29,13 @@ pub struct Controller {
     pub spec: FigureSpec,
     pub lang: Lang,
     this: Weak<Self>,
-    /// The clip, and the [`script_version`] that it was made for.
+    /// The cached clip (the range that the figure plays), and the [`script_version`] that it was built for.
     clip: RefCell<((u32, u32, usize), Rc<Clip>)>,
     goal: Cell<Option<Goal>>,
-    /// The duration in ms and the timer of the current hold, which gives time to read a note or the last frame.
+    /// The duration in ms and the timer of the current automatic pause, which lets the reader see a note or the last
+    /// frame.
     hold: RefCell<Option<(u32, Timeout)>>,
-    /// The phase that a link has asked for.
+    /// The phase that a link in the host page requested, if that link was the latest command.
     linked_phase: Cell<Option<ClipSegment>>,
     /// The number of commands so far, which lets a link detect that its command was superseded.
     command_count: Cell<u32>,
@@ -48,7 +49,7 @@ impl PartialEq for Controller {
     }
 }
 
-/// Changes with every action, including those applied through the JavaScript API.
+/// Returns a value that changes with every action, including actions applied through the JavaScript API.
 fn script_version(run: &RunHandle) -> (u32, u32, usize) {
     run.with_player(|player| (run.revision().loads, player.forks(), player.script().len()))
 }
@@ -84,7 +85,7 @@ impl Controller {
         cached.1.clone()
     }
 
-    /// The index of the segment to mark. A phase that a link has played stays marked at its end.
+    /// Returns the index of the segment to highlight. A phase played by a link stays highlighted at its end time.
     pub fn current_segment(&self) -> usize {
         let (clip, now) = (self.clip(), self.run.now());
         let linked = self.linked_phase.get().filter(|segment| segment.end == now);
@@ -116,7 +117,7 @@ impl Controller {
     pub fn show_error(&self, error: &DocError) {
         self.pause();
         self.error.replace(Some(error.text(self.lang)));
-        // Notifies the components.
+        // The run is already paused. This call only notifies the components, so that they show the error.
         self.run.set_playing(false);
     }
 
@@ -129,7 +130,7 @@ impl Controller {
         self.run.set_playing(false);
     }
 
-    /// Plays to the end of the clip. If it is already there, it starts over.
+    /// Plays to the end of the clip, starting over if playback is already at the end.
     pub fn play(&self) {
         self.error.take();
         self.play_to(Goal::End);
@@ -156,7 +157,7 @@ impl Controller {
         }
     }
 
-    /// Runs a link's actions and playback. `earlier` holds the figure's links that precede it in the text.
+    /// Runs a link's actions and playback. `earlier_links` holds the figure's links that precede it in the text.
     pub fn follow(&self, link: &ProseLink, earlier: &[ProseLink]) -> Result<(), DocError> {
         if let Some(player) = self.run.with_player(|player| link.assumed_run(earlier, &self.spec, player))? {
             self.pause();
@@ -192,7 +193,7 @@ impl Controller {
     }
 
     fn open_at(&self, at: Time) {
-        // The figure does its own looping.
+        // Disable the run's looping, because `on_run_change` loops the figure.
         self.run.set_loop_range(None);
         self.seek(at);
     }
@@ -223,7 +224,8 @@ impl Controller {
         self.run.set_playing(true);
     }
 
-    /// Keeps the next stop up to date, and decides how to continue from a stop.
+    /// While playing, schedules a stop at the next note or the target. Once stopped, waits and resumes, loops, or
+    /// finishes.
     fn on_change(&self) {
         let Some(goal) = self.goal.get().filter(|_| self.hold_ms().is_none()) else { return };
         let (now, end) = (self.run.now(), self.time_of(goal));

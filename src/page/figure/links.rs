@@ -1,6 +1,6 @@
 //! Connects the links in the host page's prose to a figure.
 //!
-//! The links belong to the host page, so this only sets their attributes. `monscope-figure.js` has their style.
+//! The links belong to the host page, so this module only sets their attributes. `monscope-figure.js` styles them.
 
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
@@ -18,12 +18,12 @@ use crate::page::state::{Pace, Subscription};
 
 pub struct ProseLinks {
     controller: Rc<Controller>,
-    /// Returns the figure's links in document order.
+    /// A JavaScript function that returns the figure's links in document order.
     find_links: Function,
     colors: RefCell<Vec<String>>,
     /// The state and rank that each monitor's badges currently show.
     badge_states: RefCell<Vec<(Option<State>, Option<Rank>)>>,
-    /// The link that is being played, and the number of its command.
+    /// The link that is being played, and the controller's command count when it started.
     active: RefCell<Option<(HtmlElement, u32)>>,
     _subscription: Subscription,
 }

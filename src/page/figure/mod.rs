@@ -29,7 +29,7 @@ use scrubber::Scrubber;
 pub struct FigureProps {
     pub controller: Rc<Controller>,
     pub links: Rc<ProseLinks>,
-    /// `None` in the sequence view.
+    /// The cluster view, or `None` if the figure shows the sequence diagram.
     pub ring: Option<Ring>,
     /// The element around the figure. It has the text color of the host page.
     pub container: Element,
@@ -175,7 +175,7 @@ fn Actions(PartProps { controller }: &PartProps) -> Html {
         let actions = [action.clone()];
         let onclick =
             (!is_redundant).then(|| callback(controller, move |controller, _| controller.apply_actions(&actions)));
-        // With `disabled`, the button that was just pressed would lose the keyboard focus.
+        // Use `aria-disabled`: with `disabled`, the button that was just pressed would lose the keyboard focus.
         html! {
             <button type="button" class="line" aria-disabled={is_redundant.then_some("true")} {onclick}>
                 { action_label(action, &controller.spec.scenario, controller.lang) }

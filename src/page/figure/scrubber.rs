@@ -21,7 +21,7 @@ pub(super) fn Scrubber(PartProps { controller }: &PartProps) -> Html {
     let lang = controller.lang;
     let (clip, current, paused_at) = use_controller(controller, |controller| {
         let time = || controller.lang.span(controller.run.now().since(Default::default()));
-        // A screen reader would read out every change of the time.
+        // Include the time only while paused, because a screen reader would announce every change.
         (controller.clip(), controller.current_segment(), (!controller.is_playing()).then(time))
     });
     let (root, slider) = (use_node_ref(), use_node_ref());
@@ -71,7 +71,7 @@ fn on_input(controller: &Controller, event: InputEvent) {
     }
 }
 
-/// The arrow keys move by phase.
+/// Seeks to the previous or next phase when an arrow key is pressed.
 fn on_key(controller: &Controller, event: KeyboardEvent) {
     let (clip, now) = (controller.clip(), controller.run.now());
     let mut starts = clip.segments().iter().map(|segment| segment.start);
@@ -82,7 +82,7 @@ fn on_key(controller: &Controller, event: KeyboardEvent) {
         _ => return,
     };
     event.prevent_default();
-    // Documentation sites and slides use these keys to turn the page.
+    // Hide the event from documentation sites and slide decks, which use the arrow keys to turn the page.
     event.stop_propagation();
     controller.pause_at(at);
 }

@@ -11,7 +11,7 @@ use crate::page::state::RunHandle;
 pub struct EntryState {
     /// The position in the tab's history. `None` if the page has not written this entry yet.
     pub(super) index: Option<u32>,
-    /// See [`Lesson::bookmark`].
+    /// The user's progress in the current lesson, as encoded by [`Lesson::bookmark`].
     pub lesson: String,
 }
 

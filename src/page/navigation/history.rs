@@ -33,7 +33,7 @@ struct Route {
 
 impl Route {
     fn from_page(page: &PageHandle) -> Self {
-        // A list or a report stays the same page when the run beside it changes.
+        // Ignore the run in the lesson list and in a report, so that changing it there adds no history entry.
         let is_run = page.view == View::Run;
         let title = if is_run { page.run.with_player(|player| player.scenario().title.clone()) } else { String::new() };
         Self {
@@ -49,14 +49,15 @@ impl Route {
 struct Entry {
     /// The position in the tab's history.
     index: u32,
-    /// What was last written to `history.state`.
+    /// The value last written to `history.state`.
     state: EntryState,
     route: Route,
     /// The scenario that the URL opens, if it names one.
     original: Option<Scenario>,
-    /// Updated after each render, because the previous run is already gone when a route change is detected.
+    /// A snapshot of the run. Taken after each render, because the run is already replaced when a route change is
+    /// detected.
     run: SavedRun,
-    /// The revision of `run.scenario`, which is too large to copy on each render.
+    /// The revision at which `saved_run.scenario` was copied. The scenario is too large to copy on each render.
     revision: Option<(u32, u32)>,
     step: Option<Time>,
     is_presenting: bool,
@@ -124,7 +125,7 @@ impl Entry {
             return;
         }
         let mut params = Params::current();
-        // A file from the CLI always opens at its start, and only this URL can open it again.
+        // Keep an `open` URL unchanged: a file from the CLI always opens at its start, and only this URL can reopen it.
         if params.get("open").is_some() {
             return;
         }
@@ -163,27 +164,28 @@ impl Entry {
     }
 
     fn replace_url(&mut self, params: &Params, history: &History) {
-        // Browsers refuse very frequent updates. The next step tries again.
+        // Ignore errors: browsers refuse very frequent updates, and the story's next step writes the URL again.
         let _ = history.replace_state_with_url(&self.state.to_js(), "", Some(&params.url()));
         self.run.url = location().unwrap_or_default();
     }
 
     fn save(&self) {
         self.run.save_entry(self.index);
-        // Data from a real cluster does not outlive the tab.
+        // Keep private runs out of local storage, so that data from a real cluster does not outlive the tab.
         if self.run.changed && self.route.view == View::Run && !self.is_private {
             self.run.save_last();
         }
     }
 }
 
-/// The URL parameters for what the page shows, and the scenario that they open. They never contain a document.
+/// Returns the URL parameters for the current page, and the scenario that they open. The parameters never embed a
+/// scenario's text.
 fn url_params(page: &PageHandle) -> (Params, Option<Scenario>) {
     let params = Params::current().presentation();
     let unchanged_scenario = || page.run.with_player(|player| (player.by_hand() == 0).then(|| player.as_made()));
     let mode = Mode::from_page(page);
     if page.view != View::Run {
-        // The run behind the list is worth keeping only if the user has acted on it.
+        // The run hidden behind the lesson list counts as changed only if the user has applied actions to it.
         return (with_mode(params, page), unchanged_scenario().filter(|_| page.view != View::Troubleshoot));
     }
     let built_in =
@@ -252,7 +254,7 @@ fn sync_history(page: &PageHandle, history: &History, current: &mut Option<Entry
             entry.track_step(page, history);
             entry.track_presenter(page, history);
         }
-        // Editing the title does not lead to another page.
+        // A title change made in the editor does not add a history entry.
         Some(entry)
             if page.is_editing()
                 && (entry.route.view, entry.route.mode) == (page.view, Mode::from_page(page))
@@ -262,7 +264,7 @@ fn sync_history(page: &PageHandle, history: &History, current: &mut Option<Entry
             entry.update(page);
             set_title(page);
         }
-        // The URL stays, so that a reload reads the file again.
+        // Keep the URL of a scenario file from the CLI, so that a reload reads the file again.
         Some(entry) if entry.route.view == View::Troubleshoot && is_scenario_from_cli(page) => {
             *entry = Entry::new(page, entry.index, Some(page.run.with_player(Player::as_made)));
         }

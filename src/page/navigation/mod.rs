@@ -44,7 +44,7 @@ impl Mode {
         }
     }
 
-    /// The mode that a URL names. `#open=` is how the CLI hands over files.
+    /// Returns the mode that a URL selects. `#open=`, which the CLI uses to pass files, implies Troubleshoot.
     pub fn from_params(params: &Params) -> Option<Self> {
         // Accept `mode=stories` for compatibility with older links.
         let name = params.get("mode").map(|name| if name == "stories" { Self::Learn.name().to_owned() } else { name });
@@ -91,7 +91,7 @@ fn view_from_params(params: &Params) -> View {
     Mode::from_params(params).map_or(View::Run, Mode::view)
 }
 
-/// The value of `mode` for a view other than the run.
+/// Returns the URL's `mode` value for `view`, or `None` for `View::Run`.
 pub fn mode_name(view: View) -> Option<&'static str> {
     Mode::ALL.into_iter().find(|mode| view != View::Run && mode.view() == view).map(Mode::name)
 }
@@ -106,7 +106,7 @@ pub fn example_change(case: &CaseState) -> Option<CaseChange> {
     (requested != case.example() && !is_user_case).then_some(change)
 }
 
-/// Adds the mode, and in Troubleshoot the example that is shown.
+/// Adds the `mode` parameter, and the `example` parameter if Troubleshoot is showing an example.
 pub fn with_mode(params: Params, page: &PageHandle) -> Params {
     let params = params.with("mode", Mode::from_page(page).name());
     shown_example(page).into_iter().fold(params, |params, example| params.with("example", example.id()))
@@ -116,7 +116,7 @@ pub fn shown_example(page: &PageHandle) -> Option<Symptom> {
     page.case.example().filter(|_| page.view == View::Troubleshoot)
 }
 
-/// Returns to the user's draft or latest free run, or starts one.
+/// Reopens the user's draft or latest sandbox run, or starts a new sandbox run if there is neither.
 fn open_sandbox(page: &PageHandle) {
     page.run.show_recording(None);
     if !page.run.story().is_shown() && !troubleshoot::is_simulating(page) {
@@ -135,7 +135,7 @@ fn open_sandbox(page: &PageHandle) {
     }
 }
 
-/// Shows a saved run as it was. `lesson` is the bookmark of its lesson, or empty.
+/// Restores a saved run and its position. `lesson_bookmark` is empty if the run is not a lesson.
 pub fn restore(page: &PageHandle, saved: &SavedRun, lesson: &str) {
     let run = &page.run;
     let PageOptions { at, events, autoplay, waits_at_notes, .. } = saved.position;
@@ -173,7 +173,7 @@ fn requests_editor(params: &Params) -> bool {
     params.get("panel").as_deref() == Some(EDITOR_TAB)
 }
 
-/// Adds the current step of a story or lesson.
+/// Adds the URL parameters that open the current step of a story or lesson.
 fn with_step(params: Params, page: &PageHandle) -> Params {
     let at = page.run.story().step_time();
     let position = PageOptions { at, waits_at_notes: Some(true), ..PageOptions::default() };

@@ -1,8 +1,8 @@
 //! Runs in the browser's storage: one for each history entry, one for a reload, and the last that the user changed.
 //!
-//! All have the same three parts, separated by line breaks: `+` (changed) or `-`, followed by the URL's parameters;
-//! the position, as the fragment of a link; and the scenario. Storage may be refused or full. The page then opens
-//! whatever its URL names.
+//! Each saved run has three parts, separated by line breaks: `+` (changed) or `-`, followed by the URL's parameters;
+//! the position, as the fragment of a link; and the scenario. If storage is unavailable or full, the page opens the run
+//! that its URL names.
 
 use js_sys::Reflect;
 use monscope_core::scenario::links::page_options::{PageOptions, read_url};
@@ -15,11 +15,11 @@ use super::url::{Params, location};
 use crate::page::state::case::CaseChange;
 use crate::page::state::{RunHandle, View};
 
-/// In session storage: the run when the page was last unloaded.
+/// The session storage key of the run that was shown when the page was last unloaded.
 const UNLOADED_KEY: &str = "monscope-run";
-/// In local storage: the last run that the user changed.
+/// The local storage key of the last run that the user changed.
 const LAST_KEY: &str = "monscope-last";
-/// Browsers keep about 50 history entries per tab, so older keys can be reused.
+/// Number of storage keys for history entries. Browsers keep about 50 entries per tab, so older keys can be reused.
 const MAX_ENTRIES: u32 = 64;
 
 #[derive(Clone, PartialEq)]
@@ -63,7 +63,7 @@ impl SavedRun {
         format!("{flag}{}\n{}\n{}", self.url, params.text().trim_start_matches('#'), self.scenario.to_text())
     }
 
-    /// The changed run that this URL showed before a reload, or before the user came back from another site.
+    /// Loads the changed run that this URL showed before a reload, or before the user came back from another site.
     pub fn load_after_reload() -> Option<Self> {
         Self::load_unloaded().filter(Self::is_reloaded)
     }
@@ -158,7 +158,7 @@ fn session_storage() -> Option<Storage> {
 
 fn store(storage: Option<Storage>, key: &str, run: Option<&SavedRun>) {
     let Some(storage) = storage else { return };
-    // An outdated run must not remain if the new one does not fit.
+    // Also remove the stored run if writing fails, so that an outdated run is never restored.
     if run.is_none_or(|run| storage.set_item(key, &run.to_text()).is_err()) {
         let _ = storage.remove_item(key);
     }

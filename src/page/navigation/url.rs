@@ -3,7 +3,7 @@
 use js_sys::{decode_uri_component, encode_uri_component};
 use web_sys::window;
 
-/// Parameters that say how the page looks. They stay when the user opens something else.
+/// Parameters that control the page's appearance. They are kept when the user opens another run or mode.
 const PRESENTATION_PARAMS: [&str; 6] = ["lang", "theme", "show", "embed", "present", "speed"];
 
 /// The `name=value` pairs of query and fragment, still percent-encoded.
@@ -34,7 +34,7 @@ impl Params {
     pub fn with(self, name: &str, value: &str) -> Self {
         let mut params = self.without(name);
         let value = String::from(encode_uri_component(value)).replace("%2F", "/");
-        // The document stays last, so that a truncated link loses as little as possible.
+        // The encoded scenario (`s`) stays last, so that a truncated link loses as little as possible.
         let position = params.fragment.iter().position(|pair| name_of(pair) == "s");
         params.fragment.insert(position.unwrap_or(params.fragment.len()), format!("{name}={value}"));
         params
@@ -54,7 +54,7 @@ impl Params {
         self
     }
 
-    /// `?query#fragment`, without the parts that are empty.
+    /// Formats the parameters as `?query#fragment`, omitting empty parts.
     pub fn text(&self) -> String {
         let part = |prefix: &str, pairs: &[String]| match pairs {
             [] => String::new(),

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::page::stage::svg;
 use crate::page::state::{Change, Dialog, PageHandle};
 
-/// A branch as a link to its entry in the reference.
+/// Renders a link to the branch's entry in the reference dialog.
 fn branch_link(branch: Branch, label: Html, class: &'static str, page: &PageHandle) -> Html {
     let name = Phrase::WhyReference.with("id", branch.id()).text(page.lang);
     // A row's number and id open the same dialog, so only the id is a tab stop.

@@ -23,7 +23,7 @@ const TIMER_BAR_WIDTH_PX: u32 = 132;
 
 const MAX_LISTED_MESSAGES: usize = 12;
 
-/// The heat map shows numeric scores only for clusters up to this size.
+/// Maximum cluster size for which the heat map shows numeric scores.
 pub(super) const MAX_LABELED_MONITORS: usize = 6;
 
 #[component]

@@ -67,7 +67,7 @@ fn LogView() -> Html {
     cache.update(&page.run, &filter);
     let count = cache.log.rows().len();
     let past_rows = cache.log.rows_upto(last_logged);
-    // The height changes when the style sheet loads late or the window is resized.
+    // Track the list's height, which changes when the style sheet loads late or the window is resized.
     let height = use_state(|| 0);
     let set_height = height.setter();
     use_element(&list, (), move |list: Element| {

@@ -25,9 +25,9 @@ use super::browser::{SizeObserver, icon, use_element};
 use super::state::{Change, PageHandle, use_page, use_run};
 use super::widgets::{icon_button, on_tab_key};
 
-/// From this page width, two panels are shown side by side. Must match the style sheet.
+/// Minimum page width at which two panels are shown side by side. Must match the style sheet.
 const MIN_WIDE_WIDTH_PX: i32 = 1600;
-/// Up to this page width, the panels are below the stage. Must match the style sheet.
+/// Maximum page width at which the panels are below the cluster view. Must match the style sheet.
 const MAX_NARROW_WIDTH_PX: i32 = 959;
 
 pub struct PanelEntry {
@@ -94,7 +94,7 @@ pub fn Panels(props: &PanelsProps) -> Html {
             </aside>
         };
     }
-    // The full row of tabs leaves no room for buttons beside it.
+    // Also use the narrow style when all tabs are shown, because they leave no room for buttons beside them.
     let style = TabStyle {
         in_story: props.in_story,
         is_narrow: width_class == WidthClass::Narrow || panels.len() == PANELS.len(),
@@ -108,7 +108,7 @@ struct TabStyle {
     is_narrow: bool,
 }
 
-/// Whether the panel beside a story shows more than one sentence.
+/// Whether the panel beside a story is shown in full, instead of collapsed to a one-sentence summary.
 pub fn is_expanded(page: &PageHandle) -> bool {
     let is_other_tab = available(page).any(|panel| panel.id == page.tab && panel.id != why::PANEL.id);
     is_other_tab || page.is_why_expanded || page.event.is_some() || !page.parts.has(Panel::Why)
@@ -118,7 +118,7 @@ pub fn shows_sequence(page: &PageHandle) -> bool {
     page.tab == sequence::PANEL.id
 }
 
-/// Watches the width of the page.
+/// Returns the page's width class, and rerenders when it changes.
 #[hook]
 fn use_width_class(node: &NodeRef) -> WidthClass {
     let width_class = use_state(WidthClass::default);
@@ -137,7 +137,7 @@ fn use_width_class(node: &NodeRef) -> WidthClass {
     *width_class
 }
 
-/// Renders a row of tabs and the open panel. Why also gets buttons for the previous and next event.
+/// Renders a row of tabs and the open panel. The Why panel also gets buttons for the previous and next event.
 fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open: &PanelEntry, style: TabStyle) -> Html {
     let is_summary = style.in_story && !is_expanded(page);
     let event_buttons = (open.id == why::PANEL.id && !is_summary).then(|| why::navigation_buttons(page));
@@ -174,7 +174,7 @@ fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open: &PanelEntry, style
                 if is_summary {
                     <why::Summary key={u32::from(page.run.is_second())} />
                 } else {
-                    // Panels cache what they have computed for a run.
+                    // The key recreates the panel when the inspected run changes, which clears its cached results.
                     <key={u32::from(page.run.is_second())}>{ (open.view)(page) }</>
                 }
             </div>
@@ -182,7 +182,8 @@ fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open: &PanelEntry, style
     }
 }
 
-/// Says which of two compared runs the panel describes. Beside a story, only a click on a run changes that.
+/// Renders a selector for which of two compared runs the panel describes. Beside a story or a recording, renders only
+/// the run's name.
 fn inspected_run(page: &PageHandle, in_story: bool) -> Html {
     let Some(second) = page.second() else {
         return Html::default();

@@ -16,7 +16,7 @@ const MAX_ROWS: usize = 160;
 pub fn RecordedLog() -> Html {
     let page = &use_page();
     let (lang, list) = (page.lang, use_node_ref());
-    // The current row follows the playhead more closely than other text does.
+    // Use the faster countdown pace, so that the highlighted row keeps up with the playhead.
     use_run_at(Pace::Countdown, &page.run, |run| (run.revision().sources, run.with_source(|source| source.version())));
     let (rows, past_rows) = page.run.with_source(|source| source.log_rows(page.selected, MAX_ROWS, lang));
     let current = past_rows.checked_sub(1);
@@ -29,7 +29,7 @@ pub fn RecordedLog() -> Html {
     let clear_filter = {
         let list = list.clone();
         page.callback(move |page, _: MouseEvent| {
-            // The button is about to disappear.
+            // Move the focus to the list, because the clicked button is about to be removed.
             let _ = list.cast::<HtmlElement>().map(|list| list.focus());
             page.dispatch(Change::Select(None));
         })
@@ -59,7 +59,7 @@ pub fn RecordedLog() -> Html {
     }
 }
 
-/// Scrolls only the list, so that the page stays where it is.
+/// Scrolls the current row into view, without scrolling the page.
 fn reveal_current(list: &NodeRef) {
     let Some(list) = list.cast::<HtmlElement>() else { return };
     let Some(row) = list.query_selector("[aria-current]").ok().flatten() else { return };

@@ -1,4 +1,4 @@
-//! A dialog about one branch: its meaning, the section of the manual that covers it, and all other branches.
+//! A dialog about one branch of the monitor's logic: its meaning, its section of the manual, and all other branches.
 
 use monscope_core::mon::Branch;
 use monscope_core::mon::branches::{BRANCHES, Procedure};

@@ -37,14 +37,15 @@ const SLICE_MS: f64 = 4.0;
 /// The number of events between two checks of the deadline. They take about a third of a millisecond.
 const EVENTS_PER_CHECK: u32 = 150;
 
-/// A case's run opens this long before the failure.
+/// Simulated time shown before the failure when a case's run is opened.
 const LEAD_IN: Span = Span::from_secs(1);
 
-/// The width of the outage axis, and the duration that it covers.
+/// The width of the axis that shows the length of an outage.
 const AXIS_WIDTH_PX: u64 = 84;
+/// The outage length at the right end of the axis.
 const AXIS_SPAN: Span = Span::from_secs(20);
 
-/// In larger clusters, the table of pairs shows icons instead of text.
+/// Maximum cluster size for which the table of pairs shows text. Larger clusters get icons.
 const MAX_LABELED_MONITORS: usize = 6;
 
 #[derive(PartialEq, Properties)]
@@ -52,7 +53,7 @@ struct WhatIfProps {
     cache_key: CacheKey,
 }
 
-/// Identifies the state that the answers are about, so that they are not recomputed for every frame.
+/// Identifies the cluster state that was analyzed, so that the analysis is not repeated in every frame.
 #[derive(Clone, Copy, PartialEq)]
 struct CacheKey {
     loads: u32,
@@ -80,7 +81,7 @@ fn WhatIfView(props: &WhatIfProps) -> Html {
     };
     let panel = use_node_ref();
     let what_if = &*analysis.borrow();
-    // Scroll again once the cases have been rendered.
+    // Depend on `is_empty`, so that the selected case is scrolled into view once the cases have been rendered.
     let is_empty = what_if.cases().is_empty();
     let deps = (page.failed_mons.clone(), is_empty);
     use_element(&panel, deps, |panel: Element| {

@@ -18,11 +18,13 @@ use crate::page::state::{Change, Pace, PageHandle, RunHandle, use_page, use_run,
 pub const PANEL: PanelEntry =
     PanelEntry { id: "why", title: Phrase::WhyTitle, key: "1", view: |_| html! { <WhyView /> } };
 
-/// The number of rows in a collapsed list of causes, and how many of them show the earliest causes.
+/// Maximum number of rows in a collapsed list of causes.
 const MAX_COLLAPSED_CAUSES: usize = 8;
+/// Number of rows that a collapsed list reserves for the earliest causes.
 const EARLIEST_CAUSE_COUNT: usize = 2;
 
-/// A larger cluster has an election event in almost every frame, so the panel follows only its phases.
+/// Maximum cluster size for which the panel updates on every election event. Larger clusters have one in almost every
+/// frame, so the panel follows only their phases.
 const MAX_MONITORS_PER_EVENT: usize = 7;
 
 /// A jump to a cause or effect, with the previous selection and time for the Back button.
@@ -53,7 +55,8 @@ pub fn select_event(page: &PageHandle, event: EventId) {
     page.dispatch(Change::SelectEvent(Some(event)));
 }
 
-/// Renders with the cluster when the election advances, and otherwise at the slower pace of text.
+/// Rerenders the component together with the cluster view when the election advances, and otherwise at the slower rate
+/// used for text.
 #[hook]
 fn use_refresh(run: &RunHandle) {
     use_run(run, |run| run.revision().redraws);
@@ -163,17 +166,17 @@ fn Milestones(MilestonesProps { lines }: &MilestonesProps) -> Html {
     }
 }
 
-/// The folded panel beside a story. It has a sentence only once the notes no longer explain the run.
+/// The collapsed Why panel beside a story. Shows a summary only once the story's notes no longer describe the run.
 #[component]
 pub fn Summary() -> Html {
     let page = &use_page();
     use_refresh(&page.run);
     let (run, lang) = (page.run.clone(), page.lang);
-    // A forecast would give away the story, so it comes only after the user has acted.
+    // Compute a forecast only after the user has acted, because it would reveal the story's outcome.
     let forecast = use_memo(page.run.revision().history, move |_| {
         run.with_player(|player| (player.by_hand() > 0).then(|| Ahead::of(player, lang)).flatten())
     });
-    // A solved task shows the same sentence.
+    // Omit the summary for a solved task, whose own text already includes it.
     let is_solved = matches!(page.run.story().with_lesson(Lesson::phase), Phase::Task(_, TaskStatus::Solved));
     html! {
         <div class="panel why summary">
@@ -244,7 +247,7 @@ fn head(head: &Head) -> Html {
 
 /// Renders a button that sets a breakpoint on the monitor and the final branch of `event`.
 pub fn breakpoint_button(page: &PageHandle, event: Option<EventId>, class: &'static str) -> Html {
-    // Breakpoints apply to the first run of a comparison.
+    // Offer no button for the second run of a comparison, because breakpoints apply only to the first.
     if page.run.is_second() {
         return Html::default();
     }

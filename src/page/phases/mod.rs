@@ -37,7 +37,7 @@ pub fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
     let root = use_node_ref();
     let columns: String =
         bar.segments.iter().map(|segment| format!("minmax(0, {}fr) ", (segment.share * 1e4) as u32)).collect();
-    // The content security policy forbids a style attribute.
+    // Set the columns through the DOM, because the content security policy forbids a `style` attribute.
     use_element(&root, columns.clone(), move |root: Element| {
         let _ = root.unchecked_into::<HtmlElement>().style().set_property("grid-template-columns", &columns);
     });

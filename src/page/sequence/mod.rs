@@ -1,4 +1,4 @@
-//! The sequence diagram of the current election, on the run's clock.
+//! The sequence diagram of the current election. Its highlighted row follows playback.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -14,12 +14,12 @@ use super::browser::{SizeObserver, has_coarse_pointer, use_element};
 use super::stage::canvas::{read_palette, text_scale};
 use super::state::{RunHandle, use_run};
 
-/// The diagram of the election in progress, or else of the latest one.
+/// Returns the diagram of the election in progress, or else of the latest election.
 pub fn current_sequence(run: &RunHandle) -> Sequence {
     run.phases(|phases, player| Sequence::new(player, phases, &SequenceRounds::current(phases, player)))
 }
 
-/// A layout, with its shapes as markup.
+/// A diagram's layout, and its shapes rendered as SVG.
 struct Drawing {
     layout: SequenceLayout,
     header: Html,
@@ -34,7 +34,7 @@ impl Drawing {
         let view_box = |top, height| [0.0, top, width, height].map(tenths).join(" ");
         let markup = |shapes: &[Shape], view_box: &str| {
             let shapes: String = shapes.iter().map(element).collect();
-            // The core escapes all text.
+            // Unchecked HTML is safe here, because the core escapes all text.
             Html::from_html_unchecked(format!(r#"<svg viewBox="{view_box}" aria-hidden="true">{shapes}</svg>"#).into())
         };
         let body_view_box = view_box(top, height - top);
@@ -68,7 +68,7 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
 
     let moment = use_run(run, RunHandle::target_moment);
     let current = run.phases(|phases, player| sequence.current_row(phases, player));
-    // Several rows can belong to one instant. Of those, the one that was clicked is marked.
+    // Remember the clicked row, so that it is the one highlighted when several rows share an instant.
     let clicked = use_state(|| None);
     let areas = &drawing.layout.areas;
     let current = clicked
@@ -120,7 +120,7 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
     }
 }
 
-/// Compares by address, which is cheaper than comparing two diagrams.
+/// A diagram that is compared by pointer, which is cheaper than comparing its contents.
 struct ByAddress(Rc<Sequence>);
 
 impl PartialEq for ByAddress {
@@ -129,7 +129,7 @@ impl PartialEq for ByAddress {
     }
 }
 
-/// The element's width, and the relative width of its font.
+/// Returns the element's width in pixels, and its font's width relative to the core's table of character widths.
 #[hook]
 fn use_measurements(node: &NodeRef) -> (f32, f32) {
     let measurements = use_state_eq(|| (0.0, 1.0));
@@ -142,7 +142,7 @@ fn use_measurements(node: &NodeRef) -> (f32, f32) {
     *measurements
 }
 
-/// Scrolls only the diagram. `scrollIntoView` would also move the page that embeds the element.
+/// Scrolls the current row into view. Avoids `scrollIntoView`, which would also scroll the host page.
 fn reveal_current_row(scroller: &Element) -> Option<()> {
     let row = scroller.query_selector("[aria-current]").ok()??.get_bounding_client_rect();
     let (header, view) = (scroller.first_element_child()?, scroller.get_bounding_client_rect());

@@ -73,7 +73,7 @@ impl Canvas {
         self.painter.paint(numbers, &commands.words);
     }
 
-    /// Starts an expanding ring with the next picture, to draw attention to a change.
+    /// Starts an expanding circle at the next repaint, to draw attention to a change.
     pub fn pulse(&self, (x, y): Point, radius: f32, hue: &str, duration_ms: u32) {
         let color = HUES.iter().position(|name| *name == hue).unwrap_or_default();
         self.painter.pulse(x, y, radius, color as u32, duration_ms);

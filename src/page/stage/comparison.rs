@@ -17,12 +17,12 @@ use crate::page::browser::use_element;
 use crate::page::state::PageHandle;
 use crate::page::widgets::with_code;
 
-/// The second run's ring. It lasts as long as the comparison is shown.
+/// Returns the cluster view of the second run, which exists only while a comparison is shown.
 #[hook]
 pub fn use_second_ring(second: Option<&PageHandle>, first: &Ring) -> Option<Ring> {
     let (document, lang) = (first.element().owner_document(), second.map(|page| page.lang));
     let ring = use_memo(second.map(|page| page.run.clone()), move |run| {
-        // The stage moves the ring out of this parent.
+        // A temporary parent: `Stage` moves the ring into the page when it renders.
         let parent = document?.create_element("div").ok()?;
         Ring::new(&parent, run.as_ref()?, lang?)
     });
@@ -77,7 +77,7 @@ pub fn difference(first: &PageHandle, second: &PageHandle, has_notes: bool) -> H
     }
 }
 
-/// A run's name and its current state.
+/// Renders a run's name and its current state.
 pub fn heading(page: &PageHandle) -> Html {
     let verdict = verdict::current(page);
     let is_inspected = page.inspected().run == page.run;

@@ -11,7 +11,7 @@ use crate::page::widgets::tooltip_text;
 
 pub const MESSAGE_LIST_KEY: &str = "F";
 
-/// One row for each type of message that is in flight. A click anywhere on it opens the list of messages.
+/// The legend, with one row for each type of message in flight. Clicking the legend opens the list of messages.
 #[component]
 pub fn Legend() -> Html {
     let page = use_page();

@@ -26,7 +26,7 @@ use pointer::{PointerHandler, use_pointer_handler};
 use ring::{Highlights, Ring};
 use svg::line;
 
-/// The maximum distance from a message at which the mouse hovers over it.
+/// Maximum distance between the pointer and a message for the message to count as hovered.
 const HOVER_RADIUS_PX: f32 = 12.0;
 
 #[derive(PartialEq, Properties)]
@@ -179,7 +179,7 @@ fn on_focus(run: &RunHandle, ui: &UiHandle) -> Callback<FocusEvent> {
     Callback::from(move |event: FocusEvent| {
         let target = event.target_dyn_into::<Element>();
         ui.dispatch(Change::InspectSecond(run.is_second()));
-        // In a recording a press toggles the selection, so the focus that comes with it must not.
+        // In a recording, do not select on focus: the click that follows would toggle the selection off again.
         if let Some(mon) = target.as_ref().and_then(monitor_at).filter(|_| !run.is_recorded()) {
             ui.dispatch(Change::Select(Some(mon)));
         }

@@ -48,7 +48,7 @@ pub fn PartitionButtons(props: &PartitionButtonsProps) -> Html {
                 onclick={page.callback(move |page, _| page.run.follow_side(member))}></button>
         }
     };
-    // A press on a button must not catch a message or start a lasso.
+    // Stop propagation, so that pressing a button does not also select a message or start a lasso.
     let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
     html! {
         <div class="partition" ref={container} {onpointerdown}>

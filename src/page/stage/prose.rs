@@ -14,9 +14,9 @@ use super::svg::state_class;
 use crate::page::browser::{scroll_into_view, use_element};
 use crate::page::state::{PageHandle, RunHandle, use_page};
 
-/// The monitor that the story's current step is about.
+/// Returns the monitor to highlight for the story's current step.
 pub fn step_monitor(run: &RunHandle) -> Option<MonId> {
-    // Beside a real run, a note can be about that run alone.
+    // Highlight nothing if there is a recording, because the note may describe only the recorded run.
     let has_recording = run.is_recorded() || run.with_player(|player| has_real_run(player.scenario()));
     let scene = (run.story().is_followed() && !has_recording).then(|| run.scene())?;
     run.story().with_lesson(|lesson, player| highlighted_monitor(lesson, player, &scene))
@@ -60,7 +60,8 @@ fn with_icons(page: &PageHandle, text: &str, compared: Option<&Scene>) -> Html {
     pieces.into_iter().zip(punctuation).map(piece).collect()
 }
 
-/// If the piece at `index` is a command, takes the punctuation around it from its neighbors, so that they wrap as one.
+/// If the piece at `index` is a command, removes the adjacent punctuation from the neighboring pieces and returns it,
+/// so that a line break cannot separate it from the command.
 fn take_punctuation<'a>(pieces: &mut [Piece<'a>], index: usize) -> (&'a str, &'a str) {
     let (mut before, mut after) = ("", "");
     if let (earlier, [Piece::Code(_), later @ ..]) = pieces.split_at_mut(index) {
@@ -95,7 +96,7 @@ fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
         let (open_term, term) = (open_term.setter(), *term);
         Callback::from(move |()| open_term.set(Some(term)))
     };
-    // A hidden definition would still keep its panel scrolled.
+    // Remove the definition once it has faded out. Otherwise it would keep extending its panel's scroll area.
     let on_hidden = {
         let open_term = open_term.setter();
         Callback::from(move |event: TransitionEvent| {
@@ -106,7 +107,7 @@ fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
         })
     };
     let tooltip = use_node_ref();
-    // The tooltip may extend past the bottom of a panel.
+    // Scroll the tooltip into view, because it may extend past the bottom of a panel.
     use_element(&tooltip, *open_term, |tooltip: Element| scroll_into_view(&tooltip));
     let example_button = gallery::find(term.scenario).map(|entry| {
         let open = page.callback(move |page, _: MouseEvent| page.open_built_in(entry));

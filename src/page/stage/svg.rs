@@ -43,7 +43,8 @@ pub const fn state_class(state: State) -> &'static str {
     }
 }
 
-/// The mark for observed, inferred or unknown. Without a `label`, the text beside it must name it.
+/// Renders the icon for observed, inferred or unknown. Without a `label` it is hidden from screen readers, so adjacent
+/// text must give its meaning.
 pub fn provenance_mark(provenance: Known, label: Option<&'static str>) -> Html {
     let class = match provenance {
         Known::InLog => "observed",

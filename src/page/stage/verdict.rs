@@ -45,7 +45,7 @@ fn Headline() -> Html {
     }
 }
 
-/// The current note, in a box that fits the longest one.
+/// Renders the current note, in a box sized for the scenario's longest note.
 pub(super) fn note(page: &PageHandle) -> Html {
     let longest = page.run.with_player(|player| {
         let scenario = player.scenario();
@@ -56,7 +56,7 @@ pub(super) fn note(page: &PageHandle) -> Html {
     html! { <p class="note" data-longest={longest}><span>{ current }</span></p> }
 }
 
-/// The headline and its details for the current instant.
+/// Returns the headline and its details for the current instant.
 pub fn current(page: &PageHandle) -> Verdict {
     let scene = page.run.scene();
     page.run.with_source(|source| source.verdict(&scene, page.lang))

@@ -18,7 +18,7 @@ impl PageHandle {
         if self.is_editing() {
             self.prepare_new_line();
         }
-        // In a comparison, the first run applies the action to both, so the monitors must be translated.
+        // In a comparison, actions go through the first run, so map the action's monitor ids to that run's ids.
         let (now, is_second) = (self.run.now(), self.run.is_second());
         let translated = self.run.comparison(|comparison| comparison.for_both(now, action.clone(), is_second));
         let action = translated.unwrap_or(Ok(action));
@@ -47,7 +47,7 @@ impl PageHandle {
             .map(|step| step.action)
     }
 
-    /// Deselects an event that lies in the future, which an action discards.
+    /// Clears the selection if the selected event is in the future, because applying an action discards future events.
     fn deselect_future_event(&self) {
         let last_event = self.inspected().run.with_player(|player| player.world().last_event());
         if self.event.is_some_and(|event| event.get() > last_event) {

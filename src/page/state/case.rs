@@ -1,4 +1,4 @@
-//! The cluster that is being diagnosed.
+//! The state of a case: the evidence about a real cluster, and its diagnosis.
 
 use std::ops::Deref;
 use std::rc::Rc;
@@ -48,7 +48,7 @@ pub enum Cause {
     /// The user has asked for the [`PreviousCase`].
     Reopened,
     Example(Symptom),
-    /// A link or the element's own document has an imported cluster.
+    /// The evidence is an imported cluster in a scenario that came from a link or from the custom element.
     Document,
 }
 
@@ -75,7 +75,7 @@ impl Submission {
         !self.is_restored && matches!(self.cause, Cause::NewCase | Cause::Example(_) | Cause::Document)
     }
 
-    /// Whether the user brought the evidence, so that more can be added to it.
+    /// Whether the user supplied the evidence. Only such evidence can be extended with more files.
     pub const fn is_from_user(&self) -> bool {
         !matches!(self.cause, Cause::Example(_) | Cause::Document)
     }
@@ -121,11 +121,12 @@ pub struct CaseState {
     pub is_anonymous: bool,
     /// The label of the simulation that was started last, and the run's load count at that time.
     pub simulation: Option<(String, u32)>,
-    /// A document was loaded and has not been examined yet. `true` if its run should stay in view.
+    /// Set while a loaded document has yet to be checked for evidence. The value is whether to keep showing its run.
     pub loaded_document: Option<bool>,
     /// The text of the loaded document, unless only part of it could be parsed.
     pub document_text: Option<Rc<str>>,
-    /// The keys of scenarios made from evidence. They outlive their case, because the scenarios do.
+    /// The cluster keys of scenarios derived from evidence. Kept when the case closes, because the scenarios remain
+    /// usable.
     pub derived_keys: Vec<String>,
     /// Changes when the player gets the case's scenario, so that an open Share dialog renders its link again.
     scenario_loads: u32,
@@ -133,7 +134,8 @@ pub struct CaseState {
 
 #[derive(Clone, PartialEq)]
 pub enum CaseChange {
-    /// The player has a new document from a URL or from the element. `keeps_run`: a moment in it was asked for.
+    /// The player has loaded a document from a URL or from the element. `keeps_run` is set if a specific time was
+    /// requested, so that the run should stay in view.
     DocumentLoaded {
         keeps_run: bool,
         text: Option<Rc<str>>,
@@ -143,7 +145,7 @@ pub enum CaseChange {
     Downloading,
     Submit(Shared<Submission>),
     Progress(Progress),
-    /// Diagnoses what has been read so far.
+    /// Stops reading, and diagnoses the evidence read so far.
     Stop,
     Open(Shared<OpenCase>),
     /// Reading ended without a case, with these errors if any.
@@ -183,7 +185,8 @@ impl CaseState {
                     self.is_anonymous = false;
                 }
                 self.derived_keys.extend(open.case.named.keys.iter().chain(&open.case.anonymous.keys).cloned());
-                // After a reload, the case arrives later than the simulation that was made from it.
+                // Keep the simulation label only for a restored case, which is loaded after the simulation derived from
+                // it.
                 self.simulation = self.simulation.take().filter(|_| open.evidence.is_restored);
                 self.open = Some(open);
             }

@@ -28,7 +28,7 @@ pub struct PageHandle {
     pub ui: UiHandle,
 }
 
-/// Returns the page that contains the component, which renders again when the page's UI state changes.
+/// Returns the enclosing page's handle. The calling component rerenders when the UI state changes.
 #[hook]
 pub fn use_page() -> PageHandle {
     use_context::<PageHandle>().expect("`App` provides the page")
@@ -47,13 +47,13 @@ impl PageHandle {
         Self { run: run.clone(), ui: ui.clone() }
     }
 
-    /// The page of the second run, while two runs are shown side by side.
+    /// Returns a handle for the second run, if two runs are shown side by side.
     pub fn second(&self) -> Option<Self> {
         let run = self.run.first().second().filter(|_| self.view == View::Run)?;
         Some(Self::new(&run, &self.ui))
     }
 
-    /// The page of the run that the panels and menus describe. They need a simulation.
+    /// Returns a handle for the run that the panels and menus describe. A recorded second run is never inspected.
     pub fn inspected(&self) -> Self {
         let second = self.second().filter(|second| self.inspects_second && !second.run.is_recorded());
         second.unwrap_or_else(|| Self::new(&self.run.first(), &self.ui))

@@ -13,21 +13,21 @@ use super::case::{CaseChange, CaseState};
 use super::editor::{EDITOR_TAB, EditorHandle};
 use super::experiments::Experiment;
 
-/// What the text column shows.
+/// The content of the text column beside the cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum View {
     /// The run's story, lesson or panels.
     #[default]
     Run,
-    /// The list under Learn.
+    /// The list of lessons and stories in Learn mode.
     Lessons,
     Troubleshoot,
 }
 
-/// How the timeline maps time to its width.
+/// The scale of the timeline's horizontal axis.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Axis {
-    /// One round of an election.
+    /// The phases of one election round, aligned with the phase bar.
     #[default]
     Phases,
     /// The whole run, with quiet periods shortened.
@@ -158,12 +158,12 @@ pub struct UiState {
     pub is_blank: bool,
     /// Whether the less common tools are unfolded.
     pub shows_all_tools: bool,
-    /// Whether Why lists every step of a decision.
+    /// Whether the Why panel lists every step of a decision.
     pub shows_all_steps: bool,
     /// Whether the second row of playback controls is shown.
     pub shows_time_controls: bool,
     pub view: View,
-    /// The search in the list under Learn.
+    /// The search text that filters the list of lessons and stories.
     pub query: String,
     pub case: CaseState,
     pub editor: EditorHandle,
@@ -239,7 +239,7 @@ impl Reducible for UiState {
             Change::Select(mon) => ui.selected = mon,
             Change::SelectEvent(event) => ui.event = event,
             Change::InspectSecond(is_second) if is_second == ui.inspects_second => {}
-            // Each run has its own events, messages and monitors.
+            // Clear the selections, because event, message and monitor ids differ between the runs.
             Change::InspectSecond(is_second) => {
                 (ui.inspects_second, ui.event, ui.menu, ui.picked) = (is_second, None, None, Vec::new());
             }
@@ -316,7 +316,7 @@ impl Reducible for UiState {
                     lang: ui.lang,
                     theme: ui.theme,
                     parts: ui.parts,
-                    // The editor would turn any run into a draft.
+                    // Close the editor, which would otherwise turn the new run into a draft.
                     tab: if ui.tab == EDITOR_TAB { "" } else { ui.tab },
                     editor: ui.editor,
                     axis: ui.axis,
@@ -331,7 +331,8 @@ impl Reducible for UiState {
                 }
             }
         }
-        // A recording and the simulated run number their monitors differently.
+        // Clear the selection when entering or leaving Troubleshoot: recordings and simulations use different monitor
+        // ids.
         if (ui.view == View::Troubleshoot) != (self.view == View::Troubleshoot) {
             ui.selected = None;
         }

@@ -12,7 +12,7 @@ use crate::page::stage::prose;
 use crate::page::state::PageHandle;
 use crate::page::widgets::with_code;
 
-/// Answers of up to this many bytes are arranged in a grid.
+/// Maximum length of a short answer. If all of a question's answers are short, they are arranged in a grid.
 const SHORT_ANSWER_BYTES: usize = 16;
 
 pub(super) fn view(page: &PageHandle, position: &Position) -> Html {
@@ -47,12 +47,12 @@ pub(super) fn is_takeaway(page: &PageHandle, position: &Position) -> bool {
 fn note(page: &PageHandle, position: &Position) -> Html {
     let text = note_text(page).unwrap_or_else(|| {
         page.run.with_player(|player| {
-            // A postponed introduction is already shown during the lead-in.
+            // Before the first step, show the introductory note that `skip_startup` moved to that step.
             let introduction = player.note_in(page.lang).filter(|_| position.step.is_none());
             introduction.unwrap_or_else(|| player.scenario().title_in(page.lang)).to_owned()
         })
     });
-    // While the run plays on, the note may no longer be true.
+    // Mark the note as past while playing toward the next step, because it may no longer be true.
     let is_past = position.is_advancing && position.step > Some(0);
     let (verdicts, other_answers) = verdicts(page);
     html! {
@@ -67,7 +67,7 @@ fn note(page: &PageHandle, position: &Position) -> Html {
 
 fn heading(page: &PageHandle, ask: usize) -> Html {
     let text = page.run.with_player(|player| player.scenario().question_in(ask, page.lang).to_owned());
-    // An open question replaces the page's headline, which would give the answer away.
+    // An open question is the `h1`, because the page's headline is hidden so as not to reveal the answer.
     let level = if page.run.story().is_question_open() { "h1" } else { "h2" };
     // Without the label, the heading's accessible name would include the definitions of its glossary terms.
     html! { <@{level} class="question" tabindex="-1" aria-label={text.clone()}>{ prose::view(page, &text) }</@> }

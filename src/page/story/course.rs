@@ -30,7 +30,7 @@ async fn fetch_placement((path, lang): (Option<LessonPath>, Lang)) -> Option<Pla
     let lessons = fetch_index(&path).await.ok()?;
     let index = lessons.iter().position(|lesson| *lesson == path)?;
     let next_title = match lessons.get(index + 1) {
-        // If the lesson cannot be loaded, the button reports why.
+        // Ignore a load error here. The button for the next lesson reports it when clicked.
         Some(next) => Some(lesson_title(next, fetch_lesson(next, lang).await.ok().as_ref(), lang)),
         None => None,
     };
@@ -45,7 +45,7 @@ pub(super) fn current_lesson(page: &PageHandle) -> Option<LessonPath> {
     LessonPath::parse(&page.run.src()?)
 }
 
-/// The id that the open lesson or built-in story has in the list.
+/// Returns the id of the open lesson or built-in story in the Learn list.
 pub(super) fn entry_id(page: &PageHandle) -> Option<String> {
     let story = || page.run.with_player(|player| Some(player.built_in()?.slug.to_owned()));
     current_lesson(page).map(|path| path.url()).or_else(story)
@@ -103,7 +103,7 @@ pub(super) fn open_next(page: &PageHandle) {
     });
 }
 
-/// The URL of the same lesson in the language `tag`, if `src` is a lesson that has one.
+/// Returns the URL of the lesson at `src` in the language `tag`, if that translation exists.
 pub async fn translated_src(src: &str, tag: &str) -> Option<String> {
     let url = LessonPath { language: tag.to_owned(), ..LessonPath::parse(src)? }.url();
     fetch_text(&url).await.ok().map(|_| url)

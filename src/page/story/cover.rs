@@ -26,7 +26,7 @@ pub fn TimelineCover() -> Html {
         let labels = labels.clone();
         move |cover: Element| {
             place_ranges(&cover, &labels);
-            // Keep pointer events from the timeline below, which would seek.
+            // Stop pointer events from reaching the timeline underneath, where they would cause a seek.
             listen(&cover, &["pointerdown", "pointermove", "pointerup"], Event::stop_propagation)
         }
     });
@@ -36,7 +36,7 @@ pub fn TimelineCover() -> Html {
     let has_ranges = labels.iter().any(|label| label.range.is_some());
     let range = |(index, label): (usize, &AnswerLabel)| {
         let text = label.range_text(page.lang)?;
-        // The story has the same buttons for keyboards and screen readers.
+        // A plain span is enough: the story panel has equivalent buttons for keyboards and screen readers.
         Some(html! { <span class="range" onclick={on_click(page, Command::Answer(index))}>{ text }</span> })
     };
     html! {
@@ -47,7 +47,7 @@ pub fn TimelineCover() -> Html {
     }
 }
 
-/// Draws the ranges to a scale of their own: the timeline's scale could reveal the answer.
+/// Positions the answer ranges on their own scale, because the timeline's scale could reveal the answer.
 fn place_ranges(cover: &Element, labels: &[AnswerLabel]) {
     const USED_PERCENT: f64 = 94.0;
     let ranges = labels.iter().filter_map(|label| label.range);

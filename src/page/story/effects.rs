@@ -15,7 +15,8 @@ use crate::page::widgets::focus;
 /// How long a lesson plays before it skips to the next step. Some runs take minutes.
 const MAX_WATCH_MS: u32 = 15_000;
 
-/// Starts a lesson at its first step, starts loops, and advances when the reader need not press anything.
+/// Sends the commands that need no user input: going to a lesson's first step, starting a loop, and advancing on a
+/// timer.
 #[hook]
 pub(super) fn use_playback(page: &PageHandle, position: &Position) {
     let is_lesson = page.run.story().has_questions();
@@ -28,7 +29,7 @@ pub(super) fn use_playback(page: &PageHandle, position: &Position) {
     };
     let delay_ms = match (is_lesson, position.is_advancing) {
         _ if !has_next => None,
-        // A presenter decides when the class has seen enough.
+        // Never skip automatically in presenter mode, where the presenter sets the pace.
         (true, true) if !page.is_presenting => Some(MAX_WATCH_MS),
         (false, false) if page.auto_advance => Some(reading_ms(&content::note_text(page).unwrap_or_default())),
         _ => None,
@@ -78,7 +79,7 @@ pub(super) fn use_lesson_attribute(page: &PageHandle, section: &NodeRef) {
             drop(host.as_ref().map(|host| host.toggle_attribute_with_force("data-lesson", run.story().has_questions())))
         };
         update();
-        // The attribute stays while the list of lessons replaces the story.
+        // Recheck on cleanup instead of removing the attribute, so that it stays while the lesson list is shown.
         update
     });
 }
@@ -113,7 +114,7 @@ pub(super) fn use_step_focus(page: &PageHandle, section: &NodeRef, position: &Po
     });
 }
 
-/// Shows each step from its top, and lets the keyboard scroll a text that overflows.
+/// Scrolls the text to the top at each step, and makes it focusable for keyboard scrolling if it overflows.
 #[hook]
 pub(super) fn use_scrolling(page: &PageHandle, text: &NodeRef, position: &Position) {
     let step = (position.step, position.phase.clone(), page.run.revision().loads);

@@ -21,7 +21,7 @@ pub(super) fn view(page: &PageHandle, position: &Position, placement: Option<&Pl
             let class = classes!("primary", if is_pending { "line" } else { "solid" });
             html! { <button type="button" {class} {onclick}><span>{ label.text(lang) }</span></button> }
         }
-        // No button here: a late click on Skip ahead must not give the answer away.
+        // Show no button at a question, so that a late click meant for "Skip ahead" cannot reveal the answer.
         None => html! { <span class="story-hint">{ lang.say(Phrase::QuestionNoPenalty) }</span> },
     };
     html! {
@@ -88,7 +88,7 @@ fn show_list(page: &PageHandle) -> Callback<MouseEvent> {
 fn secondary_control(page: &PageHandle, position: &Position) -> Html {
     let button = |phrase: Phrase, command: Command| {
         let onclick = on_click(page, command);
-        // Keyed, so that a focused button does not turn into another one.
+        // The key keeps yew from reusing a focused button for a different command.
         html! { <button key={page.lang.say(phrase)} type="button" class="text-button" {onclick}>
             { page.lang.say(phrase) }
         </button> }

@@ -25,7 +25,7 @@ pub use list::Course;
 #[derive(Clone, PartialEq)]
 struct Position {
     phase: Phase,
-    /// `None` before the first step.
+    /// The index of the current step, or `None` before the first step.
     step: Option<usize>,
     step_count: usize,
     /// Whether the run is playing toward the next step.
@@ -87,7 +87,7 @@ fn header(page: &PageHandle, position: &Position, placement: Option<&Placement>)
     };
     let (current, last_reachable) =
         (position.step.unwrap_or(0), page.run.story().with_lesson(|it, _| it.last_reachable()));
-    // Presenter mode has no dots to show what is being counted.
+    // Use the longer label in presenter mode, which hides the step dots that explain the bare numbers.
     let step_phrase = if page.is_presenting { Phrase::StoryStep } else { Phrase::StoryPlace };
     let dot = |step: usize| {
         let name = counter(Phrase::StoryStep, step, position.step_count);
@@ -145,7 +145,7 @@ fn send(page: &PageHandle, command: Command) {
     }
     page.run.story().command(command);
     if matches!(command, Command::StartTask(_) | Command::Return) {
-        // The selected monitor, event and tool belonged to the previous run.
+        // Reset the selected monitor, event and tool, which belonged to the previous run.
         page.dispatch(Change::RunLoaded);
     }
 }
@@ -163,8 +163,8 @@ pub fn answer_with_monitor(page: &PageHandle, monitor: MonId) {
     }
 }
 
-/// Goes to the next step, as a clicker does. At an open question, it reveals the answer. At the end of a
-/// presentation, it opens the next lesson or story.
+/// Goes to the next step. At an open question, reveals the answer. At the last step in presenter mode, opens the next
+/// lesson or story.
 pub fn next_step(page: &PageHandle) {
     if !page.is_presenting || !Position::from_page(page).is_end() {
         send(page, Command::Next);

@@ -16,23 +16,25 @@ use crate::page::browser::{css_zoom, set_position};
 use crate::page::stage::canvas::{Canvas, read_palette, text_scale};
 use crate::page::state::RunHandle;
 
-/// The width before the playhead that a new event can change, as messages arrive and compressed periods expand.
+/// Width of the area left of the playhead that is repainted after a new event. Arriving messages and expanding quiet
+/// periods can change that area.
 const REPAINT_MARGIN_PX: f32 = 300.0;
 
 /// During playback, the timeline grows in steps of this width.
 const GROWTH_STEP_PX: f32 = 3.0;
 
-/// The minimum heights in pixels of the full style, and of the compact style, which shows only lanes and waits.
+/// Minimum height of the timeline for the full style.
 const MIN_FULL_HEIGHT: f32 = 90.0;
+/// Minimum height for the compact style, which shows only lanes and waits.
 const MIN_COMPACT_HEIGHT: f32 = 52.0;
 
-/// Below this height, the timeline of a compared run has no room for an axis.
+/// Minimum height at which the timeline of a compared run has room for an axis.
 const MIN_ALIGNED_HEIGHT: f32 = 40.0;
 
 /// The minimum lane spacing in pixels at which labels do not overlap.
 const MIN_LABELED_PITCH: f32 = 9.0;
 
-/// A scale that fits everything is chosen for a multiple of this width in pixels, so that it rarely changes.
+/// When zooming to fit, the run's width is rounded to a multiple of this, so that the zoom rarely changes.
 pub(super) const FIT_STEP: i64 = 48;
 
 /// The rightmost position of the playhead while a question is open, as a fraction of the width.
@@ -47,7 +49,7 @@ pub(super) struct Mode {
     pub is_locked: bool,
     /// Whether the playhead is being dragged, in which case the view must not move.
     pub is_dragged: bool,
-    /// For one of two compared runs: where the scale that they share ends.
+    /// The end of the time scale that two compared runs share, or `None` outside a comparison.
     pub aligned_end: Option<Time>,
     pub is_second: bool,
     /// Whether the phase bar is the axis.
@@ -72,7 +74,8 @@ struct PaintKey {
     last_event: u32,
     until: Time,
     is_dense: bool,
-    /// Playback repaints only the recent part, which can leave a centered label stale. Pausing repaints everything.
+    /// Whether the run is playing. Included so that pausing repaints everything: partial repaints can leave labels
+    /// stale.
     playing: bool,
     highlight: Option<EventId>,
     style: Style,
@@ -84,7 +87,7 @@ pub(super) struct TimelineRenderer {
     /// The load, source and fork counts of the run that `data` describes.
     version: Option<((u32, u32), u32)>,
     pub view: Viewport,
-    /// The axis, if it is the phase bar. It replaces the viewport.
+    /// The phase bar, if it serves as the axis. The viewport's zoom and scroll offset are then ignored.
     bar: Option<PhaseBar>,
     pub(super) follows_playhead: bool,
     pub(super) now: Time,
@@ -236,7 +239,7 @@ impl TimelineRenderer {
     }
 
     fn update_bar(&mut self, run: &RunHandle) {
-        // The axis must not change under the pointer.
+        // Keep the current axis during a drag, so that it does not shift under the pointer.
         if self.mode.is_dragged && self.bar.is_some() {
             return;
         }

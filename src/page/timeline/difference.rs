@@ -9,14 +9,14 @@ use yew::prelude::*;
 use crate::page::browser::use_element;
 use crate::page::state::{use_page, use_run};
 
-/// A line across the lanes. On the upper timeline it has a button that jumps to it.
+/// A line across the lanes at the runs' first difference. The first run's timeline adds a button that seeks there.
 #[component]
 pub(super) fn DifferenceMarker() -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().redraws);
     let (node, run) = (use_node_ref(), &page.run);
     let difference = run.comparison(|comparison| Some((comparison.first_difference()?, comparison.end()))).flatten();
-    // In a lesson, a difference that lies ahead could give an answer away.
+    // While questions are unanswered, hide a future difference, because it could reveal an answer.
     let difference = difference
         .filter(|(at, _)| !run.story().is_question_open() && (*at <= run.now() || !run.story().has_unanswered()));
     use_element(&node, difference, move |marker: Element| {

@@ -23,17 +23,17 @@ use super::state::{Axis, PageHandle, View, use_page, use_run};
 use difference::DifferenceMarker;
 use pointer::{Observers, TimelineController};
 
-/// With more lanes there is no room for their names.
+/// Maximum number of lanes that leaves room for their names.
 const MAX_LABELED_LANES: usize = 10;
 
-/// Longer names do not fit beside the lanes with `mon.` in front.
+/// Maximum length of a monitor name that fits beside its lane with the `mon.` prefix.
 const MAX_FULL_NAME_CHARS: usize = 5;
 
 #[derive(PartialEq, Properties)]
 pub struct TimelineProps {
     /// The headline at the current instant, for screen readers.
     pub verdict: String,
-    /// Drawn over the lanes and the axis, from the playhead to their right edge.
+    /// Content drawn over the lanes and the axis, from the playhead to the right edge, to hide the future.
     pub cover: Html,
 }
 
@@ -62,7 +62,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     let names = use_memo((revision.loads, revision.sources, page.selected, monitor_count, lanes), |_| {
         lane_labels(&page, lanes)
     });
-    // While a question is open, moving in time could reveal its answer.
+    // Disable seeking while a question is open, because it could reveal the answer.
     let is_locked = page.run.story().is_question_open();
     let (run_label, is_second) = (page.run_label(), page.run.is_second());
     let label = match &run_label {

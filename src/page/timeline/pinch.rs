@@ -2,8 +2,10 @@
 
 #[derive(Clone, Copy, Default)]
 pub(super) struct PinchTracker {
+    /// The pointer id and x coordinate of each finger that is down.
     touches: [Option<(i32, f32)>; 2],
-    /// Stays set until both fingers are lifted, so that the remaining finger does not start a drag.
+    /// Whether a pinch is in progress. Stays set until both fingers lift, so that the remaining finger cannot start a
+    /// drag.
     is_pinching: bool,
 }
 
@@ -38,7 +40,7 @@ impl PinchTracker {
     }
 
     pub(super) fn on_move(&mut self, id: i32, x: f32) -> Option<Pinch> {
-        /// Smaller distances between the fingers are too imprecise to use.
+        /// Lower limit for the distance between the fingers. Smaller distances are too imprecise for zooming.
         const MIN_DISTANCE_PX: f32 = 24.0;
         let [Some(a), Some(b)] = self.touches else {
             return None;

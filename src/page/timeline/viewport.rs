@@ -91,7 +91,8 @@ impl TimelineRenderer {
             }
             return;
         }
-        // Only a scrolling view records the time, so that it catches up when a comparison or an overview ends.
+        // Update `self.now` only after the early returns, so that the view scrolls to the playhead when a comparison or
+        // an overview ends.
         let has_moved = std::mem::replace(&mut self.now, now) != now;
         let x = self.layout(source).x(now);
         if self.follows_playhead && has_moved {
@@ -114,7 +115,7 @@ impl TimelineRenderer {
         }
     }
 
-    /// Returns the earliest time to show. A story hides the first election once it has moved past it.
+    /// Returns the earliest time to show. A story hides the startup election once a later mark has been reached.
     fn start_time(&self, now: Time) -> Time {
         let is_past = |end: &Time| self.data.marks().iter().any(|mark| mark.at > *end && mark.at <= now);
         self.data.startup_end().filter(|end| self.mode.in_story && is_past(end)).unwrap_or_default()

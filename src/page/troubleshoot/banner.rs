@@ -23,7 +23,7 @@ pub fn is_users_cluster(page: &PageHandle, scenario: &Scenario) -> bool {
     scenario.origin != Origin::Written || page.case.derived_keys.contains(&cluster_key(scenario))
 }
 
-/// Whether the player has a scenario of the open case.
+/// Whether the loaded scenario was derived from the open case.
 pub fn belongs_to_case(page: &PageHandle) -> bool {
     page.case.open.as_ref().is_some_and(|open| {
         let key = page.run.with_player(|player| cluster_key(player.scenario()));

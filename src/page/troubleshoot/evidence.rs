@@ -19,7 +19,7 @@ pub(super) fn EvidenceForm(props: &EvidenceFormProps) -> Html {
     let page = &use_page();
     let lang = page.lang;
     let field = use_node_ref();
-    // The text stays until it has become part of a case.
+    // Clear the field only after the submitted text has been accepted into a case.
     let submitted = use_mut_ref(String::new);
     {
         let submitted = submitted.clone();
@@ -41,7 +41,7 @@ pub(super) fn EvidenceForm(props: &EvidenceFormProps) -> Html {
     let onchange = page.callback(|page, event: Event| {
         if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
             open_files(page, input.files().as_ref().map(collect_files).unwrap_or_default());
-            // Otherwise choosing the same file again would do nothing.
+            // Reset the input, or choosing the same file again would fire no `change` event.
             input.set_value("");
         }
     });
@@ -63,7 +63,7 @@ pub(super) fn EvidenceForm(props: &EvidenceFormProps) -> Html {
 
 pub(super) fn section(page: &PageHandle, open: &OpenCase) -> Html {
     let evidence = &open.evidence;
-    // File names can identify a cluster.
+    // Hide the files of an anonymized report, because their names can identify a cluster.
     let is_listed = evidence.is_from_user() && !page.case.is_anonymous;
     let files = evidence.files.iter().enumerate().filter(|_| is_listed);
     let (title, hint) = match evidence.is_from_user() {

@@ -19,7 +19,7 @@ pub(super) fn list(page: &PageHandle, entries: &[Entry]) -> Html {
     html! { if !entries.is_empty() { <ul class="findings">{ for entries.iter().map(|it| entry(page, it)) }</ul> } }
 }
 
-/// One line for each finding.
+/// Renders a list with one line per finding: its severity and title.
 pub(super) fn summary(entries: &[Entry], lang: Lang) -> Html {
     let line = |entry: &Entry| html! { <li><b>{ severity(entry, lang) }</b>{ with_code(&entry.title) }</li> };
     html! {
@@ -44,7 +44,7 @@ fn entry(page: &PageHandle, entry: &Entry) -> Html {
         let onclick = page.callback(move |page, event: MouseEvent| {
             page.run.set_playing(false);
             page.run.go_to(at);
-            // On a narrow page the stage is below the report.
+            // Scroll to the cluster view, which is below the report on a narrow page.
             let root = event.target_dyn_into::<Element>().and_then(|button| button.closest(".monscope").ok()?);
             root.and_then(|root| root.query_selector(".stage").ok()?).iter().for_each(scroll_into_view);
         });

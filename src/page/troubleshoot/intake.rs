@@ -1,4 +1,5 @@
-//! Receives pasted text and files. A written scenario opens in the player; everything else goes to the worker.
+//! Receives pasted text and files. An authored scenario opens in the player; all other input is diagnosed by the
+//! worker.
 
 use js_sys::Array;
 use monscope_core::experiment::{NO_LEADER_AT, as_printed};
@@ -72,14 +73,15 @@ pub(super) fn open_scenario(page: &PageHandle, mut scenario: Scenario, remarks: 
     page.dispatch(Change::Notice((!lines.is_empty()).then_some(Notice { is_error: false, lines })));
 }
 
-/// The user's evidence, including what is still being read.
+/// Returns the evidence files that the user supplied, including those still being read.
 fn user_files(page: &PageHandle) -> &[File] {
     let open = page.case.open.as_ref().map(|open| &open.evidence);
     let latest = page.case.pending.as_ref().or(open).filter(|evidence| evidence.is_from_user());
     latest.map_or(&[], |evidence| &evidence.files)
 }
 
-/// Returns the files to add new evidence to. Empty, which starts a new case, unless the current case is in view.
+/// Returns the files that new evidence is added to. If the current case is not in view, returns none, so that a new
+/// case starts.
 fn known_files(page: &PageHandle) -> &[File] {
     if page.view == View::Troubleshoot || is_simulating(page) { user_files(page) } else { &[] }
 }

@@ -53,7 +53,7 @@ fn use_automatic_cases(page: &PageHandle, standalone: bool) {
         let key = page.run.with_player(|player| cluster_key(player.scenario()));
         let is_idle = page.case.open.is_none() && !page.case.is_busy();
         let saved = (standalone && is_idle && (is_first || *is_shown)).then(storage::load).flatten();
-        // A stored case of the same cluster can have values that the document does not.
+        // Prefer an imported document to the stored case, which may have other values even for the same cluster.
         let saved = saved.filter(|saved| keeps_run.is_none() && (*is_shown || saved.keys.contains(&key)));
         if let Some(saved) = saved {
             saved.restore(&page);
@@ -73,7 +73,8 @@ pub fn opens_report(scenario: &Scenario) -> bool {
 
 /// Opens a case for the imported cluster in the player. `text` is the document that it was read from, if known.
 pub(super) fn diagnose_run(page: &PageHandle, text: Option<Rc<str>>) {
-    // The player's epochs are adjusted for the simulation. Marked as a saved run, they do not count as observed.
+    // Setting `engine` marks the text as a saved run, so that its epochs, which were adjusted for the simulation, are
+    // not treated as observed.
     let saved_run =
         || page.run.with_player(|player| Scenario { engine: Some(ENGINE), ..player.scenario().clone() }.to_text());
     let text = text.unwrap_or_else(|| saved_run().into());
@@ -81,7 +82,7 @@ pub(super) fn diagnose_run(page: &PageHandle, text: Option<Rc<str>>) {
     page.dispatch(Change::Case(Submission::new(Cause::Document, files).into()));
 }
 
-/// While Troubleshoot is in view, the stage shows what was observed and the player has the case's scenario.
+/// While Troubleshoot is open, shows the case's recording in the cluster view and loads its scenario into the player.
 #[hook]
 fn use_stage(page: &PageHandle) {
     // The case that was shown last, and the position in its recording.
@@ -96,7 +97,8 @@ fn use_stage(page: &PageHandle) {
             load_scenario(&page, is_new && !open.evidence.is_automatic() || page.case.simulation.is_some());
             run.show_recording(page.case.recording().cloned());
             position.get().filter(|_| run.is_recorded()).into_iter().for_each(|at| run.go_to(at));
-            // Other code may hide the recording before this effect ends.
+            // Save the position continuously, because other code may hide the recording before this effect's cleanup
+            // runs.
             page.run.subscribe(Pace::Countdown, move || {
                 position.set(run.is_recorded().then(|| run.now()).or(position.get()))
             })
@@ -110,7 +112,7 @@ fn use_stage(page: &PageHandle) {
     });
 }
 
-/// Loads the report's cluster into the player, which Share and the element's `cluster` act on.
+/// Loads the report's cluster into the player, for use by the Share dialog and by `cluster` in the JavaScript API.
 fn load_scenario(page: &PageHandle, is_outdated: bool) {
     let Some(variant) = page.case.variant() else { return };
     let is_loaded = variant.keys.contains(&page.run.with_player(|player| cluster_key(player.scenario())));

@@ -12,7 +12,8 @@ use crate::page::state::{Change, PageHandle};
 
 const TOKEN_LENGTH: usize = 32;
 
-/// The token in `#open=TOKEN`. Nothing else is accepted, so that a link cannot make the page fetch another URL.
+/// Returns the token in `#open=TOKEN`. Accepts only 32 hex digits, so that a link cannot make the page fetch another
+/// URL.
 pub(super) fn token() -> Option<String> {
     let hash = window()?.location().hash().ok()?;
     let token = hash.split(['#', '&']).find_map(|option| option.strip_prefix("open="))?;

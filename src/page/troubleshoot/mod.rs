@@ -26,7 +26,7 @@ pub use banner::{SimulationBanner, belongs_to_case, is_simulating, is_users_clus
 pub use intake::{open_transfer, prepare_document};
 pub use lifecycle::{opens_report, use_case};
 
-/// The text column: the symptoms, or the report once there is evidence.
+/// The text column of Troubleshoot mode: the start screen, or the report once a case is open.
 #[component]
 pub fn Troubleshoot() -> Html {
     let page = &use_page();
@@ -70,7 +70,7 @@ fn progress(page: &PageHandle) -> Html {
     let [done, total] = [progress.bytes_read, progress.bytes_total].map(|bytes| bytes / 1_000_000);
     let text = Phrase::CaseProgress.with("name", &progress.file).with("done", done).with("total", total);
     html! {
-        // Announcing every update would drown out everything else.
+        // Do not announce progress, because the frequent updates would interrupt a screen reader's other output.
         <div class="case-notice" aria-live="off">
             <p>{ text.text(page.lang) }</p>
             <button type="button" class="line" onclick={page.on_click(Change::Case(CaseChange::Stop))}>

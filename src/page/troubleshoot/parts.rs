@@ -28,7 +28,7 @@ fn commands(commands: &[String]) -> Html {
     commands.iter().map(command).collect()
 }
 
-/// The script that collects evidence, for the chosen deployment method.
+/// Renders the script that collects evidence, for the chosen deployment method.
 pub(super) fn collection_section(page: &PageHandle) -> Html {
     let (lang, mut install) = (page.lang, Install::default());
     install.method = page.case.method();

@@ -40,7 +40,7 @@ pub(super) fn Report() -> Html {
             shows_log.set(false);
             // An embedded element must not take the focus from its host page.
             if is_requested || root.closest(".monscope:focus-within").is_ok_and(|page| page.is_some()) {
-                // The report may be hidden until the next render.
+                // Defer scrolling and focusing, because the report may be hidden until the next render.
                 spawn_local(async move {
                     root.query_selector(".case-head").ok().flatten().iter().for_each(scroll_into_view);
                     focus(root.query_selector("h2").ok().flatten());
@@ -184,7 +184,7 @@ fn simulations(page: &PageHandle, variant: &Variant, report: &CaseReport) -> Htm
     }
 }
 
-/// Returns the text of a simulation's button, and an accessible name that distinguishes it from the others.
+/// Returns the text of a simulation's button, and an accessible name that includes the simulation's label.
 fn button_text(simulation: &Simulation, lang: Lang) -> (&'static str, Option<String>) {
     let text = lang.say(match simulation.kind {
         SimulationKind::Fix => Phrase::CaseSimulateFix,

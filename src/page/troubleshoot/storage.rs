@@ -18,8 +18,8 @@ use crate::page::state::{Change, PageHandle};
 
 const EVIDENCE_KEY: &str = "monscope-case";
 const OPTIONS_KEY: &str = "monscope-case-options";
-/// The format version, which precedes each value. Release `9464ffa1` wrote the same layout without it; those values
-/// begin with a small count or tag, never with `v`.
+/// The format version that precedes each stored value. Values from release `9464ffa1` have the same layout but no
+/// prefix. They never begin with `v`, so both forms can be read.
 const VERSION_PREFIX: &str = "v1:";
 
 #[derive(Default, Serialize, Deserialize)]
@@ -64,7 +64,7 @@ pub(super) async fn save(evidence: &Submission, case: &Case, is_current: &Cell<b
     let example = if let Cause::Example(symptom) = evidence.cause { Some(symptom) } else { None };
     let keys = [&case.named.keys[..], &case.anonymous.keys].concat();
     let mut saved = SavedCase { keys, example, is_document: evidence.cause == Cause::Document, files: Vec::new() };
-    // This replaces the previous case even if the files do not fit.
+    // Write once without the files, so that the previous case is replaced even if they do not fit.
     write(EVIDENCE_KEY, &saved);
     if let Some(masked) = masked_files(case) {
         let modified = |name: &str| evidence.files.iter().find(|file| file.name() == name).map(File::last_modified);
@@ -77,7 +77,7 @@ pub(super) async fn save(evidence: &Submission, case: &Case, is_current: &Cell<b
         return false;
     }
     for file in &evidence.files {
-        // The report already says which files are unreadable.
+        // Skip unreadable files, which the report already lists.
         if let Ok(buffer) = JsFuture::from(file.array_buffer()).await {
             saved.files.push((file.name(), file.last_modified(), Uint8Array::new(&buffer).to_vec()));
         }
@@ -96,7 +96,7 @@ pub(super) fn clear() {
         .for_each(|storage| [EVIDENCE_KEY, OPTIONS_KEY].iter().for_each(|key| _ = storage.remove_item(key)));
 }
 
-/// Storage holds only text, so each byte becomes one character.
+/// Stores `value` as text, with one character per serialized byte. Returns whether it succeeded.
 fn write(key: &str, value: &impl Serialize) -> bool {
     let encode = |bytes: Vec<u8>| VERSION_PREFIX.chars().chain(bytes.into_iter().map(char::from)).collect::<String>();
     let text = postcard::to_allocvec(value).map(encode);

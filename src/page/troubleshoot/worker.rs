@@ -52,7 +52,7 @@ pub(super) fn use_worker(page: &PageHandle, standalone: bool) {
 struct DiagnosisTask {
     page: Rc<RefCell<PageHandle>>,
     submission: Shared<Submission>,
-    /// Cleared when another submission replaces this one, or the element is removed.
+    /// Whether the task's result is still wanted. False once another submission replaces it or the element is removed.
     is_current: Rc<Cell<bool>>,
     standalone: bool,
 }

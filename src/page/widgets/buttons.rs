@@ -65,7 +65,8 @@ pub fn with_shortcut(lang: Lang, description: &str, key: &str) -> String {
     Phrase::TipKey.with("what", description).with("key", key).text(lang)
 }
 
-/// A link that opens in place, unless the user asks for another tab. Without a URL it is a button.
+/// Renders a link that calls `on_open`, unless a modifier key asks for a new tab or window. Renders a button if `url`
+/// is `None`.
 pub fn link(url: Option<String>, current: Option<&'static str>, open: Callback<()>, content: Html) -> Html {
     let Some(href) = url else {
         let onclick = open.reform(|_| ());
@@ -80,7 +81,7 @@ pub fn link(url: Option<String>, current: Option<&'static str>, open: Callback<(
     html! { <a class="button" {href} aria-current={current} {onclick}>{ content }</a> }
 }
 
-/// A link that opens the current run in the standalone page at `url`.
+/// Renders a link that opens the current run in the standalone page at `url`.
 pub fn page_link(url: String, name: Phrase, lang: Lang, options: impl Fn() -> PageOptions + 'static) -> Html {
     let (href, name) = (url.clone(), lang.say(name));
     // The run changes in every frame, so the URL is completed only when the link is pressed.

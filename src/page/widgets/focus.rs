@@ -58,7 +58,8 @@ pub fn use_popup_focus<T: PartialEq + 'static>(node: &NodeRef, deps: T, selector
     let opener = use_mut_ref(|| None::<Option<Element>>);
     let (node, opener_slot) = (node.clone(), Rc::clone(&opener));
     let popup = node.clone();
-    // Not an effect: on a slow machine, yew yields before running effects, so the next key could reach the old target.
+    // Use a memo, not an effect: on a slow machine, yew yields before running effects, so the next key press could
+    // reach the previously focused element.
     use_memo(deps, move |_| {
         spawn_local(async move {
             if let Some(element) = node.cast::<Element>() {
@@ -67,7 +68,8 @@ pub fn use_popup_focus<T: PartialEq + 'static>(node: &NodeRef, deps: T, selector
             }
         });
     });
-    // Restored manually: before 2023, browsers restored the focus from a `<dialog>` even if it had moved elsewhere.
+    // Restore the focus manually, because browsers before 2023 restore it after a `<dialog>` closes even if it has
+    // moved elsewhere.
     use_effect_with((), move |()| {
         move || {
             let opener = opener.take().flatten();

@@ -44,7 +44,8 @@ pub fn Modal(props: &ModalProps) -> Html {
             page.dispatch(Change::CloseDialog);
         }
     });
-    // `close` fires later, when the next key may already have asked for a dialog. A file input's `cancel` bubbles here.
+    // Close on `cancel`, because `close` fires later, when another key press may already have opened a new dialog.
+    // Check the target, because a file input's `cancel` event also bubbles here.
     let oncancel = page.callback(|page, event: Event| {
         if event.target_dyn_into::<HtmlDialogElement>().is_some() {
             page.dispatch(Change::CloseDialog);

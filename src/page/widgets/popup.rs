@@ -15,7 +15,7 @@ struct MenuListProps {
     pub children: Html,
 }
 
-/// An open menu, which takes the focus and closes when it loses it.
+/// An open menu. Takes the focus when it opens, and closes when the focus leaves.
 #[component]
 fn MenuList(props: &MenuListProps) -> Html {
     let page = &use_page();
@@ -34,21 +34,21 @@ fn MenuList(props: &MenuListProps) -> Html {
 pub struct MenuButtonProps {
     pub menu: Menu,
     pub name: &'static str,
-    /// Replaces the name on a narrow page.
+    /// The icon that is shown instead of the name on a narrow page.
     pub icon: Icon,
     #[prop_or_default]
     pub class: Classes,
     pub children: Html,
 }
 
-/// A button of the bar, with its menu.
+/// A button in the top bar, with its dropdown menu.
 #[component]
 pub fn MenuButton(props: &MenuButtonProps) -> Html {
     let page = &use_page();
     let (name, is_open) = (props.name, page.menu == Some(props.menu));
     let toggle = if is_open { Change::CloseMenu } else { Change::OpenMenu(props.menu) };
     let button = use_node_ref();
-    // A dialog that an item opens returns the focus to the button, because the item is gone by then.
+    // Focus the button when an item is clicked, so that a dialog opened by the item can return the focus there.
     let onclick = {
         let button = button.clone();
         Callback::from(move |_: MouseEvent| focus(button.cast()))
@@ -101,7 +101,7 @@ pub fn close_on_blur(page: &PageHandle, selector: &'static str) -> Callback<Focu
 
 #[derive(PartialEq, Properties)]
 pub struct TooltipProps {
-    /// The point that the tooltip belongs to and its distance from it, as `(x, y, gap)`.
+    /// The point that the tooltip describes, and the gap between that point and the tooltip, as `(x, y, gap)`.
     pub anchor: (f32, f32, f32),
     pub children: Html,
 }

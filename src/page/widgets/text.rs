@@ -1,4 +1,4 @@
-//! Text with code in backticks, and the blocks of the manual.
+//! Renders text with code spans in backticks, and the paragraphs and lists of the manual.
 
 use monscope_core::view::case::Block;
 use yew::prelude::*;

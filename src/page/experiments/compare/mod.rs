@@ -17,7 +17,7 @@ use crate::page::state::{PageHandle, use_page};
 use crate::page::widgets::{select, with_code};
 use draft::{Draft, Kind, replaceable_actions};
 
-/// A comparison opens this long after an added fault, when the runs have had time to differ.
+/// Simulated time from an added fault to the moment at which the comparison opens, so that the runs can diverge.
 const RESULT_DELAY: Span = Span::from_secs(30);
 
 #[derive(PartialEq, Properties)]
@@ -71,7 +71,7 @@ pub fn CompareForm(CompareProps { subject }: &CompareProps) -> Html {
     }
 }
 
-/// Buttons that open one of the compared runs as an ordinary scenario.
+/// Renders the buttons that open one of the compared runs as an ordinary scenario.
 fn open_run_buttons(page: &PageHandle) -> Html {
     let Some(second) = page.second() else {
         return Html::default();

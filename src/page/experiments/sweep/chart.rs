@@ -1,4 +1,4 @@
-//! One histogram for each variant, on a shared axis. Each bar is a button.
+//! The charts of a sweep: one histogram per variant, on a shared axis. Each bar is a button that opens a run.
 
 use monscope_core::experiment::{Bin, Distribution, Tally};
 use monscope_core::internal::{Strings, cut_off_runs, marked_quantiles};
@@ -60,7 +60,7 @@ impl Measure {
     }
 }
 
-/// Renders the histograms. Clicking a bar calls `open` with the indices of its variant and of one of its runs.
+/// Renders the histograms. Clicking a bar calls `open_run` with the indices of its variant and of one of its runs.
 pub fn view(measure: Measure, series: &[(String, &Tally)], open: &Callback<(usize, u32)>, lang: Lang) -> Html {
     let distributions = || series.iter().map(|(_, tally)| measure.distribution(tally));
     let axis = HistogramAxis::fitting(distributions(), MAX_BINS);
@@ -70,7 +70,7 @@ pub fn view(measure: Measure, series: &[(String, &Tally)], open: &Callback<(usiz
 
     let histogram = |(variant, bins): (usize, &Vec<Bin>)| {
         let (label, tally) = &series[variant];
-        // Each row has its own height, because one narrow distribution would flatten all others.
+        // Scale each histogram separately: on a shared scale, one tall peak would flatten the other histograms.
         let tallest = bins.iter().map(|bin| bin.count).max().unwrap_or(1);
         let quantiles = marked_quantiles(measure.distribution(tally), |value| measure.describe_median(value, lang));
         let caption =

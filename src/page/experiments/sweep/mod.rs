@@ -20,7 +20,7 @@ use results::SweepResults;
 
 type Handle = JobHandle<SweepForm, SweepResults>;
 
-/// The labels of each varied setting and of its values.
+/// For each axis, the labels of its setting selector and of its values field.
 const AXIS_LABELS: [(Phrase, Phrase); 2] =
     [(Phrase::SweepVary, Phrase::SweepValues), (Phrase::SweepVarySecond, Phrase::SweepValuesSecond)];
 
@@ -37,8 +37,8 @@ pub struct SweepForm {
     runs: String,
     /// The end time, or empty for the scenario's default.
     until: String,
-    /// Counts the times that the preset filled in the form. A `<select>` that the user has changed ignores the
-    /// `selected` attribute, so it has to be replaced.
+    /// The number of times that the preset has filled in the form. Used as a key to recreate each `<select>`, which
+    /// ignores the `selected` attribute once the user has changed it.
     fill_count: u32,
 }
 
@@ -90,7 +90,7 @@ fn start(handle: &Handle) -> Result<(), Said> {
     Ok(())
 }
 
-/// Puts the preset's scenario on the stage, so that the user can go on to sweep it with other values.
+/// Starts the preset sweep and loads its scenario, so that the user can sweep it again with other values.
 fn start_preset(handle: &Handle) {
     let (scenario, spec) = shorter_lease(handle.page.lang);
     let at = opening_time(&scenario);

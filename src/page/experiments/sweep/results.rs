@@ -17,7 +17,8 @@ use crate::page::experiments::form::{format_count, format_seconds};
 use crate::page::experiments::job::{Results, StartedJob};
 use crate::page::widgets::with_code;
 
-/// Titles have a length limit, and grow if a run that was opened is swept again.
+/// Maximum length of each part of a generated run title. Without it, sweeping an opened result repeatedly would exceed
+/// the length limit for titles.
 const MAX_TITLE_PART_CHARS: usize = 80;
 
 pub struct SweepResults {
@@ -93,7 +94,7 @@ fn titled_run(job: &StartedJob<SweepResults>, variant: usize, run: u32, lang: La
         title.with("title", shorten(&job.title)).with("variant", shorten(&label)).with("run", format_count(run + 1));
     let mut scenario = sweep.scenario(variant, run);
     scenario.title = title.text(lang);
-    // Translations of the old title would replace the new one.
+    // Clear the translations of the old title, which would override the new one.
     scenario.lesson.title.clear();
     scenario
 }
@@ -137,7 +138,7 @@ pub fn view(handle: &Handle, job: &StartedJob<SweepResults>) -> Option<Html> {
     })
 }
 
-/// The cells of a variant's row. `None` if it has no runs yet.
+/// A function that returns the cells of a variant's row, or `None` if the variant has no runs yet.
 type CellsFn = fn(&Variant, &Tally, Lang) -> Option<Vec<String>>;
 
 fn blocked_cells(_: &Variant, tally: &Tally, _: Lang) -> Option<Vec<String>> {

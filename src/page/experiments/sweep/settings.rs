@@ -27,7 +27,7 @@ fn monitor_counts(scenario: &Scenario) -> Vec<String> {
     counts.take(3).map(|count| count.to_string()).collect()
 }
 
-/// The scenario's value, and half and twice that.
+/// Returns half, once and twice the scenario's value of `option`, as a comma-separated list.
 fn option_values(option: &OptionInfo, scenario: &Scenario) -> String {
     let value = option.get(&scenario.options);
     let mut values = vec![value.div_ceil(2), value, value.saturating_mul(2)];

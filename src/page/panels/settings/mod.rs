@@ -168,7 +168,7 @@ fn apply_settings(page: &PageHandle, settings: &Settings, keeps_actions: bool) -
         return false;
     };
     let lines = describe_dropped(page, &dropped);
-    // The editor keeps all lines, and marks those that are no longer valid.
+    // Skip the notice while editing: the editor drops no lines, and marks the invalid ones itself.
     let notice = (!lines.is_empty() && !page.is_editing()).then_some(Notice { is_error: false, lines });
     restart(page, scenario);
     notice.into_iter().for_each(|notice| page.dispatch(Change::Notice(Some(notice))));

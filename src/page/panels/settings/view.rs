@@ -209,8 +209,8 @@ impl SettingsForm<'_> {
         }
     }
 
-    /// Renders a setting's default, as a reset button if the value differs. Without a default, it resets to the run's
-    /// value.
+    /// Renders a setting's default value, as a reset button if the draft differs from it. A setting without a default
+    /// resets to the current run's value.
     fn default_hint(&self, setting: Setting, second: Option<Setting>) -> Html {
         let lang = self.lang;
         let row_settings = [Some(setting), second];

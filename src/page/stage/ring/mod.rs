@@ -175,7 +175,8 @@ impl Ring {
         self.0.paint();
     }
 
-    /// Reports where the buttons of a partition belong, now and after every change.
+    /// Registers a callback for the positions of the partition buttons. It is called immediately and after every
+    /// change.
     pub fn on_partition(&self, callback: Callback<Option<PartitionControls>>) {
         let mut state = self.0.state.borrow_mut();
         callback.emit(state.partition.clone());
@@ -328,7 +329,7 @@ impl Inner {
             (false, true) => ClickAction::Select,
             (false, false) => ClickAction::OpenMenu,
         };
-        // A story exposes fewer buttons to screen readers, but its links stay clickable.
+        // During a story, links are not announced as buttons, to shorten screen reader navigation. They stay clickable.
         let has_link_buttons = click_action == ClickAction::OpenMenu && !self.run.story().is_followed();
         link_layer.update(picture.links, if has_link_buttons { "button" } else { "img" });
         state.update_monitors(picture.discs, &self.monitor_layer, click_action);

@@ -55,7 +55,7 @@ impl MonitorElement {
         before.is_some_and(|(rendered, _)| rendered.look != view.look)
     }
 
-    /// The position of the number in the epoch badge and the badge's color, if the epoch has changed.
+    /// If the epoch has changed, returns the position of the number in the epoch badge, and the badge's color.
     pub(super) fn changed_epoch(&self, view: &Disc) -> Option<(Point, &'static str)> {
         let (before, after) = (epoch_badge(&self.rendered.as_ref()?.0)?, epoch_badge(view)?);
         let background = view.words.first()?;
@@ -64,11 +64,11 @@ impl MonitorElement {
             .then_some(((left + width - height / 2.0, top + height / 2.0), background.pen.fill))
     }
 
-    /// Tells the style sheet where the monitor's slide to `to` starts.
+    /// Sets the CSS offset from which the monitor slides to its new position `to`.
     pub(super) fn prepare_slide(&self, to: Point) {
         let from = self.rendered.as_ref().map_or(to, |(rendered, _)| rendered.at);
         let offset = [&tenths(from.0 - to.0), "px ", &tenths(from.1 - to.1), "px"].concat();
-        // An SVG element has the same `style` property.
+        // The cast is safe, because SVG elements have the same `style` property as HTML elements.
         let _ = self.element.unchecked_ref::<HtmlElement>().style().set_property("--slide-from", &offset);
     }
 
@@ -77,7 +77,7 @@ impl MonitorElement {
         if before.is_some_and(|(rendered, old_flags)| *rendered == view && *old_flags == flags) {
             return;
         }
-        // Usually only a countdown has changed, and each attribute that is set costs a style recalculation.
+        // Set only changed attributes: each costs a style recalculation, and usually only a countdown has changed.
         if before.is_none_or(|(_, old_flags)| *old_flags != flags) {
             self.apply_flags(flags);
         }

@@ -11,7 +11,7 @@ use web_sys::{Storage, window};
 use crate::page::browser::to_js;
 
 const DRAFTS_KEY: &str = "monscope-drafts";
-/// In session storage: identifies the draft that this tab saved last.
+/// The session storage key that identifies the draft last saved by this tab.
 const TAB_KEY: &str = "monscope-tab-draft";
 const VERSION: u32 = 1;
 const MAX_DRAFTS: usize = 20;
@@ -46,7 +46,7 @@ struct StoredDrafts {
 #[derive(Default)]
 pub(super) struct Drafts {
     pub list: Rc<Vec<SavedDraft>>,
-    /// Whether to use browser storage. An embedded element does not use its host page's.
+    /// Whether to use browser storage. False for an embedded element, which must not write to its host page's storage.
     is_persistent: bool,
 }
 
@@ -60,7 +60,7 @@ impl Drafts {
         Self { list: Rc::new(list), is_persistent: true }
     }
 
-    /// Saves a draft in place of its `previous` text. Returns `false` if the browser refuses.
+    /// Saves a draft, replacing the one whose text is `previous_text`. Returns `false` if writing to storage fails.
     pub fn save(&mut self, draft: &SavedDraft, previous: Option<&str>) -> bool {
         let update = |list: &mut Vec<SavedDraft>| {
             // Another draft can have the same text by chance, so only one is replaced.
@@ -75,7 +75,7 @@ impl Drafts {
         let write = || {
             storage(true)?.set_item(TAB_KEY, &draft.marker()).ok()?;
             let storage = storage(draft.is_private)?;
-            // Another tab may have saved its own drafts in the meantime.
+            // Read the list again, because another tab may have saved drafts in the meantime.
             let mut drafts = read(&storage)?;
             update(&mut drafts);
             let json = JSON::stringify(&to_js(&StoredDrafts { version: VERSION, drafts })).ok()?;

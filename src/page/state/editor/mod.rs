@@ -20,9 +20,11 @@ use drafts::{Drafts, SavedDraft, fingerprint};
 /// The id of the editor's panel.
 pub const EDITOR_TAB: &str = "editor";
 
-/// Beyond any of these limits, the run is updated only after a pause in typing.
+/// Maximum duration of an update that runs on every keystroke. Slower updates wait for a pause in typing.
 const MAX_IMMEDIATE_MS: f64 = 60.0;
+/// Maximum size of a draft that is applied on every keystroke.
 const MAX_IMMEDIATE_BYTES: usize = 32_000;
+/// Maximum number of events in a run that is updated on every keystroke.
 const MAX_IMMEDIATE_EVENTS: u32 = 20_000;
 const TYPING_PAUSE_MS: u32 = 400;
 
@@ -43,18 +45,18 @@ struct EditorState {
     source: RefCell<Option<String>>,
     /// Text that was typed but not parsed yet.
     pending: RefCell<Option<(Rc<str>, Timeout)>>,
-    /// How long the last two updates took. A single slow update may be an outlier.
+    /// The durations of the last two updates. Two are kept because a single slow update may be an outlier.
     update_ms: Cell<[f64; 2]>,
     is_unsaved: Cell<bool>,
     draft_id: Cell<u32>,
-    /// The run's `loads` when a draft for it was last looked for.
+    /// The run's load count at the last search for a matching draft.
     searched_loads: Cell<Option<u32>>,
 }
 
 /// An open draft. It stays open while a story or a report replaces its run.
 struct Session {
     draft: Draft,
-    /// The run's `loads` while it plays this draft.
+    /// The run's load count when this draft was loaded. A different count means that the run was replaced.
     loads: u32,
     at: Time,
     saved_text: Option<String>,
@@ -80,7 +82,7 @@ impl EditorHandle {
         self.0.pending.borrow().as_ref().map(|(text, _)| text.clone())
     }
 
-    /// Changes when another draft is opened.
+    /// Returns an id that changes whenever another draft is opened.
     pub fn draft_id(&self) -> u32 {
         self.0.draft_id.get()
     }
@@ -137,7 +139,7 @@ impl PageHandle {
         self.commit_draft(None);
     }
 
-    /// Moves to a round time, which reads better in a new line, and returns it.
+    /// Seeks to a rounded time and returns it, so that a newly inserted line gets a short timestamp.
     pub fn prepare_new_line(&self) -> Time {
         self.finish_typing();
         let run = self.run.first();
@@ -186,7 +188,7 @@ impl PageHandle {
         self.commit_draft(None);
     }
 
-    /// Saves the draft, and makes the run follow it. By default, the run stays at the same time.
+    /// Saves the draft and reloads the run from it, at time `at` or else at the current time.
     fn commit_draft(&self, at: Option<Time>) {
         self.save_draft();
         let (run, start) = (self.run.first(), now_ms());

@@ -61,7 +61,7 @@ impl PageHandle {
             let is_private = self.case.derived_keys.contains(&cluster_key(draft.run()));
             self.editor.start_session(Session { is_private, ..Session::new(draft) });
         }
-        // The editor's run has no questions, so only the draft can restore them after a reload.
+        // Save now: the editor's run omits questions, so after a reload only the saved draft can restore them.
         if run.story().has_questions() || run.with_player(Player::by_hand) > 0 {
             self.save_draft();
         }
@@ -88,7 +88,7 @@ impl PageHandle {
         let (page, loads) = (self.clone(), self.run.revision().loads);
         spawn_local(async move {
             if let Some(src) = page.run.src() {
-                // Without the file, the editor shows the same lesson without its comments.
+                // If the fetch fails, the editor still shows the lesson, but without its comments.
                 page.editor.set_source(fetch_text(&src).await.ok());
             }
             if page.run.revision().loads == loads {
@@ -111,9 +111,9 @@ impl PageHandle {
         session.as_ref().is_some_and(|session| self.run.with_player(|player| session.describes(player.scenario())))
     }
 
-    /// Connects a restored run to its draft. Any other run of the sandbox closes the open draft.
+    /// Links a restored run to its draft. If no draft matches, closes the open draft, unless the run simulates a fix.
     fn reconnect(&self) {
-        // Built-in runs must behave the same whatever drafts there are.
+        // Never link a built-in run to a draft, so that its behavior does not depend on the saved drafts.
         let is_built_in = self.is_default_sandbox() || self.run.with_player(Player::built_in).is_some();
         if !is_built_in && self.find_draft() {
             self.editor.with_session(|session| session.loads = self.run.revision().loads);
@@ -134,9 +134,9 @@ impl PageHandle {
             return true;
         }
         let (drafts, key) = (self.editor.drafts(), fingerprint(&playable_scenario(&scenario)));
-        // An older draft of the default cluster must not hide the latest one.
+        // For the default cluster, consider only the latest draft, so that an older one cannot take its place.
         let candidates = drafts.iter().take(if self.is_default_sandbox() { 1 } else { drafts.len() });
-        // A link can have the same run as a draft, but other comments or questions.
+        // Prefer a link's own text to another tab's draft of the same run, whose comments or questions may differ.
         let is_overridden = |saved: &SavedDraft| {
             let source = self.editor.0.source.borrow().as_deref().map(|text| Draft::new(text, &scenario));
             source.is_some_and(|source| fingerprint(source.run()) == key) && !saved.is_from_this_tab()

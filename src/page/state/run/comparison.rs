@@ -1,8 +1,9 @@
 //! The second run of a comparison.
 //!
-//! It has its own [`RunHandle`], so the stage, timeline and panels can show it like any run. It shares the first run's
-//! playback and follows its time. Actions and playback commands are forwarded to the first run, from whose script the
-//! second is derived. If the second run is a real one, its recording is shown in front of its player.
+//! The second run has its own [`RunHandle`], so the stage, timeline and panels can show it like any run. It shares the
+//! first run's playback and follows its time. Actions and playback commands are forwarded to the first run, from whose
+//! script the second is derived. If the second run is from a real cluster, its recording is shown instead of a
+//! simulation.
 
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
@@ -16,7 +17,7 @@ use super::seek::seek_blocking;
 use super::{Inner, RunHandle};
 
 pub(super) enum Role {
-    /// The run that the page has loaded, and the run that it is compared with.
+    /// The run that the page has loaded. Owns the second run, if there is a comparison.
     First(Box<RefCell<Option<SecondRun>>>),
     Second(Weak<Inner>),
 }
@@ -24,14 +25,14 @@ pub(super) enum Role {
 pub(super) struct SecondRun {
     run: RunHandle,
     comparison: Comparison,
-    /// The first run's `loads` when the comparison was made.
+    /// The first run's load count when the comparison was created.
     loads: u32,
-    /// The first run's version and time when the second last followed it.
+    /// The first run's version and time when the second run was last aligned with it.
     synced_at: Option<(u64, Time)>,
 }
 
 impl RunHandle {
-    /// The first run of a comparison. It is this run, unless this is the second.
+    /// Returns the first run of the comparison, or this run if it is not a second run.
     pub fn first(&self) -> Self {
         self.0.first().map_or_else(|| self.clone(), Self)
     }
@@ -70,7 +71,7 @@ impl Inner {
         second.borrow().as_ref().filter(|second| second.comparison.includes(now)).map(|second| second.run.clone())
     }
 
-    /// Where the real run beside this one ends, if that lies ahead. Playback pauses there, while both are shown.
+    /// Returns the end of the compared recording, if it has not been reached yet. Playback pauses at that time.
     pub(super) fn real_run_end(&self) -> Option<Time> {
         Some(self.second()?.recording()?.end()).filter(|end| self.player.borrow().now() < *end)
     }
@@ -94,7 +95,7 @@ impl Inner {
         let previous = second.take().map(|second| second.run);
         *second = Comparison::of(&player).map(|comparison| {
             let new_player = Player::new(comparison.second().clone());
-            // The handle is kept, so that the stage and the timeline stay in place.
+            // Reuse the existing handle, so that the second run's stage and timeline are not recreated.
             let run = match previous {
                 Some(run) => {
                     run.0.player.replace(new_player);
@@ -134,7 +135,7 @@ impl Inner {
         }
         second.comparison.extend_to(first.known_until());
         let mut player = second.run.0.player.borrow_mut();
-        // Both timelines show what is known of the future, if it can be simulated at once.
+        // Simulate as far ahead as the first run has, time permitting, so that both timelines cover the same range.
         let known_until = first.known_until().min(second.comparison.end());
         if player.known_until().max(now) < known_until {
             seek_blocking(&mut player, known_until);
@@ -146,11 +147,11 @@ impl Inner {
         player.now() == now && !is_behind || seek_blocking(&mut player, now)
     }
 
-    /// The user has stepped through the events of the second run, so the first one follows.
+    /// Seeks the first run to `now`, after the user has stepped through the second run's events.
     pub(super) fn follow_second(&self, now: Time) {
         let mut first = self.player.borrow_mut();
         first.seek(now);
-        // A question can stop the first run earlier. The second then returns to it.
+        // If a question stopped the first run early, leave `synced_at` stale so that the second run is realigned.
         if let Role::First(second) = &self.role
             && let Some(second) = second.borrow_mut().as_mut().filter(|_| first.now() == now)
         {

@@ -68,7 +68,7 @@ struct Inner {
     role: Role,
     comparison_updater: Cell<fn(&Self)>,
     player: RefCell<Player>,
-    /// Derived on first use.
+    /// The run's phases, computed on first use.
     phases: RefCell<Option<Phases>>,
     /// The recording that is shown instead of the player.
     recording: RefCell<Option<Rc<Recording>>>,
@@ -79,8 +79,9 @@ struct Inner {
     is_autoplay_disabled: Cell<bool>,
 
     revision: Cell<Revision>,
-    /// The sections that loop in the simulation and in the recording.
+    /// The time range that loops in the simulation.
     loop_range: Cell<Option<(Time, Time)>>,
+    /// The time range that loops in the recording.
     replay_loop_range: Cell<Option<(Time, Time)>>,
     /// The URL that the scenario was fetched from.
     src: RefCell<Option<Rc<str>>>,
@@ -96,7 +97,7 @@ struct Inner {
     subscribers: subscription::Subscribers,
 }
 
-/// Suspends playback until it is dropped, without changing [`RunHandle::playing`].
+/// Suspends playback until it is dropped, without changing [`RunHandle::is_playing`].
 pub struct PauseGuard(Weak<Inner>);
 
 impl Drop for PauseGuard {
@@ -116,7 +117,7 @@ impl RunHandle {
         run
     }
 
-    /// Like [`Self::new`], but never has a second run. This leaves comparisons out of the figure's wasm.
+    /// Like [`Self::new`], but never creates a second run, so that the figure's wasm omits the comparison code.
     pub fn single(scenario: Scenario) -> Self {
         Self::with_role(new_player(scenario), Rc::default(), Role::First(Box::default()))
     }
@@ -256,13 +257,14 @@ impl RunHandle {
         PauseGuard(Rc::downgrade(&first))
     }
 
-    /// Playback is suspended while the page is off screen.
+    /// Records whether the page is on screen. Playback is suspended while it is not.
     pub fn set_visible(&self, is_visible: bool) {
         self.0.playback.is_off_screen.set(!is_visible);
         reschedule(&self.0);
     }
 
-    /// Pauses whenever the condition becomes true. It has the syntax of an `expect`, or is like `outage >= 10s`.
+    /// Adds a breakpoint that pauses when `condition` becomes true. Accepts `expect` syntax, or a form like
+    /// `outage >= 10s`.
     pub fn add_breakpoint(&self, text: &str) -> Result<(), DocError> {
         let result = self.0.player.borrow_mut().stop_when(text);
         self.0.after_command();
@@ -368,7 +370,7 @@ fn new_player(scenario: Scenario) -> Player {
     player
 }
 
-/// The scenario's first loop.
+/// Returns the time range of the first loop that the scenario defines.
 fn authored_loop(scenario: &Scenario) -> Option<(Time, Time)> {
     let section = scenario.loops.first()?;
     Some((section.from, section.to))
@@ -399,7 +401,7 @@ impl Inner {
         self.after_command();
     }
 
-    /// Updates everything at once, regardless of the refresh schedule.
+    /// Updates the comparison, log and all subscribers immediately, regardless of the refresh schedule.
     fn after_command(&self) {
         if let Some(first) = self.first() {
             return first.follow_second(self.with_source(|source| source.now()));
@@ -412,7 +414,7 @@ impl Inner {
         self.redraw(true);
     }
 
-    /// Changes with every event of this run or the second.
+    /// Returns a number that changes with every event of this run or of the second run.
     fn version(&self) -> u64 {
         self.with_source(|source| source.version()).wrapping_add(self.second().map_or(0, |second| second.0.version()))
     }
@@ -438,7 +440,8 @@ impl Inner {
         if !self.is_recorded() {
             self.sync_story();
         }
-        // This comes first: painting the timeline resolves fonts, which would flush any pending DOM changes.
+        // Notify the timeline first: painting it resolves fonts, which would flush DOM changes made by other
+        // subscribers.
         self.notify(Pace::Countdown);
         if with_text {
             self.notify(Pace::Text);
@@ -460,7 +463,7 @@ impl Inner {
         reschedule(this);
     }
 
-    /// Plays for `real_us` microseconds of wall-clock time. Returns whether there is a new picture.
+    /// Plays for `real_us` microseconds of wall-clock time. Returns whether the view needs redrawing.
     fn play(&self, clock: &mut Clock, real_us: u64, in_steps: bool) -> bool {
         if !self.is_recorded() && !self.playback.is_real_time.get() {
             return self.play_phases(clock, real_us, in_steps);

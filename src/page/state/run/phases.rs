@@ -7,7 +7,8 @@ use monscope_core::view::Direction;
 
 use super::{Inner, RunHandle};
 
-/// On the way to a stop, only this much of a steady phase plays in real time.
+/// Length of the final part of a steady phase that plays in real time when playing to a stop. The rest is
+/// fast-forwarded.
 const REAL_TIME_LEAD_IN: Span = Span::from_secs(2);
 
 impl RunHandle {
@@ -78,7 +79,7 @@ impl Inner {
         })
     }
 
-    /// Plays for `real_us` microseconds of wall-clock time. Returns whether there is a new picture.
+    /// Plays for `real_us` microseconds of wall-clock time, paced by phase. Returns whether the view needs redrawing.
     pub(super) fn play_phases(&self, clock: &Clock, real_us: u64, in_steps: bool) -> bool {
         let mut phase_clock = self.playback.phase_clock.borrow_mut();
         phase_clock.fast_forward = clock.hurries;
@@ -89,7 +90,7 @@ impl Inner {
             phase_clock.play(real_us, clock.speed_milli(), (player, phases), second);
             true
         };
-        // This reads the player, so it must come before the mutable borrow.
+        // `second()` borrows the player, so call it before the mutable borrow below.
         let second = self.second();
         self.with_phases_mut(|player, phases| match second {
             Some(second) => {

@@ -1,4 +1,4 @@
-//! The clock that drives a source: its speed, and the animation frames.
+//! The playback state, and the animation frame loop that advances a run.
 
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
@@ -45,7 +45,7 @@ pub(super) struct Playback {
     pub is_real_time: Cell<bool>,
     pub phase_clock: RefCell<PhaseClock>,
     pub playing: Cell<bool>,
-    /// Where playback pauses, instead of at the next step of a story.
+    /// An explicit time at which playback pauses. Overrides the next step of a story.
     pub stop: Cell<Option<Time>>,
     pub is_off_screen: Cell<bool>,
     /// The number of live `PauseGuard`s.

@@ -14,13 +14,13 @@ const MAX_PREVIOUS_RUNS: usize = 16;
 /// The state needed to restore a run.
 pub(super) struct PreviousRun {
     pub(super) scenario: Scenario,
-    /// See [`RunHandle::target_moment`].
+    /// The playback position, as returned by [`RunHandle::target_moment`].
     pub(super) moment: (Time, Option<u32>),
     pub(super) loop_range: Option<(Time, Time)>,
     pub(super) playing: bool,
     pub(super) pauses_at_notes: bool,
     pub(super) src: Option<Rc<str>>,
-    /// See [`Lesson::bookmark`].
+    /// The progress in the lesson, as encoded by [`Lesson::bookmark`].
     pub(super) lesson: String,
 }
 

@@ -13,7 +13,7 @@ const LOG_INTERVAL_MS: f64 = 1_000.0;
 /// The updates that are due in a frame.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum DueUpdate {
-    /// Only the animation.
+    /// No text is due; only the animation advances.
     Nothing,
     /// The countdowns, and optionally the text around the cluster.
     Countdowns {
@@ -30,7 +30,7 @@ pub(super) struct RefreshSchedule {
 }
 
 impl RefreshSchedule {
-    /// Returns what is due at `now`, which is in milliseconds.
+    /// Returns the update that is due at `now_ms`, and restarts its interval.
     pub(super) fn due(&self, now: f64) -> DueUpdate {
         let is_due = |last: &Cell<f64>, interval_ms| {
             let due = now - last.get() >= interval_ms;

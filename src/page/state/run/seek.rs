@@ -10,7 +10,7 @@ use monscope_core::player::Player;
 use super::{Inner, RunHandle, reschedule};
 use crate::page::browser::now_ms;
 
-/// A seek that takes longer than this continues in the background.
+/// Maximum time that a seek may block the page. A longer seek continues in the background.
 const MAX_BLOCKING_MS: f64 = 100.0;
 
 /// The time per frame for a background seek.
@@ -23,14 +23,14 @@ const STEPS_PER_CHECK: usize = 500;
 
 pub(super) struct BackgroundSeek {
     to: Time,
-    /// See [`Player::moment`].
+    /// The event count of the target, which distinguishes positions at the same time. See [`Player::moment`].
     events: Option<u32>,
     reported_ms: f64,
     frame: Option<AnimationFrame>,
 }
 
 impl RunHandle {
-    /// Seeks in the source that is shown.
+    /// Seeks the recording if one is shown, or else the simulation.
     pub fn go_to(&self, at: Time) {
         if !self.first().is_recorded() {
             return self.first().go_to_moment(at, None);
@@ -90,7 +90,7 @@ impl RunHandle {
     }
 }
 
-/// Seeks for as long as the page may block. Returns whether the player has arrived.
+/// Seeks for at most `MAX_BLOCKING_MS`. Returns whether the player reached `to`.
 pub(super) fn seek_blocking(player: &mut Player, to: Time) -> bool {
     repeat_for(MAX_BLOCKING_MS, || player.seek_on(to, STEPS_PER_CHECK))
 }
@@ -175,7 +175,7 @@ impl Inner {
         }
         *self.background_seek.borrow_mut() = Some(seek);
         if is_report_due {
-            // Skipped events are not reported.
+            // Count this as a seek, so that the skipped events are not reported.
             self.update_revision(|revision| revision.seeks += 1);
             self.after_command();
         }

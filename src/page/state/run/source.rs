@@ -9,7 +9,7 @@ use monscope_core::view::{Recording, Replay, Source};
 use super::{Inner, RunHandle};
 
 impl RunHandle {
-    /// Pauses and shows the end of a recording. The simulation is kept as it is, and `None` returns to it.
+    /// Pauses and shows the end of `recording`. Passing `None` returns to the simulation, which is left unchanged.
     pub fn show_recording(&self, recording: Option<Rc<Recording>>) {
         if self.recording().as_ref().map(Rc::as_ptr) == recording.as_ref().map(Rc::as_ptr) {
             return;
@@ -33,7 +33,7 @@ impl RunHandle {
         self.0.is_recorded()
     }
 
-    /// Reads the source that is shown.
+    /// Calls `read` with the recording if one is shown, or else with the simulation.
     pub fn with_source<T>(&self, read: impl FnOnce(&dyn Source) -> T) -> T {
         self.0.with_source(read)
     }

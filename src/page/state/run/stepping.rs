@@ -40,7 +40,7 @@ impl RunHandle {
         reschedule(&first);
     }
 
-    /// Returns to the run that the user abandoned by acting in its past.
+    /// Restores the run that was discarded when the user rewound and applied a new action.
     pub fn return_to_abandoned_run(&self) {
         self.0.playback.playing.set(false);
         let until = self.player_mut().turn_to_left();

@@ -13,11 +13,11 @@ use super::{Inner, RunHandle};
 pub(super) struct StoryState {
     /// If set, playback pauses at each note after this time.
     pauses_at_notes: Cell<Option<Time>>,
-    /// Created on first use.
+    /// The lesson's state machine, created on first use.
     lesson: RefCell<Option<Lesson>>,
-    /// Set while the player is replaced by one of the same lesson.
+    /// Whether the same lesson is being reloaded, in which case its progress is kept.
     restarting: Cell<bool>,
-    /// The time before the current frame was played.
+    /// The simulated time at the start of the current frame.
     frame_start: Cell<Time>,
 }
 
@@ -57,7 +57,7 @@ impl StoryHandle<'_> {
         self.run.first().0.has_story()
     }
 
-    /// Whether the story is being followed. It is not once the user has acted, as its notes may no longer be true.
+    /// Whether the run still follows the story. False once the user has acted, because the notes may no longer be true.
     pub fn is_followed(&self) -> bool {
         self.run.first().0.is_story_followed()
     }
@@ -72,7 +72,7 @@ impl StoryHandle<'_> {
         self.with_lesson(step).filter(|_| self.run.0.has_story())
     }
 
-    /// Makes playback pause at each note after this instant, or at none.
+    /// Makes playback pause at each note later than `after`. `None` disables these pauses.
     pub fn set_pauses_at_notes(&self, after: Option<Time>) {
         self.run.0.story.pauses_at_notes.set(after);
     }
@@ -92,8 +92,9 @@ impl StoryHandle<'_> {
         self.run.0.with_lesson_mut(|lesson, player| lesson.resume(bookmark, player));
     }
 
-    /// Skips the startup of a built-in story, and returns whether it is now at the lead-in, ready to play. Otherwise,
-    /// it is at the first step. Returns `None`, and changes nothing, if the scenario has no lead-in.
+    /// Skips the cluster's startup in a built-in story. Returns `Some(true)` after seeking to the lead-in (the short
+    /// stretch played before the first note), or `Some(false)` after seeking to the first step. Returns `None`, and
+    /// changes nothing, if the scenario has no lead-in.
     pub fn skip_startup(&self, may_play: bool) -> Option<bool> {
         let lead_in = self.lead_in()?;
         // In slow motion, the lead-in would keep the reader waiting for the first note.
@@ -103,7 +104,7 @@ impl StoryHandle<'_> {
         Some(should_play)
     }
 
-    /// Keeps the startup out of the steps of a story that is reopened at a later time.
+    /// Moves a story's first step past the cluster's startup, if the story is reopened at a time `at` after that.
     pub fn skip_startup_before(&self, at: Time) {
         if let Some(lead_in) = self.lead_in().filter(|lead_in| lead_in.start <= at) {
             self.run.0.with_lesson_mut(|lesson, _| postpone_first_step(lesson, lead_in));
@@ -216,13 +217,13 @@ impl Inner {
         if !is_authored {
             return section;
         }
-        // Seeking past an author's loop leaves it.
+        // Use the first of the scenario's loops that has not ended, so that seeking past a loop exits it.
         let next_loop = authored.find(|(from, to)| from < to && self.story.frame_start.get() < *to);
         self.loop_range.set(next_loop.or(section));
         next_loop
     }
 
-    /// Where playback has to stop next. Called before each frame.
+    /// Arms and returns the story's next stop. Called before each frame.
     pub(super) fn next_story_stop(&self) -> Option<Time> {
         self.story.frame_start.set(self.player.borrow().now());
         let after = self.notes_after().filter(|_| self.has_story()).unwrap_or(Time(u64::MAX));

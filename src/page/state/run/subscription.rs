@@ -20,7 +20,7 @@ pub enum Pace {
     Text,
 }
 
-/// Dropping this ends the subscription.
+/// A registered callback. Dropping it ends the subscription.
 pub type Subscription = Rc<dyn Fn()>;
 
 pub(super) type Subscribers = RefCell<Vec<(Pace, Weak<dyn Fn()>)>>;
@@ -44,7 +44,7 @@ impl Inner {
         let subscribers = self.subscribers.borrow();
         let due = subscribers.iter().filter(|(subscribed_pace, _)| *subscribed_pace == pace);
         let due: Vec<Subscription> = due.filter_map(|(_, callback)| callback.upgrade()).collect();
-        // A callback may add a subscriber.
+        // Release the borrow first, because a callback may add a subscriber.
         drop(subscribers);
         due.iter().for_each(|callback| callback());
         self.second().iter().for_each(|second| second.0.notify(pace));
@@ -80,7 +80,7 @@ fn use_render_when(pace: Pace, run: &RunHandle, is_outdated: Box<dyn Fn() -> boo
     let update = use_force_update();
     let latest = use_mut_ref(|| None);
     latest.replace(Some(is_outdated));
-    // The first run drives both runs, and it still notifies after their comparison has ended.
+    // Subscribe to the first run: it drives both runs, and keeps notifying after a comparison has ended.
     use_effect_with((pace, run.first()), move |(pace, run)| {
         let check = move || {
             if latest.borrow().as_ref().is_some_and(|is_outdated| is_outdated()) {

@@ -61,7 +61,7 @@ pub(super) fn open(page: &PageHandle, entry: &LearnEntry) {
     }
 }
 
-/// The introductory article. A site that was built with a bundler does not have it.
+/// Renders the link to the introductory article. Returns `None` on a site built with a bundler, which lacks it.
 pub(super) fn article(lang: Lang) -> Option<Html> {
     let file = if lang == Lang::En { "primer.html".to_owned() } else { format!("primer.{}.html", lang.tag()) };
     let href = site_folder()? + &file;

@@ -21,7 +21,7 @@ pub(super) struct Lessons {
     pub(super) error: Option<String>,
 }
 
-/// Loads the lessons again whenever `attempt` changes.
+/// Returns the course's lessons, fetching them again whenever `attempt` changes.
 #[hook]
 pub(super) fn use_lessons(page: &PageHandle, attempt: u32) -> Lessons {
     let redraw = use_force_update();
@@ -56,7 +56,8 @@ async fn load(current: Option<LessonPath>, lang: Lang, state: Rc<RefCell<Lessons
     }
 }
 
-/// The course of the open lesson, or else the built-in one. A site that was built with a bundler has none.
+/// Fetches the lesson paths of the open lesson's course, or else of the built-in course. A site built with a bundler
+/// has no built-in course.
 async fn fetch_paths(current: Option<LessonPath>, lang: Lang) -> Result<Vec<LessonPath>, String> {
     if let Some(current) = current
         && let Ok(lessons) = course::fetch_index(&current).await

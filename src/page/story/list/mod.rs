@@ -110,7 +110,7 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
     }
 }
 
-/// Restores and focuses the search, and later hands the focus to the lesson that replaces the list.
+/// Restores and focuses the search field. When a lesson replaces the list, moves the focus to that lesson.
 #[hook]
 fn use_list_focus(page: &PageHandle, heading: &NodeRef, field: &NodeRef) {
     let (run, query, heading, field) = (page.run.clone(), page.query.clone(), heading.clone(), field.clone());
@@ -118,7 +118,7 @@ fn use_list_focus(page: &PageHandle, heading: &NodeRef, field: &NodeRef) {
         let field = field.cast::<HtmlInputElement>();
         let root = field.as_ref().and_then(|field| field.closest(".monscope").ok()?);
         field.iter().for_each(|field| field.set_value(&query));
-        // On a phone, the keyboard would cover the list.
+        // Do not focus the field on a touchscreen, where the on-screen keyboard would cover the list.
         if let Some(field) = field.filter(|_| !has_coarse_pointer()) {
             field.select();
             focus(Some(field.into()));

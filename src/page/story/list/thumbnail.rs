@@ -1,4 +1,4 @@
-//! A small picture of an entry's own run.
+//! Thumbnails for the Learn list, each drawn from a simulation of its lesson or story.
 
 use std::cell::RefCell;
 

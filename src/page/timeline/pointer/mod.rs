@@ -28,7 +28,7 @@ use crate::page::browser::{SizeObserver, listen, set_position};
 use crate::page::stage::canvas::Canvas;
 use crate::page::state::{Axis, Change, Pace, PageHandle, RunHandle, Subscription, Theme, UiHandle, View};
 
-/// A press that moves less than this is a click.
+/// The distance at which a press becomes a drag instead of a click.
 const DRAG_THRESHOLD_PX: f32 = 4.0;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -78,7 +78,7 @@ impl Drop for TimelineController {
 }
 
 impl TimelineController {
-    /// Starts painting in the timeline's markup and listening to it.
+    /// Attaches a renderer and event listeners to the timeline's elements under `root`.
     pub(super) fn attach(root: &Element, run: RunHandle, ui: UiHandle) -> Option<(Rc<Self>, Observers)> {
         let query = |selector: &str| -> Option<HtmlElement> { root.query_selector(selector).ok()??.dyn_into().ok() };
         let canvas = |selector: &str| Canvas::new(query(selector)?.dyn_ref::<HtmlCanvasElement>()?);
@@ -140,7 +140,7 @@ impl TimelineController {
         }
         self.run.with_source(|source| {
             self.renderer.borrow_mut().set_real_time(source, ui.axis == Axis::ToScale);
-            // Screen readers announce every change of a focused slider, so update that only while paused.
+            // Screen readers announce every change of a focused slider, so update a focused one only while paused.
             let version =
                 if self.run.is_recorded() { source.version() } else { self.run.revision().last_logged.into() };
             let has_changed = self.aria_version.replace(version) != version;
@@ -198,7 +198,7 @@ impl TimelineController {
 
     fn local_position(element: &Element, event: &MouseEvent) -> (f32, f32) {
         let bounds = element.get_bounding_client_rect();
-        // Presenter mode enlarges the timeline with CSS zoom.
+        // Compensate for CSS zoom, which presenter mode uses to enlarge the timeline.
         let zoom = bounds.width().max(1.0) / f64::from(element.client_width().max(1));
         let (x, y) = (f64::from(event.client_x()) - bounds.left(), f64::from(event.client_y()) - bounds.top());
         ((x / zoom) as f32, (y / zoom) as f32)
@@ -324,7 +324,7 @@ impl TimelineController {
 
     fn select(&self, hit: Option<Found>) {
         let event = hit.map(|hit| hit.event);
-        // A long run discards old events. Seeking to one simulates it again.
+        // A long run discards old events, so seek to a discarded event to simulate it again.
         let is_retained = |id: u32| self.run.with_player(|player| !player.known_between(id - 1, id).is_empty());
         if let Some(event) = event.filter(|event| !is_retained(event.get())) {
             self.run.go_to_event(event);
@@ -393,7 +393,7 @@ impl TimelineController {
         if !self.renderer.borrow().has_fixed_axis() {
             self.change_view(|renderer, source| renderer.scroll_to(source, at, 0.5));
         } else if !self.run.story().is_question_open() {
-            // The phase bar always shows the current round.
+            // The phase axis cannot scroll away from the current round, so seek instead.
             self.run.go_to(at.min(self.run.with_source(|source| source.end())));
         }
     }
