@@ -21,7 +21,8 @@ pub struct Breakpoint {
     was_met: bool,
 }
 
-/// Rewrites text that begins with `outage >=` or `unwritable >=` to the opposite bound, which an expectation can state.
+/// Rewrites a leading `outage >=` or `unwritable >=` to use `<=`, the only operator that the expectation parser accepts
+/// for durations. Returns `None` for any other text.
 pub(crate) fn as_upper_bound(text: &str) -> Option<String> {
     let flip_bound = |name| Some([name, " <=", text.strip_prefix(name)?.trim_start().strip_prefix(">=")?].concat());
     ["outage", "unwritable"].into_iter().find_map(flip_bound)
@@ -106,7 +107,7 @@ pub(super) struct StopConditions {
     hit_index: Option<usize>,
     /// The time of the note or question at which playback pauses.
     pub(super) note_at: Option<Time>,
-    /// The time of the unanswered question that the run cannot pass.
+    /// The time of the next unanswered question. The run cannot advance beyond this time.
     pub(super) question_at: Option<Time>,
 }
 

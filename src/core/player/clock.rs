@@ -15,13 +15,14 @@ const EASE_DURATION_US: u64 = 200_000;
 /// The real time, at normal speed, after which continuous slow motion fades out. Long enough for one election.
 const MAX_SLOW_MOTION_US: u64 = 20_000_000;
 
-/// After [`MAX_SLOW_MOTION_US`], the slowdown halves at this interval.
+/// The interval at which the slowdown halves once slow motion has lasted for [`MAX_SLOW_MOTION_US`].
 const SLOWDOWN_HALF_LIFE_US: u64 = 250_000;
 
-/// The virtual time without notable messages after which the slow motion budget resets.
+/// The virtual time after which `Clock::slow_motion_us` resets, if no messages but leases and pings were in flight.
 const QUIET_PERIOD: Span = Span::from_secs(1);
 
-/// The maximum steps per call, so that a page that cannot keep up slows down instead of freezing.
+/// The maximum number of simulation steps per call to [`Clock::play`]. On a slow device, playback then lags instead of
+/// freezing the page.
 const MAX_STEPS: usize = 20_000;
 
 /// How long each frame is shown in stepped playback, at normal speed.
@@ -117,7 +118,7 @@ impl Clock {
         let mut remaining_us = real_us;
         for _ in 0..MAX_STEPS {
             let slowdown = self.compute_slowdown(player, second.as_deref());
-            // Convert the remainder to the new unit.
+            // The remainder's unit depends on the slowdown, so rescale it.
             self.remainder = self.remainder * slowdown / self.slowdown;
             self.slowdown = slowdown;
             let target = player.now() + self.virtual_span(remaining_us);
@@ -136,7 +137,7 @@ impl Clock {
             match second.as_deref_mut().filter(|_| first_next != next) {
                 Some(second) => {
                     player.advance_to(at);
-                    // The first run waits at a question.
+                    // If the first run has stopped at an unanswered question, the second must not get ahead of it.
                     if player.now() < at {
                         return;
                     }

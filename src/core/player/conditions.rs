@@ -71,8 +71,8 @@ pub(crate) fn event_filter(condition: &Condition) -> Option<Stretch> {
     Some(Stretch { kind, message, from, to })
 }
 
-/// Counts the events that the condition refers to. Breakpoints have no counter in the world, so for them only retained
-/// events count.
+/// Counts the events that the condition refers to. The world keeps no counters for breakpoint conditions, so those are
+/// counted from the trace and miss evicted events.
 fn count_events(condition: &Condition, world: &World, trace: &Trace) -> u32 {
     let Some(filter) = event_filter(condition) else {
         return 0;

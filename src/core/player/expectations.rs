@@ -35,7 +35,8 @@ impl Score {
         &self.rows
     }
 
-    /// Voids the expectations due at or after a user action at `at`, except those already decided early.
+    /// Marks the expectations due at or after a user action at `at` as void, except `expect by` lines that were decided
+    /// before their deadline.
     pub(super) fn void_from(&mut self, at: Time) {
         for (expect, status) in &mut self.rows {
             let early_status = if expect.never { Met::No } else { Met::Yes };
@@ -61,7 +62,8 @@ impl Score {
         }
     }
 
-    /// A lease expires without an event, so `by … lease` is also checked just before the event at `next`.
+    /// Checks the `expect by … lease` lines just before `next_event_at`. Checking after each step is not enough,
+    /// because a lease expires without an event.
     pub(super) fn check_leases_before(&mut self, next: Time, world: &World, trace: &Trace) {
         if self.open_count == 0 {
             return;

@@ -8,23 +8,25 @@ use crate::scenario::Scenario;
 /// How long the settled cluster plays before the story begins.
 const DURATION: Span = Span::from_secs(2);
 
-/// The election at startup is out of view once the cluster has been steady for this long.
+/// How long the cluster must be steady before the page no longer shows the startup election.
 pub(crate) const SETTLE_TIME: Span = Span::from_secs(2);
 
 /// A short period of playback on a settled cluster, which ends at the first step of a story.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LeadIn {
     pub start: Time,
-    /// The time of the first note. An introduction that is timed during the startup is postponed.
+    /// The time at which the first note is shown. A note timed during startup is postponed until the cluster has
+    /// settled.
     pub first_step: Time,
 }
 
 impl LeadIn {
-    /// Returns `None` if the story is about startup: it has an action or a second note before the cluster has settled.
+    /// Computes a scenario's lead-in. Returns `None` if the story is about startup, meaning that it has an action or a
+    /// second note before the cluster has settled.
     pub fn for_scenario(scenario: &Scenario) -> Option<Self> {
         let phases = Phases::new(&Player::new(scenario.clone()));
         let quorum = phases.all().iter().find(|phase| phase.kind == PhaseKind::Quorum)?;
-        // A whole second reads better on the clock and in the URL.
+        // Round up to a whole second, which is easier to read on the clock and in the URL.
         let earliest = Time(quorum.start.0.next_multiple_of(1_000_000)) + SETTLE_TIME + DURATION;
         let actions = scenario.script.iter().map(|entry| entry.at).filter(|at| *at > Time::ZERO);
         let next_change = actions.chain(scenario.notes.get(1).map(|note| note.at)).min()?;

@@ -1,4 +1,5 @@
-//! The history of serving leaders and outages, with the action that caused each change. It survives backward seeks.
+//! The history of serving leaders and outages, with the action that caused each change. Seeking backward does not
+//! discard later entries.
 
 use super::Player;
 use crate::mon::{MonId, Span, Time, Timer};

@@ -148,7 +148,7 @@ impl Player {
         &self.scenario
     }
 
-    /// Turns an overlay on or off. It becomes part of the scenario, so links and exports keep it.
+    /// Turns an overlay on or off. The setting is stored in the scenario, so links and exports keep it.
     pub fn toggle_overlay(&mut self, overlay: Overlay) {
         self.scenario.overlays = self.scenario.overlays.toggled(overlay);
     }
@@ -174,7 +174,7 @@ impl Player {
         &self.timeline.entries
     }
 
-    /// How many actions of [`Self::script`] have been performed.
+    /// Returns how many actions of [`Self::script`] have been applied.
     pub(crate) const fn actions_done(&self) -> usize {
         self.timeline.applied_count
     }
@@ -196,7 +196,7 @@ impl Player {
         self.trace.between(after, until)
     }
 
-    /// Returns the marks of the whole known run: actions, state changes, victories, violations and exits.
+    /// Returns the key events of everything played so far: actions, state changes, victories, violations and exits.
     pub fn known_marks(&self) -> &[Event] {
         &self.trace.marks
     }
@@ -209,8 +209,8 @@ impl Player {
         self.now().max(self.furthest_time)
     }
 
-    /// Returns how often known events were discarded because the run diverged before them. When the count changes, data
-    /// derived from [`Self::known`] is stale.
+    /// Returns how many times already-played events were discarded, as happens when the user seeks back and acts. When
+    /// this number changes, data derived from [`Self::known`] is stale.
     pub const fn forks(&self) -> u32 {
         self.forks
     }
@@ -370,12 +370,12 @@ impl Player {
         future
     }
 
-    /// A copy of the run at some point before an event, which records the events from there on.
+    /// Returns a player that resumes from the latest keyframe before `event`, with tracing enabled.
     pub(crate) fn replay_before(&self, event: u32) -> Self {
         self.replay(self.history.latest(|frame| frame.world.last_event() < event), Trace::default())
     }
 
-    /// The time of the unanswered question that the run cannot pass.
+    /// Returns the time of the next unanswered question, beyond which the run cannot advance.
     pub(crate) const fn question_time(&self) -> Option<Time> {
         self.stops.question_at
     }

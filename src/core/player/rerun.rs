@@ -44,7 +44,7 @@ fn is_user_action(entry: &&Scripted) -> bool {
     entry.by == By::User
 }
 
-/// Returns whether no expectation of the story fails. Those that user actions void do not count.
+/// Returns whether none of the story's expectations fails. Expectations voided by user actions are ignored.
 fn is_story_valid(scenario: &Scenario) -> bool {
     if scenario.notes.is_empty() && scenario.asks.is_empty() {
         return true;

@@ -9,7 +9,7 @@ pub struct Timeline {
     pub(crate) entries: Vec<Scripted>,
     /// The number of entries applied so far.
     pub(crate) applied_count: usize,
-    /// Changes whenever the entries do.
+    /// A counter that is incremented whenever `entries` is modified.
     pub(super) revision: u32,
 }
 

@@ -40,7 +40,7 @@ impl Player {
         self.stops.note_at = at;
     }
 
-    /// Plays the actions of `answer` in place of the default ones. The run must not be past the question.
+    /// Replaces a question's default actions with those of the chosen answer. The run must not be past the question.
     pub(crate) fn play_answer(&mut self, question: usize, answer: usize) {
         let script = |answer| self.scenario.answer_script(question, answer).to_vec();
         let (default, chosen) = (script(None), script(Some(answer)));

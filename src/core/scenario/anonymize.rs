@@ -41,7 +41,8 @@ impl Scenario {
             let port = addr.rsplit_once(':').map_or("6789", |(_, port)| port);
             [host(&MonSpec::nth(index).addr), ":", port].concat()
         };
-        // A real cluster's link opens a report with commands. Placeholders stay as they are when it is shared again.
+        // An imported cluster's report contains commands, so placeholders must differ from the real names. If all names
+        // are already placeholders, none is real, and sharing again leaves them unchanged.
         let real_names = self.monitors.iter().map(|mon| mon.name.clone());
         let real_names: Vec<String> =
             real_names.filter(|_| !self.monitors.iter().all(|mon| is_placeholder_name(&mon.name))).collect();

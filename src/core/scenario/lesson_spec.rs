@@ -1,7 +1,7 @@
 //! Lesson data for the notes and questions of a scenario: ids, kinds, translations, rules and actions.
 //!
-//! [`Note`](super::Note), [`Ask`] and [`Answer`](super::Answer) are released structs that programs construct, so these
-//! fields are kept beside them, by index. A map has no entry for an item that uses none of them.
+//! Adding fields to [`Note`](super::Note), [`Ask`] or [`Answer`](super::Answer) would break programs that construct
+//! them, so this data is kept in separate maps, keyed by item index. Items without lesson data have no entry.
 
 use std::collections::BTreeMap;
 
@@ -26,7 +26,7 @@ named! {
     pub enum QuestionKind by name {
         /// The learner chooses an answer.
         Choice => "choice",
-        /// The learner acts until the only answer, a condition, holds.
+        /// The learner applies actions until a goal condition holds. The goal is stored as the question's only answer.
         Task => "task",
     }
 }
@@ -38,7 +38,8 @@ pub struct QuestionSpec {
     /// The explicit kind. If `None`, the kind is inferred from the answers.
     pub kind: Option<QuestionKind>,
     pub question: Translations,
-    /// The time at which *Show me* starts, just before the deciding moment. Defaults to the time of the question.
+    /// The time from which the *Show me* button replays the run, just before the event that decides the answer.
+    /// Defaults to the time of the question.
     pub replay: Option<Time>,
     pub rules: TaskRules,
     /// Answer data, keyed by index in [`Ask::answers`].
@@ -92,7 +93,8 @@ impl LessonSpec {
         })
     }
 
-    /// Returns a copy for a saved run, whose script already contains the actions of the chosen answers.
+    /// Returns a copy without the answers' actions. Used for saved runs, whose script already contains the actions of
+    /// the chosen answers.
     pub(crate) fn without_answer_scripts(&self) -> Self {
         let mut spec = self.clone();
         for question in spec.questions.values_mut() {

@@ -71,7 +71,7 @@ pub(crate) fn parse(document: &str) -> Result<Scenario, DocError> {
     parse_value(&value)
 }
 
-/// Converts the JSON form of a scenario.
+/// Converts a parsed JSON document to a scenario. The `monscope` version field is required.
 pub(crate) fn parse_value(value: &Value) -> Result<Scenario, DocError> {
     if Node::root(value).get("monscope").is_none() {
         return Err(DocError::new(value.at, Phrase::DocNoVersion).with_path("monscope".to_owned()));

@@ -68,13 +68,13 @@ pub struct Scenario {
     /// Ids, translations, rules and actions for the title, notes and questions.
     #[doc(hidden)]
     pub lesson: LessonSpec,
-    /// Sections that the page repeats.
+    /// The time ranges that the page plays repeatedly.
     #[doc(hidden)]
     pub loops: Vec<Loop>,
     /// The overlays that the stage shows.
     #[doc(hidden)]
     pub overlays: Overlays,
-    /// The changes that make a second run to compare with this one. Empty: there is no comparison.
+    /// The changes that define a second run to compare with this one. Empty if there is no comparison.
     #[doc(hidden)]
     pub compare: Vec<Change>,
     #[doc(hidden)]
@@ -244,7 +244,7 @@ pub enum Condition {
     LastCommitted(MonId, u64),
     /// `lease M valid` or `lease M expired`, by the monitor's own clock. Neither holds if it has no lease.
     Lease(MonId, LeaseState),
-    /// `clock_warning M`: `MON_CLOCK_SKEW` names this monitor; `None`: there is no such warning.
+    /// `clock_warning M`: the `MON_CLOCK_SKEW` warning names this monitor. `None` means that there is no such warning.
     ClockWarning(Option<MonId>),
     /// `all_up`: every monitor in the newest monmap is running, and none is paused.
     AllUp,
@@ -299,7 +299,7 @@ pub enum Led {
     /// The input does not show whether there is a quorum.
     #[default]
     Unsaid,
-    /// The monitors that answered are in no quorum. The others may have one.
+    /// The monitors that produced the output are out of quorum. The remaining monitors may still have a quorum.
     Nobody,
     Mon(MonId),
     /// The input shows a quorum, but does not name its leader.
@@ -313,8 +313,8 @@ impl Scenario {
         Self { monitors: (0..n).map(MonSpec::nth).collect(), monmap_epoch: 1, ..Self::default() }
     }
 
-    /// Returns `min_mon_release` or its default: the oldest release if every initial member names one, but at least the
-    /// edition's.
+    /// Returns `min_mon_release`. If unset, it defaults to the edition's release, or to the initial members' oldest
+    /// release if they all specify a newer one.
     pub(crate) fn effective_min_release(&self) -> Release {
         let oldest = self.monitors.iter().filter(|mon| mon.seat).map(|mon| mon.release).min().flatten();
         self.min_release.unwrap_or(oldest.unwrap_or_default().max(self.edition.release()))

@@ -1,9 +1,9 @@
-//! Optional layers of detail on the stage.
+//! Overlays: optional layers of detail in the cluster view.
 
 use crate::mon::named;
 
 named! {
-    /// A layer of detail on the stage. It never affects the run.
+    /// A layer of detail in the cluster view. Overlays never affect the simulation.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Overlay by name {
         /// The newest monmap and its majority.

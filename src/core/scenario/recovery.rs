@@ -6,17 +6,17 @@ use super::syntax::Value;
 use super::{DocError, Place, Scenario, format, text_format};
 use crate::text::{Phrase, Strings};
 
-/// The parser gives up after this many errors.
+/// The maximum number of errors to collect before parsing stops.
 const MAX_ERRORS: usize = 100;
 
-/// Each invalid value costs another pass over the text. This limits the bytes of all passes together.
+/// The limit on the total bytes parsed across all passes. Each invalid value requires another pass over the text.
 const MAX_REPARSED_BYTES: usize = 2 << 20;
 
 #[derive(Default)]
 pub(crate) struct Recovered {
     /// The scenario without the skipped lines. `None` if skipping lines cannot make the text valid.
     pub scenario: Option<Scenario>,
-    /// The syntax tree of that scenario, if it is in the text format.
+    /// The syntax tree of `scenario`, or `None` unless the document is in the text format.
     pub tree: Option<Value>,
     /// At most one error per line, sorted by line. Errors without a position come last.
     pub errors: Vec<DocError>,

@@ -21,7 +21,8 @@ pub enum Change {
     With(Time, Action),
     /// Removes an action from the script.
     Without(Time, Action),
-    /// Ends the comparison, so that a lesson can continue with one run. The variant has no later actions.
+    /// Ends the comparison at this time, so that a lesson can continue with one run. Later actions are removed from the
+    /// variant.
     Until(Time),
     /// Replaces the second run with this recording of real monitors, which `monscope lab` made.
     Real(String),
@@ -52,7 +53,8 @@ impl Change {
 
 #[doc(hidden)]
 impl Scenario {
-    /// Returns a copy without notes, questions, expectations or comparison. All its actions count as scripted.
+    /// Returns a copy without notes, questions, expectations or comparison. The user's actions are attributed to the
+    /// author.
     pub fn plain(&self) -> Self {
         let mut plain = Self { expects: Vec::new(), compare: Vec::new(), ..self.clone() };
         plain.script.extend((0..self.asks.len()).flat_map(|ask| self.answer_script(ask, None)).cloned());
@@ -67,8 +69,8 @@ impl Scenario {
         self.compare.iter().find_map(|change| if let Change::Until(until) = change { Some(*until) } else { None })
     }
 
-    /// Selects what `changes` require: the modern edition for a strategy, and sessions that can lose packets for a
-    /// loss rate. All variants start from the result, so they differ only in the changes.
+    /// Returns a copy with the settings that `changes` require: the modern edition for a strategy, and sessions that
+    /// can lose packets for a loss rate. All variants start from this copy, so they differ only in the changes.
     pub fn prepared_for(&self, changes: &[Change]) -> Result<Self, Said> {
         let mut prepared = self.clone();
         for change in changes {
@@ -120,7 +122,8 @@ impl Scenario {
         configured.filter(|_| self.is_new() && self.edition == Edition::Modern).unwrap_or_default()
     }
 
-    /// The simulator does not read `mon_election_default_strategy`, so the variant has to apply it, as the parser does.
+    /// Recomputes the strategy from `mon_election_default_strategy`, unless one was chosen explicitly. The simulator
+    /// does not read that option; normally the parser applies it.
     fn follow_default_strategy(&mut self, original: &Self, changes: &[Change]) {
         let is_explicit = original.strategy != original.default_strategy()
             || changes.iter().any(|change| matches!(change, Change::Strategy(_)));
@@ -163,7 +166,8 @@ impl Scenario {
         }
     }
 
-    /// Removes the changes that no longer apply to the script. If the second run cannot play it, the comparison ends.
+    /// Removes `Without` changes whose action is no longer in the script. Clears the whole comparison if the second run
+    /// cannot play the script.
     pub(crate) fn drop_invalid_comparison(&mut self) {
         if self.compare.is_empty() {
             return;

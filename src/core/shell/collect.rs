@@ -1,23 +1,24 @@
 //! Builds the script that collects evidence about a host's monitors in one file.
 //!
-//! Each output follows a `$ COMMAND` heading, and a failure adds `[exit status N]`. Status 124 means that Ceph did not
-//! answer. A tool that hangs before it reaches Ceph is killed instead, which gives 137.
+//! Each output follows a `$ COMMAND` heading, and a failure adds `[exit status N]`. Status 124 means that a query to
+//! Ceph timed out. Status 137 means that a tool hung before reaching Ceph and was killed.
 
 use super::{Command, Install, Method, Target};
 
 /// The number of log lines to collect. RocksDB alone logs several hundred at each start.
 const LOG_LINES: u32 = 1_000;
 const TIMEOUT_COMMAND: &str = "timeout -s KILL 45";
-/// Masks cephx keys, malformed keys that an error quotes, and logged commands, whose arguments can be passwords or
-/// private keys. Commands that change the monmap or the quorum are evidence, and have no secrets.
+/// A `sed` command that redacts cephx keys, malformed keys quoted in errors, and logged commands, whose arguments can
+/// be passwords or private keys. Logged `mon` and `quorum` commands are kept, because they help the diagnosis and
+/// contain no secrets.
 const MASK_SECRETS: &str = r#"sed -E -e 's,A[Qg][A-D][A-Za-z0-9+/\\]{13}[A-Za-z0-9+/\\=]*,KEY_REDACTED,g' \
     -e 's/(type=key val=|decode key |--key[= ]).*/\1KEY_REDACTED/' \
     -e '/"prefix": ?"(mon |quorum)/!s/[{].*"prefix".*/REDACTED/'"#;
 
 /// Returns a read-only POSIX script that writes `monscope-HOST.txt` in the current directory.
 ///
-/// It is a here-document, so that it neither depends on nor changes the shell into which it is pasted. It must be shown
-/// without indentation.
+/// The script is a here-document, so it neither depends on nor changes the shell into which it is pasted. Display it
+/// without indentation, or the shell will not recognize the closing `EOF`.
 pub fn collection_script(install: &Install) -> String {
     let target = Target { name: "$name", fsid: "$fsid", ..Target::new(install, "", None, None) };
     let limit = match target.method {
@@ -62,7 +63,7 @@ fn find_monitors(target: &Target<'_>) -> String {
     };
     let stores = format!("monitors=$(ls {} | sed -n 's/^ceph-//p')", target.data_dir("").trim_end_matches("/ceph-"));
     match target.method {
-        // systemd does not list a unit that is both stopped and disabled.
+        // Fall back to data directories, because systemd does not list a unit that is both stopped and disabled.
         Method::Packages | Method::Proxmox => {
             format!("{}\n[ -n \"$monitors\" ] || {stores}", units("ceph-mon@*", "ceph-mon@"))
         }
@@ -79,7 +80,7 @@ fn find_monitors(target: &Target<'_>) -> String {
 fn query_monitor(target: &Target<'_>) -> Vec<String> {
     let unit = if target.method == Method::MicroCeph { "snap.microceph.mon".into() } else { target.unit() };
     let daemon = |query: &str| match target.method {
-        // A timeout outside the container would leave the query running in it.
+        // Run `timeout` inside the container. Killing the outer command would leave the query running.
         Method::Cephadm | Method::Rook => format!("$enter timeout 10 ceph daemon mon.$name {query}"),
         _ => target.daemon(query),
     };
@@ -119,9 +120,10 @@ fn query_monitor(target: &Target<'_>) -> Vec<String> {
 
 fn query_cluster(target: &Target<'_>) -> String {
     let precondition = match target.method {
-        // Only hosts with the `_admin` label have the key, so its absence is not a fault.
+        // Skip the cluster queries without an admin keyring, which only hosts with the `_admin` label have.
         Method::Cephadm => Some("run ls /etc/ceph/ceph.client.admin.keyring".into()),
-        // Ceph's configuration is on Proxmox's cluster file system. The path also identifies the installation method.
+        // Check that Proxmox's cluster file system, which holds Ceph's configuration, is available. This path in the
+        // output also identifies the installation as Proxmox.
         Method::Proxmox => Some("run ls /etc/pve/ceph.conf".into()),
         _ => None,
     };

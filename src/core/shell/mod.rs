@@ -1,7 +1,7 @@
 //! Builds every shell command that monscope suggests.
 //!
-//! Operators run these as root, often after diagnosing a stranger's paste. Input therefore enters a command only as a
-//! valid name, UUID, namespace or IP address; anything else becomes an upper-case placeholder.
+//! Operators run these commands as root, often after diagnosing untrusted input. Input therefore enters a command only
+//! as a valid name, UUID, namespace or IP address; anything else becomes an upper-case placeholder.
 
 pub(crate) mod collect;
 
@@ -11,9 +11,9 @@ use serde::{Deserialize, Serialize};
 
 const MSGR1_PORT: u16 = 6789;
 const MSGR2_PORT: u16 = 3300;
-/// While a monitor's deployment has this label, Rook's operator neither restarts nor replaces any monitor.
+/// The label that pauses Rook's operator. While any monitor's deployment has it, no monitor is restarted or replaced.
 const ROOK_PAUSE_LABEL: &str = "ceph.rook.io/do-not-reconcile";
-/// Selects the key from a keyring, whose other lines may differ between copies.
+/// A command that extracts the key line from a keyring. The other lines may differ between copies of the same key.
 const GREP_KEY: &str = "grep -o 'key = .*'";
 
 /// How Ceph was deployed.
@@ -44,7 +44,7 @@ pub struct Install {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Command {
-    // Read-only, on a monitor's host.
+    // Read-only commands that run on a monitor's host.
     ServiceStatus,
     ProcessState,
     ReadLog,
@@ -68,7 +68,7 @@ pub(crate) enum Command {
     ListeningPorts,
     TestPorts,
     TestMtu,
-    // Read-only, and answered only by a quorum.
+    // Read-only commands that require a quorum.
     ClusterStatus,
     HealthDetail,
     MonDump,
@@ -80,7 +80,7 @@ pub(crate) enum Command {
     PlacementGroups,
     OsdsDown,
     ClusterErrors,
-    // These change the cluster.
+    // Commands that change the cluster.
     Start,
     /// A temporary stop, which `Start` and `ResumeOperator` undo.
     Stop,
@@ -120,7 +120,8 @@ impl<'a> Target<'a> {
         self.address.map_or_else(|| "ADDRESS".to_owned(), |address| address.ip().to_string())
     }
 
-    /// Returns the ports to test. The parsers keep only the v1 address of a pair, but monitors prefer v2.
+    /// Returns the ports to test. The default v1 port implies the v2 port too, because monitors prefer v2 but
+    /// monscope's parsers keep only the v1 address.
     fn ports(&self) -> Vec<u16> {
         match self.address.map(|address| address.port()) {
             None | Some(MSGR1_PORT) => vec![MSGR2_PORT, MSGR1_PORT],
@@ -259,7 +260,8 @@ impl Command {
             (Self::TestPorts, _) => {
                 return target.ports().iter().map(|port| format!("nc -zv -w 5 {} {port}", target.host())).collect();
             }
-            // The monmap usually has the address of a Service, which forwards only the monitor's TCP ports.
+            // Ping the pod directly. The monmap usually has the address of a Kubernetes Service, which forwards only
+            // TCP.
             (Self::TestMtu, Rook) => {
                 let pod = target.kubectl(&format!("get pods -l mon={name} -o wide"));
                 return vec![pod, "ping -c 3 -M do -s SIZE POD_IP".into()];
@@ -274,20 +276,21 @@ impl Command {
             (Self::MonDump, _) => target.ceph("mon dump"),
             (Self::Versions, _) => target.ceph("versions"),
             (Self::TimeSyncStatus, _) => target.ceph("time-sync-status"),
-            // This command succeeds for any unknown name, including `mon.a`.
+            // Pass the bare name: `ok-to-stop` treats `mon.a` as unknown, and succeeds for any unknown name.
             (Self::OkToStop, _) => target.ceph(&format!("mon ok-to-stop {name}")),
             (Self::Scrub, _) => target.ceph("mon scrub"),
             (Self::ClusterErrors, _) => target.ceph("log last 100 error"),
             // Ceph's manual writes `mon.NAME` here, which the command rejects.
             (Self::SetTiebreaker, _) => target.client("", &format!("mon set_new_tiebreaker {name}")),
             (Self::Compact, _) => target.client("", &format!("tell mon.{name} compact")),
-            // A restart ends a pod's back-off, but does not start a deployment that is scaled to zero.
+            // Both commands are needed: a restart ends a pod's back-off, but does not start a deployment that is scaled
+            // to zero.
             (Self::Start, Rook) => {
                 let commands = [format!("scale {deployment} --replicas=1"), format!("rollout restart {deployment}")];
                 return commands.map(|arguments| target.kubectl(&arguments)).into();
             }
             (Self::Start, MicroCeph) => "snap start microceph.mon".into(),
-            // systemd refuses a sixth start within 30 minutes.
+            // Run `reset-failed` first, because systemd refuses a sixth start within 30 minutes.
             (Self::Start, _) => format!("systemctl reset-failed {unit}; systemctl start {unit}"),
             (Self::Stop, Rook) => {
                 let label = format!("label {deployment} {ROOK_PAUSE_LABEL}=true --overwrite");
@@ -299,8 +302,9 @@ impl Command {
             (Self::ResumeOperator, _) => return Vec::new(),
             (Self::Restart, Rook) => target.kubectl(&format!("rollout restart {deployment}")),
             (Self::Restart, _) => return [Self::Stop.lines(target), Self::Start.lines(target)].concat(),
-            // The monmap keeps the location, so the service does not need the option. Without `--foreground`,
-            // `timeout` sends its signal twice, and the second one kills the monitor while it is shutting down.
+            // Run the monitor once with `--set-crush-location`; the monmap then keeps the location. Without
+            // `--foreground`, `timeout` sends its signal twice, and the second one kills the monitor while it is
+            // shutting down.
             (Self::JoinWithLocation, Packages | Proxmox) => {
                 let daemon = format!("ceph-mon -f -i {name} --setuser ceph --setgroup ceph");
                 let join = format!("timeout --foreground --preserve-status 30 {daemon} --set-crush-location LOCATION");
@@ -339,7 +343,8 @@ fn rebuild_commands(target: &Target<'_>) -> Vec<String> {
             ];
             [Command::Stop.lines(target), steps.into(), Command::Start.lines(target)].concat()
         }
-        // `destroy` deletes the directory without a backup, and refuses to run if there is none.
+        // Move the store aside and leave an empty directory: `pveceph mon destroy` deletes the directory without a
+        // backup, and refuses to run if it is missing.
         Method::Proxmox => {
             let steps = [
                 back_up,
@@ -349,15 +354,16 @@ fn rebuild_commands(target: &Target<'_>) -> Vec<String> {
             ];
             [Command::Stop.lines(target), steps.into()].concat()
         }
-        // cephadm redeploys the monitor according to its placement.
+        // Removing the daemon is enough, because cephadm redeploys it according to the service's placement.
         Method::Cephadm => vec![target.client("", &format!("orch daemon rm mon.{name} --force"))],
-        // The operator replaces a monitor that has been out of quorum for ten minutes.
+        // Stopping the monitor is enough, because Rook's operator replaces it after ten minutes out of quorum.
         Method::Rook => vec![target.scale_to_zero()],
         Method::MicroCeph => Vec::new(),
     }
 }
 
-/// Returns whether `name` is safe in a command. Unlike in a scenario, it may not start with `-`, as options do.
+/// Returns whether `name` is safe to insert in a command. The first character must be alphanumeric, so that the name
+/// cannot be parsed as an option.
 fn is_safe_name(name: &str) -> bool {
     name.starts_with(|c: char| c.is_ascii_alphanumeric())
         && name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.+".contains(c))

@@ -25,7 +25,7 @@ pub enum Action {
         from: MonId,
         to: MonId,
         both: bool,
-        /// Matters only in a scenario with `session messenger`.
+        /// Whether the cut drops packets or resets connections. Matters only in a scenario with `session messenger`.
         how: How,
     },
     /// Cut every link between monitors of different groups; a monitor in no group keeps its links.
@@ -54,9 +54,9 @@ pub enum Action {
     /// or lost.
     #[doc(hidden)]
     Message { message: Address, deed: Deed },
-    /// `ceph daemon mon.X quorum exit`.
+    /// `ceph daemon mon.X quorum exit`: stop a monitor from taking part in elections.
     QuorumExit(MonId),
-    /// `ceph daemon mon.X quorum enter`.
+    /// `ceph daemon mon.X quorum enter`: let a monitor take part in elections again.
     QuorumEnter(MonId),
     /// Shut these daemons down cleanly, as SIGTERM does.
     Terminate(Vec<MonId>),
@@ -72,18 +72,18 @@ pub enum Action {
     Add(MonId),
     /// `ceph mon remove`: remove a monmap entry.
     Remove(MonId),
-    /// `ceph mon set election_strategy`
+    /// `ceph mon set election_strategy`: change the election strategy.
     #[doc(hidden)]
     SetStrategy(Strategy),
     /// `ceph mon add disallowed_leader`: prevent a monitor from leading.
     Disallow(MonId),
     /// `ceph mon rm disallowed_leader`: allow a monitor to lead again.
     Allow(MonId),
-    /// `ceph mon set_new_tiebreaker`
+    /// `ceph mon set_new_tiebreaker`: make this monitor the stretch cluster's tiebreaker.
     SetTiebreaker(MonId),
-    /// `ceph mon set_location`
+    /// `ceph mon set_location`: assign a monitor to a site.
     SetLocation { mon: MonId, location: String },
-    /// `ceph mon disable_stretch_mode`
+    /// `ceph mon disable_stretch_mode`: leave stretch mode.
     DisableStretch,
     /// Set the wall clock of a monitor's host. The offset survives a restart, and can be set while the daemon is down.
     Clock { mon: MonId, offset: ClockOffset },
@@ -151,7 +151,7 @@ pub enum BadAction {
 
 #[doc(hidden)]
 impl Action {
-    /// Validates the action for a cluster of `monitors` monitors with the given session model.
+    /// Validates the action for a cluster of `monitor_count` monitors with the given session model.
     ///
     /// # Errors
     /// Returns the reason why the action is invalid.

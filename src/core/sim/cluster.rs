@@ -104,7 +104,7 @@ named! {
 }
 
 impl MonSpec {
-    /// Returns whether the monitor overrides the cluster's monmap epoch, fsid or address for it.
+    /// Returns whether the monitor has its own monmap epoch, fsid or listening address instead of the cluster's.
     pub const fn is_apart(&self) -> bool {
         self.monmap_epoch.is_some() || self.fsid.is_some() || self.public_addr.is_some()
     }

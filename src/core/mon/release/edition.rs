@@ -63,14 +63,14 @@ impl Edition {
         }
     }
 
-    /// Returns whether a process starts in Ceph's INIT state before probing. The state ends during boot, so it is
-    /// visible only in the boot's branches.
+    /// Returns whether a process starts in Ceph's INIT state before probing. The state ends during boot, so it appears
+    /// only in the decision branches that the boot event records.
     pub const fn begins_in_init(self) -> bool {
         matches!(self, Self::Modern)
     }
 
-    /// Returns whether a monitor running `release` can use a monmap with `min_release`. A modern monitor exits on
-    /// bootstrap if that release is too old to upgrade from.
+    /// Returns whether a monitor running `release` can use a monmap that requires `min_release`. A modern monitor exits
+    /// on bootstrap if `min_release` is too old to upgrade from.
     pub const fn can_use_map_of(self, release: Release, min_release: Release) -> bool {
         matches!(self, Self::Luminous) || release.upgrades_from(min_release)
     }
@@ -93,7 +93,7 @@ impl Edition {
         }
     }
 
-    /// Returns the maximum number of keys in a sync chunk. Luminous limits only the bytes.
+    /// Returns the maximum number of keys in a sync chunk. Luminous limits only a chunk's size in bytes.
     pub fn keys_in_a_chunk(self, options: &Options) -> u64 {
         match self {
             Self::Luminous => u64::MAX,

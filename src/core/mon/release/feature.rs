@@ -1,8 +1,8 @@
 //! Ceph releases, and the feature bits that monitors support or require.
 //!
 //! Ceph has about sixty feature bits. Only those that affect elections are modeled. The elector checks connection
-//! features (`server-…`, PROPOSE-2) before the monmap's required features (PROPOSE-3). Modern monitors also compare
-//! releases (B3-3), and ping each other only if the whole quorum supports `elector-pinging`.
+//! features (`server-…`) before the monmap's required features. Modern monitors also compare releases, and ping each
+//! other only if the whole quorum supports `elector-pinging`.
 
 use crate::mon::Features;
 use std::fmt;
@@ -76,7 +76,8 @@ impl Release {
     /// The first release with `ElectionLogic`, though only with the classic strategy.
     pub const OCTOPUS: Self = Self(15);
 
-    /// The first release with strategies, pings and scores. The simulator is compared with real clusters that run it.
+    /// The first release with election strategies, pings and connection scores. The simulator is validated against real
+    /// Pacific clusters.
     pub const PACIFIC: Self = Self(16);
 
     /// The first release that prints the keys `disallowed_leaders` and `removed_ranks` without a stray colon.

@@ -51,25 +51,28 @@ options! {
     mon_sync_max_payload_keys: u64 = 2_000, Count;
     /// The number of versions by which a monitor may lag and still join an election without synchronizing.
     paxos_max_join_drift: u64 = 10, Count;
-    /// How often a sync provider discards expired cookies. A tick never starts an election.
+    /// The interval of the monitor's periodic tick, at which a sync provider discards expired sync sessions. A tick
+    /// never starts an election.
     mon_tick_interval: Span = Span::from_secs(5), Seconds;
     /// The monitors that may form a new cluster's first quorum. If empty, all monitors in the seed map may.
     mon_initial_members: NameSet = NameSet::EMPTY, Names;
     /// Whether a monitor starts even though it has been removed from the monmap.
     mon_force_quorum_join: bool = false, Flag;
-    /// Has no effect, because the store's size is not simulated.
+    /// Whether to compact the store on bootstrap. Has no effect, because the store's size is not simulated.
     mon_compact_on_bootstrap: bool = false, Flag idle;
     /// The largest difference from the leader's clock that raises no warning.
     mon_clock_drift_allowed: Span = Span::from_ms(50), Seconds;
-    /// Has no effect, because the log messages that it limits are not simulated.
+    /// The backoff factor for clock drift warnings. Has no effect, because those log messages are not simulated.
     mon_clock_drift_warn_backoff: u64 = 5_000, Factor idle;
     /// How often the leader compares the monitors' clocks.
     mon_timecheck_interval: Span = Span::from_secs(300), Seconds;
-    /// The interval after a time check that found skew. It grows by this amount with each such check.
+    /// The delay before the next time check after one that found skew. Each further check that finds skew adds this
+    /// amount to the delay.
     mon_timecheck_skew_interval: Span = Span::from_secs(30), Seconds;
-    /// Has no effect, because proposals are not batched: each update is proposed immediately as its own version.
+    /// How long to batch updates before proposing them. Has no effect, because the simulator proposes each update
+    /// immediately as its own version.
     paxos_propose_interval: Span = Span::from_secs(1), Seconds idle;
-    /// Has no effect, because proposals are not delayed.
+    /// The minimum delay before a proposal. Has no effect, because the simulator does not delay proposals.
     paxos_min_wait: Span = Span::from_ms(50), Seconds idle;
     /// The minimum number of versions to keep.
     paxos_min: u64 = 500, Count;
@@ -77,7 +80,7 @@ options! {
     paxos_trim_min: u64 = 250, Count;
     /// The maximum number of versions to trim at once.
     paxos_trim_max: u64 = 500, Count;
-    /// The number of a new cluster's election strategy, unless the scenario sets a strategy.
+    /// The election strategy of a new cluster, as Ceph's numeric code. Ignored if the scenario sets a strategy.
     mon_election_default_strategy: u64 = 1, Strategy;
     /// How long a peer may fail to answer pings before it is considered dead.
     mon_elector_ping_timeout: Span = Span::from_secs(2), Seconds;

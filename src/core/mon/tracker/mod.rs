@@ -70,7 +70,8 @@ pub struct Held {
     pub version: u64,
     /// `mon_con_tracker_score_halflife`, in the same unit as the reported durations.
     pub half_life: Real,
-    /// The number of versions between writes to disk, which Ceph does not encode. (`mon_con_tracker_persist_interval`)
+    /// The number of versions between writes to disk (`mon_con_tracker_persist_interval`). Ceph does not serialize this
+    /// field.
     pub persist_interval: u64,
     pub my_report: Arc<ConnectionReport>,
     /// The newest known report from each monitor, including this one.
@@ -171,7 +172,7 @@ impl ConnectionTracker {
 
     // -- Peers' reports
 
-    /// D3: adopts each report in `other` that is newer than the local copy.
+    /// Adopts each report in `other` that is newer than the local copy (branch D3).
     pub fn receive_peer_report(&mut self, other: &Self) -> Merge {
         let merge = self.plan_merge(other);
         let RankSet(changed) = RankSet(merge.replaced.0 | merge.created.0);
@@ -230,7 +231,7 @@ impl ConnectionTracker {
         Arc::make_mut(&mut self.0).set_rank(rank);
     }
 
-    /// C2: changes this monitor's rank. Returns whether the scores should be persisted.
+    /// Changes this monitor's rank (branch C2). Returns whether the scores should be persisted.
     pub fn notify_rank_changed(&mut self, rank: Option<Rank>) -> bool {
         if rank == self.rank {
             return false;
@@ -243,7 +244,7 @@ impl ConnectionTracker {
         state.increase_version()
     }
 
-    /// C3: removes a rank, and shifts higher ranks down. Returns whether the scores should be persisted.
+    /// Removes a rank, and shifts higher ranks down (branch C3). Returns whether the scores should be persisted.
     ///
     /// # Errors
     /// Returns the id of Ceph's failed assertion if this monitor's resulting rank is not `new_rank`.
@@ -257,7 +258,8 @@ impl ConnectionTracker {
         if state.rank == new_rank { Ok(state.increase_version()) } else { Err(Branch::C3) }
     }
 
-    /// Like [`Self::notify_rank_removed`] since Ceph 20.2.4, which takes the rank from the monmap and asserts nothing.
+    /// Removes a rank as Ceph does since 20.2.4. Unlike [`Self::notify_rank_removed`], adopts `new_rank` from the
+    /// monmap without asserting on it. Returns whether the scores should be persisted.
     pub(crate) fn adopt_rank_after_removal(&mut self, removed: Rank, new_rank: Rank) -> bool {
         let state = Arc::make_mut(&mut self.0);
         state.own_report_mut().remove_rank(removed);
@@ -293,7 +295,7 @@ impl ConnectionTracker {
         tracker
     }
 
-    /// Returns whether the tracker is consistent with `rank` and with a monmap of size `monitors`.
+    /// Returns whether the tracker is consistent with `rank` and with a monmap of `monitor_count` monitors.
     pub fn is_clean(&self, rank: Option<Rank>, monitors: usize) -> bool {
         self.rank == rank && self.my_report.rank == rank && self.peer_reports.slots.len() <= monitors
     }
@@ -307,8 +309,8 @@ impl ConnectionTracker {
 }
 
 impl Held {
-    /// Returns this monitor's report for modification. The caller must publish it again: the published reference is
-    /// dropped first, so that an otherwise unshared report is not cloned.
+    /// Returns this monitor's report for modification. Drops the reference in `peer_reports` first to avoid cloning the
+    /// report, so the caller must call `publish_own_report` afterward.
     fn own_report_mut(&mut self) -> &mut ConnectionReport {
         if let Some(rank) = self.rank
             && let Some(own_report) = self.peer_reports.slots.get_mut(rank.index())

@@ -11,7 +11,7 @@ impl ConnectionTracker {
     /// Returns the split pairs in `up`, in ascending order. A pair is split if, according to the reports, neither
     /// monitor can reach the other, but each is reachable from some other monitor.
     pub fn splits(&self, up: RankSet) -> Vec<Pair> {
-        // The peers that each rank can reach, and the mask of ranks that any peer can reach.
+        // Collect each rank's live peers, and a bit mask of the ranks that at least one other monitor can reach.
         let mut live_peers = [RankSet::EMPTY; 64];
         let mut reachable = 0;
         for (from, report) in self.peer_reports.iter() {

@@ -11,7 +11,7 @@ pub struct ConnectionReport {
     /// The reporting monitor's rank, or `None` if it is unknown (Ceph's -1).
     pub rank: Option<Rank>,
     pub epoch: u32,
-    /// The number of updates in the current epoch. (`epoch_version`)
+    /// The number of updates in the current epoch (Ceph's `epoch_version`).
     pub version: u64,
     /// The peers whose liveness is known: the keys of Ceph's `current` map.
     current: RankSet,

@@ -1,4 +1,4 @@
-//! The calls of the JavaScript API, which use only plain data.
+//! Parses and executes the calls of the JavaScript API. Arguments and results are JSON-compatible values.
 
 use serde::Serialize;
 
@@ -35,7 +35,7 @@ pub struct EventRange {
     pub after: u32,
 }
 
-/// A range of event ids, excluding the first and including the second.
+/// A range of event ids as `(start, end)`, where `start` is exclusive and `end` is inclusive.
 pub type Stretch = (u32, u32);
 
 /// The batch size at which a call stops returning further events.

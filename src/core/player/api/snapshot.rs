@@ -62,7 +62,7 @@ pub struct MonitorView {
     pub leader_acked: Option<u8>,
     /// The ranks that voted for this monitor.
     pub acked_me: Vec<u8>,
-    /// False after `quorum exit`.
+    /// Whether the monitor takes part in elections. `quorum exit` sets this to false.
     pub participating: bool,
     /// Whether the monitor has ever been in a quorum with a committed monmap.
     pub has_ever_joined: bool,
@@ -117,11 +117,12 @@ pub struct LinkView {
     pub to: u8,
     /// Whether the link is cut.
     pub cut: bool,
-    /// `drop` or `reset` while the link is cut.
+    /// How the link is cut, `drop` or `reset`, or `None` if it is not cut.
     pub how: Option<&'static str>,
-    /// `passes`, `retries` (retransmitting), `connects` (reconnecting) or `closed` (no connection attempts).
+    /// The connection's state: `passes` (delivering), `retries` (retransmitting), `connects` (reconnecting) or `closed`
+    /// (no connection attempts).
     pub state: &'static str,
-    /// The time of the next attempt, if any.
+    /// The time of the next retransmission or reconnection attempt, if any.
     pub retry_ms: Option<f64>,
 }
 
@@ -184,7 +185,7 @@ pub struct EventView {
     pub epoch: Option<u32>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub quorum: Vec<u8>,
-    /// For a time check: the monitors that `MON_CLOCK_SKEW` now names.
+    /// The monitors in the `MON_CLOCK_SKEW` warning after this event. Set only for time checks.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub skewed: Option<Box<[u8]>>,
     pub branch: Option<&'static str>,

@@ -1,5 +1,5 @@
-//! Keyframes are snapshots of the world, dense near the current position and evenly spaced elsewhere. A seek replays
-//! from the nearest earlier one.
+//! Keyframes: snapshots of the world from which a seek replays. They are dense near the current position, and evenly
+//! spaced elsewhere.
 
 use crate::player::expectations::Score;
 use crate::sim::World;
@@ -7,7 +7,7 @@ use crate::sim::World;
 /// The minimum number of events between keyframes. Larger worlds use longer intervals.
 const MIN_INTERVAL_EVENTS: u32 = 400;
 
-/// Cloning this many bytes of a world costs about as much as simulating one event.
+/// The number of bytes of a world that can be cloned in about the time it takes to simulate one event.
 const BYTES_PER_EVENT: usize = 256;
 
 /// The number of keyframes above which distant ones are evicted.
@@ -16,7 +16,8 @@ const MAX_KEYFRAMES: usize = 192;
 /// The total size of keyframes above which distant ones are evicted.
 const MAX_TOTAL_BYTES: usize = 10 << 20;
 
-/// The `len / PROTECTED_DIVISOR` keyframes just before the current position are never evicted.
+/// The divisor that gives the share of keyframes protected from eviction: the `len / PROTECTED_SHARE_DIVISOR` just
+/// before the current position.
 const PROTECTED_DIVISOR: usize = 3;
 
 #[derive(Clone, Debug)]

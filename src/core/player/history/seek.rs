@@ -4,7 +4,8 @@ use crate::mon::{Kind, Span, Time, Timer};
 use crate::player::Player;
 use crate::sim::{Event, EventId, EventKind, World};
 
-/// Bounds the search for a notable event, because an idle cluster has none.
+/// The maximum number of events to examine when searching for a notable one. An idle cluster has none, so the search
+/// needs a limit.
 const MAX_SEARCH_EVENTS: usize = 50_000;
 pub(in crate::player) const MAX_SEARCH_SPAN: Span = Span::from_secs(600);
 
@@ -12,7 +13,8 @@ pub(in crate::player) const MAX_SEARCH_SPAN: Span = Span::from_secs(600);
 const RESTORED_EVENTS_BEFORE: u32 = 20_000;
 const RESTORED_EVENTS_AFTER: u32 = 10_000;
 
-/// The trace is restored if the position is within this many events of an evicted part.
+/// The minimum number of retained events on each side of the current position. With fewer, evicted events are restored
+/// by replay.
 const MIN_MARGIN_EVENTS: u32 = 1_000;
 
 impl Player {
@@ -106,7 +108,7 @@ impl Player {
     /// Moves back to just after the previous matching event. If there is none, moves to time zero and returns `false`.
     pub fn previous_of(&mut self, target: Target) -> bool {
         let previous_event = self.event_before_step(self.world.last_event()).unwrap_or_default();
-        // Only marks remain for the evicted part of the run.
+        // In the evicted part of the run, only the events kept in `Trace::marks` can be searched.
         let last_evicted = previous_event.min(self.trace.window_offset);
         let older_marks = self.trace.marks.iter().rev().skip_while(|mark| mark.id.get() > last_evicted);
         let found =
@@ -120,7 +122,8 @@ impl Player {
         }
     }
 
-    /// Returns the latest election event up to the current position. After a long idle period, only marks are searched.
+    /// Returns the latest election event up to the current position. If there is no recent one, searches
+    /// [`Self::known_marks`].
     pub fn latest_of_interest(&self) -> Option<&Event> {
         let mut recent = self.events().iter().rev().take(MAX_SEARCH_EVENTS);
         let last_event = self.world.last_event();
@@ -165,7 +168,7 @@ impl Player {
             let next = self.next_at().filter(|at| *at <= target);
             let note = self.stops.note_at;
             if self.advance_to_stop(next.unwrap_or(target)) {
-                // Further steps in the same frame must not pass the note either.
+                // Reaching a note clears `note_at`. Restore it so that further steps in this frame also stop there.
                 self.stops.note_at = note;
                 return;
             }

@@ -1,4 +1,4 @@
-//! A burst is a period in which messages of an election or an update are in flight.
+//! Tracks bursts and divides them into phases. A burst is a period in which election or update messages are in flight.
 
 use super::{Phase, PhaseKind};
 use crate::mon::{Kind, MonId, RankSet, Time};
@@ -11,7 +11,7 @@ pub(super) struct Step {
 }
 
 impl Step {
-    /// A phase that starts at this step.
+    /// Creates a phase of `kind` that starts at this step.
     pub const fn phase(self, kind: PhaseKind) -> Phase {
         let Self { event: first_event, at: start } = self;
         Phase { kind, start, end: None, first_event, round: 0, candidate: None, epoch: 0, timeout: None }
@@ -29,7 +29,7 @@ struct Candidacy {
     monitor: MonId,
     rank: u8,
     epoch: u32,
-    /// One bit for each monitor that sent an ack.
+    /// The monitors that sent an ack, as bits indexed by `MonId` rather than by rank.
     voters: RankSet,
     first_ack: Option<Step>,
 }
@@ -39,7 +39,7 @@ pub(super) struct Victory {
     pub step: Step,
     pub winner: MonId,
     pub epoch: u32,
-    /// The arrival of the last victory message.
+    /// The step in which the last victory message arrived.
     pub announced_at: Option<Step>,
 }
 
@@ -108,7 +108,8 @@ impl Burst {
         })
     }
 
-    /// The phases of the burst, in order. There are none if it only delivered leftover messages.
+    /// Returns the burst's phases in order. A burst that only delivered messages left over from an earlier one has no
+    /// phases.
     pub fn phases(&self) -> Vec<Phase> {
         let top = self.top_candidate();
         let vote = top.and_then(|candidacy| candidacy.first_ack);

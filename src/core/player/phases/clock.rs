@@ -5,17 +5,19 @@ use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::sim::EventId;
 
-/// The maximum steps per call, so that a page that cannot keep up slows down instead of freezing.
+/// The maximum number of simulation steps per call to `PhaseClock::play`. On a slow device, playback then lags instead
+/// of freezing the page.
 const MAX_STEPS: usize = 20_000;
 
-/// The minimum screen time of a wait. Short waits get less than the default time, but must stay visible.
+/// The minimum screen time of a Detect or Wait phase, so that even a short one is visible.
 const MIN_WAIT_US: u64 = 400_000;
 
-/// After this many rounds without a new action, further rounds play [`STORM_SPEEDUP`] times faster.
+/// The number of rounds without a new action after which the run is treated as an election storm.
 const STORM_ROUNDS: usize = 3;
+/// The factor by which the rounds of an election storm are sped up.
 const STORM_SPEEDUP: u64 = 4;
 
-/// Updates that are at most this far apart form a series.
+/// The maximum time between Commit phases that belong to the same series of updates.
 const MAX_SERIES_GAP: Span = Span::from_secs(1);
 
 /// How much faster steady phases pass while the reader of a story waits for its next note.
@@ -25,7 +27,7 @@ const FAST_FORWARD_FACTOR: u64 = 5;
 const FRAME_DURATION_US: u64 = 1_000_000;
 
 impl PhaseKind {
-    /// The usual time on screen, in microseconds. Steady phases have none: they play in real time.
+    /// Returns the default time on screen in microseconds, or `None` for steady phases, which play in real time.
     pub(crate) const fn screen_us(self) -> Option<u64> {
         match self {
             Self::Quorum | Self::Blocked => None,
@@ -37,7 +39,7 @@ impl PhaseKind {
     }
 }
 
-/// A span of simulated time, and its time on screen.
+/// A playback rate, expressed as a span of simulated time and the screen time that it takes.
 #[derive(Clone, Copy)]
 struct Rate {
     simulated_us: u64,
@@ -78,7 +80,7 @@ impl Phases {
         };
         match phase.kind {
             PhaseKind::Detect | PhaseKind::Wait => Some(time.min(length.0.max(MIN_WAIT_US))),
-            // Only waits are fast-forwarded. Messages that take this long anyway would be too fast to see.
+            // Play a long message phase in real time. Shortening it would make its messages too fast to follow.
             _ => (length.0 <= default_us).then_some(time),
         }
     }
@@ -101,7 +103,7 @@ impl Phases {
         match phase.first_event.try_into() {
             Err(_) => player.restart(),
             Ok(event) => {
-                // Seeking by time alone would pass the phases that start at the same instant.
+                // Seek by event, because seeking by time would skip over phases that start at the same instant.
                 if !player.go_to_event(EventId(event)) {
                     while player.world.last_event() < phase.first_event && player.go_on().is_some() {}
                     if player.now() < phase.start {
@@ -114,7 +116,7 @@ impl Phases {
         }
     }
 
-    /// Moves `player` to the next phase. Without one, it stays where it is.
+    /// Moves `player` to the start of the next phase. Does nothing if no later phase is known.
     pub fn seek_next(&self, player: &mut Player) {
         self.seek(self.current(player) + 1, player);
     }
@@ -133,9 +135,10 @@ pub type PhasedRun<'a> = (&'a mut Player, &'a mut Phases);
 /// Plays a run phase by phase. Time is linear within a phase.
 #[derive(Clone, Debug, Default)]
 pub struct PhaseClock {
-    /// Whether steady phases are fast-forwarded too.
+    /// Whether to fast-forward steady phases instead of playing them in real time.
     pub fast_forward: bool,
-    /// Screen time that has not yet moved the simulation, and the first event of the phase that it belongs to.
+    /// The microseconds of screen time left over from the previous call, paired with the `first_event` of the phase in
+    /// which they accrued.
     carryover: (u64, u32),
     /// How long the current frame has been shown, with reduced motion.
     frame_elapsed_us: u64,
@@ -185,7 +188,7 @@ impl PhaseClock {
             if let Some((player, phases)) = &mut second {
                 phases.update(player);
                 let index = phases.current(player);
-                // The second run follows by time, so it has already passed its phases of zero length.
+                // Ignore zero-length phases of the second run: it is advanced by time, which skips them.
                 if let other @ Rate { simulated_us: 1.., .. } = self.rate(phases, index) {
                     rate = if other.is_slower_than(rate) { other } else { rate };
                     limit = limit.into_iter().chain(phases.all()[index].end).min();
@@ -231,11 +234,12 @@ impl PhaseClock {
     }
 }
 
-/// Plays up to `until`, or only up to the first event of `next`. Returns false if it had to stop before that.
+/// Plays up to `until`, or only up to the first event of `next_phase`. Returns `false` if a note, question, breakpoint
+/// or the step budget stopped playback earlier.
 fn play_to(player: &mut Player, until: Time, next: Option<Phase>, step_budget: &mut usize) -> bool {
     while *step_budget > 0 {
         *step_budget -= 1;
-        // A note is reached only after all the events of its instant.
+        // Playback pauses at a note only after all events at the note's time, even those of the next phase.
         let is_at_note = player.stops.note_at.is_some_and(|note| note <= player.now());
         if !is_at_note && next.is_some_and(|next| player.world.last_event() >= next.first_event) {
             return true;

@@ -1,4 +1,4 @@
-//! A finding about a real cluster, reduced to what the stage draws.
+//! Markers that show diagnostic findings about a real cluster in the cluster view.
 
 use serde::{Deserialize, Serialize};
 
@@ -16,7 +16,7 @@ pub struct FindingMark {
 pub enum MarkSymbol {
     Clock,
     Disk,
-    /// The link to this monitor is broken.
+    /// A broken link from the marked monitor to the peer with the given index.
     Link(u8),
     Fault,
     /// An informational finding that is not a fault.

@@ -21,7 +21,7 @@ const MAX_LOOKAHEAD: Span = Span::from_secs(120);
 const MAX_LOOKAHEAD_EVENTS: u32 = 60_000;
 const MAX_LOOKAHEAD_PHASES: usize = 24;
 
-/// After a long seek or an action, phases are derived from at least this many earlier events.
+/// The minimum number of past events to replay when the phases are rebuilt after a long seek or an action.
 const MIN_HISTORY_EVENTS: u32 = 40_000;
 
 /// The kind of a phase. Election phases are ordered as they occur within a round.
@@ -43,7 +43,7 @@ pub enum PhaseKind {
 }
 
 impl PhaseKind {
-    /// Whether the phase lies between rounds.
+    /// Returns whether this is Quorum or Blocked, the phases with no election or update in progress.
     pub const fn is_steady(self) -> bool {
         matches!(self, Self::Quorum | Self::Blocked)
     }
@@ -87,7 +87,7 @@ pub struct Phases {
     lookahead: Player,
     reader: Reader,
     phases: Vec<Phase>,
-    /// The phases must be rebuilt if the player moves before this event.
+    /// The earliest event for which the phases are valid. They are rebuilt if the player moves before it.
     valid_from: u32,
     followed_mon: Option<MonId>,
 }
@@ -115,7 +115,8 @@ impl Phases {
         phases
     }
 
-    /// Keeps up with `player`, which must play the same scenario as before. Returns whether the phases have changed.
+    /// Updates the phases for the position of `player`, which must play the same scenario as before. Returns whether
+    /// they changed.
     pub fn update(&mut self, player: &Player) -> bool {
         if player.world.partition().is_empty() {
             // Reset the selected side when the partition ends.
@@ -138,7 +139,8 @@ impl Phases {
         std::mem::replace(&mut self.phases, phases) != self.phases
     }
 
-    /// In a partition, describes the side of `monitor` instead of the largest one, from the next update on.
+    /// Selects the side of a partition that the phases describe: the one containing `monitor`, or the largest if
+    /// `None`. Takes effect at the next update.
     pub fn follow(&mut self, monitor: Option<MonId>) {
         if std::mem::replace(&mut self.followed_mon, monitor) != monitor {
             self.valid_from = u32::MAX;
@@ -195,13 +197,14 @@ impl Phases {
     }
 }
 
-/// The side of the partition that holds `followed`, or else the most running monitors. Empty without a partition.
+/// Returns the side of the partition that contains `followed_mon`, or else the side with the most running monitors.
+/// Empty if there is no partition.
 fn followed_side(world: &World, followed_mon: Option<MonId>) -> &[MonId] {
     let sides = world.partition();
     let is_on_a_side = |mon| sides.iter().any(|side| side.contains(&mon));
     let running_count = |side: &[MonId]| side.iter().filter(|mon| world.process(**mon).up).count();
     let is_followed = |side: &[MonId]| followed_mon.is_some_and(|mon| side.contains(&mon));
-    // A monitor that is on no side can reach them all, so they hold their elections together.
+    // A running monitor that is on no side links the sides' elections, so treat the cluster as unpartitioned.
     if world.monitors().iter().any(|monitor| world.process(monitor.id).up && !is_on_a_side(monitor.id)) {
         return &[];
     }

@@ -6,16 +6,17 @@ use crate::mon::{Kind, MonId, Span, State, Timer};
 use crate::sim::network::Flight;
 use crate::sim::{Event, EventKind, World};
 
-/// Longer bursts are split, so that they cannot grow without limit.
+/// The maximum duration of a burst. Longer bursts are split so that they cannot grow without limit.
 const MAX_BURST_DURATION: Span = Span::from_secs(30);
 
-/// An action that did not block map updates is not blamed for a timeout that fires later than this.
+/// The maximum time between an action and a timeout attributed to it. Applies only to actions that did not block map
+/// updates.
 const MAX_DETECTION_DELAY: Span = Span::from_secs(20);
 
-/// When there are this many phases, the older half is dropped.
+/// The maximum number of phases kept. At this limit, the older half is evicted.
 const MAX_PHASES: usize = 2_048;
 
-/// The monitors whose events count: one side of a partition, or all.
+/// The group of monitors that the phases describe: one side of a partition, or the whole cluster if `members` is empty.
 #[derive(Clone, Copy)]
 struct Side<'a> {
     world: &'a World,
@@ -65,7 +66,7 @@ impl<'a> Side<'a> {
 
 #[derive(Clone, Debug)]
 pub(super) struct Reader {
-    /// The phases before the open burst.
+    /// The phases that precede the burst in progress.
     phases: Vec<Phase>,
     burst: Option<Burst>,
     /// The latest action since the last burst.
@@ -80,7 +81,7 @@ impl Reader {
         Self { phases: vec![first], burst: None, last_action: None, followed_mon }
     }
 
-    /// The phases so far. Those of an open burst can still change.
+    /// Returns the phases so far, including provisional phases for the burst in progress.
     pub fn phases(&self) -> Vec<Phase> {
         let mut phases = self.phases.clone();
         self.burst.iter().flat_map(Burst::phases).for_each(|phase| append(&mut phases, phase));
@@ -91,7 +92,8 @@ impl Reader {
         self.phases.len().checked_sub(count).is_some_and(|index| self.phases[index].first_event > event)
     }
 
-    /// Drops the older half of the phases at the limit, and returns the first event that still has enough history.
+    /// Evicts the older half of the phases once there are `MAX_PHASES`. Returns the earliest event that the player can
+    /// then seek to without the phases being rebuilt.
     pub fn evict_old_phases(&mut self) -> Option<u32> {
         (self.phases.len() >= MAX_PHASES).then(|| {
             self.phases.drain(..MAX_PHASES / 2);
@@ -202,7 +204,7 @@ impl Reader {
     fn start_idle_phase(&mut self, step: Step, side: Side<'_>) {
         let Some(&last) = self.phases.last() else { return };
         let is_contested = matches!(last.kind, PhaseKind::Propose | PhaseKind::Vote | PhaseKind::Wait);
-        // A monitor that was left out, or that only probes, does not keep a working quorum waiting.
+        // While a quorum is serving, a monitor that was left out or is only probing does not start a Wait phase.
         let phase = if side.is_waiting() && (is_contested || !side.is_serving() && !last.kind.is_steady()) {
             let (candidate, epoch) = if is_contested { (last.candidate, last.epoch) } else { (None, 0) };
             Phase { candidate, epoch, ..step.phase(PhaseKind::Wait) }
@@ -222,7 +224,7 @@ fn starts_round(event: &Event) -> bool {
 
 /// Adds a phase, ends the previous one, and numbers the round.
 fn append(phases: &mut Vec<Phase>, mut phase: Phase) {
-    // A phase that ends in the step in which it starts could never be shown.
+    // Drop phases that would start and end in the same step, because they could never be shown.
     while phases.last().is_some_and(|last| last.first_event >= phase.first_event) {
         phases.pop();
     }

@@ -8,7 +8,7 @@ use crate::scenario::syntax::Number;
 /// The supported format version, as given in the `monscope` field.
 pub const VERSION: u64 = 1;
 
-/// Actions that may name a monitor for the first time.
+/// The actions that can introduce a monitor that the `monitors` line does not list.
 pub const NAMING_ACTIONS: &[&str] = &["add", "boot"];
 
 /// Words that end a list in an action.
@@ -44,8 +44,8 @@ pub const MON_FIELDS: &[&str] = &[
     "state",
 ];
 
-/// The number of leading `MON_FIELDS` that end a `seed_map` or feature list. Older documents may use the later ones as
-/// names.
+/// The number of leading `MON_FIELDS` that end a `seed_map` or feature list. The remaining fields were added later, so
+/// older documents may use those words as monitor names.
 pub const LEGACY_FIELD_COUNT: usize = 13;
 
 pub const NO_FEATURES: &str = "none";
@@ -66,11 +66,12 @@ pub const COMMANDS: &[&str] = &[
 /// The commands that print a stored monmap, regardless of which monitors are running.
 pub const STORED_MAP_COMMANDS: [&str; 2] = ["monmaptool --print", "rook-ceph-mon-endpoints"];
 
-/// The origin recorded for any other command that lists monitors.
+/// The label recorded as the origin when imported output comes from none of the named commands.
 pub const OTHER_TOOLS: &str = "Ceph's tools";
 
-/// The default of `imported.quorum`. Documents saved without that field count as showing a quorum only if their command
-/// always prints one. `ceph mon dump` does so only in JSON, which is certain only if monitors are listed as outside.
+/// Returns the default of `imported.quorum`: whether the output of `command` is known to have included the quorum.
+/// `ceph mon dump` includes it only in JSON output, so there the default is true only if the document lists monitors as
+/// out of quorum.
 pub(super) fn implies_quorum(command: &str, lists_outside: bool) -> bool {
     match command {
         "ceph mon dump" => lists_outside,

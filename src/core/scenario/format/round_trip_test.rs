@@ -343,7 +343,7 @@ pub(in crate::scenario) fn scenario() -> impl Strategy<Value = Scenario> {
         let answer = (free_text(), any::<bool>(), proptest::option::of(free_text()));
         let answer = answer.prop_map(|(text, right, because)| Answer { text, right, because });
         let ask = (time(), free_text(), vec(answer, 1..4)).prop_map(|(at, question, mut answers)| {
-            // A `because` line attaches to the first of several identical answers.
+            // Clear the explanations of duplicate answers: a `because` line always attaches to the first match.
             for index in 1..answers.len() {
                 let (before, rest) = answers.split_at_mut(index);
                 if before.iter().any(|other| other.text == rest[0].text) {

@@ -13,7 +13,8 @@ use crate::text::{Lang, Said};
 const SAMPLES: &str = include_str!("../../../../tests/types/samples.json");
 const MANUAL: &str = include_str!("../../../../docs/scenarios.md");
 
-/// Fields that belong to an action's context. One sample of each is enough for all actions.
+/// Fields that are written beside an action but belong to the enclosing statement. Each needs only one sample, not one
+/// per action.
 const OUTER_FIELDS: &[&str] = &["at_ms", "by", "every_ms", "from_ms", "to_ms", "then", "after_ms", "without_ms"];
 
 #[derive(Default)]
@@ -70,7 +71,7 @@ fn samples_and_manual_cover_every_field_and_keyword() {
     let manual_words: BTreeSet<&str> =
         code.flat_map(|code| code.split(|c: char| !c.is_alphanumeric() && !"_-".contains(c))).collect();
     for name in tables.values().flat_map(|table| &table.known).map(String::as_str).chain(statements()) {
-        // Ceph commands contain spaces, so they are not among the split words.
+        // Also search the manual's full text, because Ceph commands contain spaces and are not in `manual_words`.
         if !manual_words.contains(name) && !MANUAL.contains(&format!("`{name}`")) {
             missing.push(format!("docs/scenarios.md: {name}"));
         }

@@ -22,7 +22,7 @@ pub struct Entry {
     pub line: &'static str,
     /// The time shown in the preview image.
     pub moment: Time,
-    /// The slugs of the next story under Learn, and of a related story.
+    /// The slugs of two follow-up stories: the next one in the page's Learn mode, and a related one.
     pub next: [&'static str; 2],
     pub text: &'static str,
 }
@@ -51,7 +51,7 @@ impl Entry {
     }
 
     pub fn scenario(&self) -> Scenario {
-        // Formatting the error would add code to the page for a case that cannot occur.
+        // Avoid `expect`, which would add the error's `Debug` formatting code to the wasm module.
         let Ok(scenario) = super::parse(self.text) else { unreachable!("a test reads every entry") };
         scenario
     }

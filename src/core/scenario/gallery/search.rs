@@ -3,9 +3,10 @@
 use super::Entry;
 use crate::text::Lang;
 
-/// Search terms, and the scenarios that are about them. Every term matches in every language of the page.
+/// Groups of search terms, each with the slugs of the scenarios that they find. Terms match regardless of the display
+/// language.
 ///
-/// A query matches the start of a word, so the longest form of a term covers the shorter ones.
+/// A query matches word prefixes, so only the longest form of a term needs to be listed.
 const TOPICS: &[(&str, &[&str])] = &[
     (
         "network partitions partitioned partitioning netsplit net split isolated isolation 网络分区 网络隔离",
@@ -96,8 +97,8 @@ fn split_query(query: &str) -> Vec<String> {
     words
 }
 
-/// Matches at word starts, so that "lease" does not find "release". Chinese has no word boundaries and matches
-/// anywhere.
+/// Returns whether a word in `text` starts with `prefix`, so "lease" does not match "release". A Chinese prefix matches
+/// anywhere, because Chinese has no word separators.
 fn has_word_starting_with(text: &str, prefix: &str) -> bool {
     let is_letter = |c: char| c.is_ascii_alphabetic();
     text.match_indices(prefix).any(|(offset, _)| !prefix.starts_with(is_letter) || !text[..offset].ends_with(is_letter))

@@ -6,8 +6,9 @@ use std::sync::LazyLock;
 use super::{Entry, GALLERY};
 use crate::text::Lang;
 
-/// Documents stay in English when they are edited, saved or shared, and carry no ids. This index recovers the id of a
-/// built-in text. It is derived from the gallery, so rewording a text keeps its translation.
+/// Maps the English wording of each built-in text to its id in the translation catalog. Documents store only the
+/// English text, so translating one requires this lookup. The ids do not depend on the wording, so a reworded text
+/// keeps its translation.
 static IDS: LazyLock<BTreeMap<&str, String>> =
     LazyLock::new(|| GALLERY.iter().flat_map(Entry::texts).map(|(id, english)| (english, id)).collect());
 

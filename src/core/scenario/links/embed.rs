@@ -13,8 +13,8 @@ pub enum Host {
     Frame,
 }
 
-/// Returns the embed code for `host`. `folder` is the URL of monscope's files, with a trailing `/`. `link` is the URL
-/// of the page with these options, which only an iframe uses.
+/// Returns the embed code for `host`. `assets_url` is the URL of monscope's files, with a trailing `/`. `page_url` is
+/// the URL of the page with these options, and is used only for an iframe.
 pub fn snippet(host: Host, folder: &str, link: &str, options: &PageOptions) -> String {
     if host == Host::Frame {
         let link = escape_markup(link);

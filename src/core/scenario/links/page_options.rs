@@ -172,7 +172,7 @@ impl PageOptions {
             "present" => self.presents = parse_flag(name, value)?,
             "notes" => self.waits_at_notes = Some(parse_choice(name, Phrase::LinkNotes, value, &["wait", "run"])? == 0),
             "theme" => self.theme = Theme::ALL[parse_choice(name, Phrase::LinkTheme, value, &Theme::NAMES)?],
-            // The page reads these itself.
+            // The page reads `mode`, `lang`, `open` and `example` directly, so they are not stored here.
             "mode" => {
                 parse_choice(name, Phrase::LinkMode, value, &["learn", "stories", "sandbox", "troubleshoot"])?;
             }
@@ -185,7 +185,7 @@ impl PageOptions {
 
     /// Sets the panels to show. Keeps the valid names, and returns an error for the first unknown one.
     fn set_show(&mut self, value: &str) -> Result<(), DocError> {
-        // The editor, which comes last, needs the whole page.
+        // Exclude the editor, the last entry of `PANELS`, because it is available only in the full page.
         let parts = &PANELS[..PANELS.len() - 1];
         let mut selected = [false; PANELS.len()];
         let mut result = Ok(());

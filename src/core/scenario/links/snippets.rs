@@ -1,4 +1,4 @@
-//! Writes the code that embeds either element in HTML, Sphinx or Markdown.
+//! Generates the code that embeds `<mon-scope>` or `<mon-figure>` in HTML, Sphinx or Markdown.
 
 use super::embed::Host;
 use super::page_options::PageOptions;
@@ -60,7 +60,7 @@ impl Snippet<'_> {
         let Element { script, wasm, .. } = self.element;
         let fallback = self.options.scenario.and_then(gallery::find).filter(|_| has_images).map(|entry| {
             let (slug, title) = (entry.slug, escape_markup(entry.headline()));
-            // The width is an attribute, because a strict security policy blocks inline styles.
+            // Set the width with an attribute, because a strict Content Security Policy blocks inline styles.
             format!("\n  <img src=\"{folder}stills/{slug}.svg\" alt=\"{title}\" width=\"100%\" loading=\"lazy\">\n")
         });
         // Without `blocking`, the content below the element would move when the script arrives.

@@ -52,7 +52,7 @@ impl Settings {
             if let Led::Mon(mon) = *led {
                 *led = members.remap(mon).map_or(Led::Unnamed, Led::Mon);
             }
-            // Ceph's output says nothing about the quorum of a cluster with other members.
+            // The imported quorum no longer applies once the number of monitors changes.
             if self.names().len() != original.seats() {
                 *led = Led::Unsaid;
             }
@@ -130,7 +130,8 @@ fn adapt_script(scenario: &mut Scenario, members: &Members, dropped: &mut Left) 
     (scenario.script, scenario.every) = (script, repeated);
 }
 
-/// A script that boots monitors by name starts no others, so added monitors join its first boot.
+/// Adds new monitors to the script's first `boot` action, if it lists monitors by name. They would otherwise never
+/// start.
 fn boot_added(scenario: &mut Scenario, members: &Members) {
     let is_member = |mon: &MonId| scenario.monitors[mon.index()].seat;
     let first_boot = scenario.script.iter_mut().find_map(|scripted| match &mut scripted.action {
@@ -211,7 +212,7 @@ fn remap_action(action: &Action, members: &Members) -> Option<Action> {
     Some(action)
 }
 
-/// Ends a comparison that no longer applies.
+/// Removes the `compare` lines if any of them is invalid under the new settings.
 fn adapt_comparison(scenario: &mut Scenario, members: &Members) {
     let applies = |change: &Change| match change {
         Change::Strategy(_) => scenario.edition == Edition::Modern,

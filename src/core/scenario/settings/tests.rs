@@ -91,7 +91,7 @@ fn names_and_count_stay_in_sync() {
     assert_eq!(settings.text(Setting::Names), "stor08 stor09 stor10 stor11");
     settings.set(Setting::Names, "stor08, db");
     assert_eq!(settings.text(Setting::Monitors), "2");
-    // Intermediate input, such as the 1 in 12, must not lose names.
+    // Intermediate input, such as "1" while typing "12", must not discard names.
     settings.set(Setting::Monitors, "1");
     settings.set(Setting::Monitors, "x");
     settings.set(Setting::Monitors, "2");
@@ -181,7 +181,7 @@ proptest! {
             prop_assert!(dropped.is_nothing(), "{dropped:?}");
             prop_assert_eq!(applied, scenario);
         } else {
-            // A generated name may not survive being split from the text field.
+            // A generated name may become invalid when the Names field is split back into names.
             prop_assert!(settings.all_wrong().next().is_some());
         }
     }

@@ -60,7 +60,7 @@ impl DocError {
     pub fn unknown(position: Place, kind: impl Into<Said>, word: &str, known: &[&str]) -> Self {
         let message = match closest_match(word, known) {
             Some(candidate) => Phrase::DocUnknownNear.with("near", candidate),
-            // A longer list would make the message unreadable.
+            // Omit the valid choices if there are too many to read in one message.
             None if known.is_empty() || known.len() > 14 => Phrase::DocUnknown.into(),
             None => Phrase::DocUnknownAmong.with("known", known.join(", ")),
         };

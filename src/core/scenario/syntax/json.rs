@@ -90,7 +90,7 @@ fn parse_number(cursor: &mut Cursor<'_>) -> Result<Data, DocError> {
     if let Some(number) = Number::parse(text) {
         return Ok(Data::Number(number));
     }
-    // Keep a number that is too large or too precise for `Number` as written. Anything else is a typo.
+    // Preserve the text of a number that is too large or too precise for `Number`. Reject malformed numbers.
     let digits = text.strip_prefix('-').unwrap_or(text);
     let ends_with_digit = digits.ends_with(|c: char| c.is_ascii_digit());
     let sign_count = digits.bytes().filter(|b| matches!(b, b'-' | b'+')).count();

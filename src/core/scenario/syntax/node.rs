@@ -166,7 +166,7 @@ impl<'a> Node<'a> {
             .ok_or_else(|| self.expected(Phrase::DocWhole.with("what", label).with("lowest", min).with("highest", max)))
     }
 
-    /// Reads a number of milliseconds, and returns it in microseconds. `max` is in microseconds.
+    /// Reads a number of milliseconds, and returns it in microseconds. Fails if the result exceeds `max_us`.
     pub(crate) fn micros(&self, label: Phrase, max: u64) -> Result<u64, DocError> {
         let Some(number) = self.as_number() else {
             return Err(self.expected(Phrase::DocMillis.with("what", label)));

@@ -152,7 +152,8 @@ impl Serialize for Number {
             let integer = self.integer as i64;
             return serializer.serialize_i64(if self.negative { -integer } else { integer });
         }
-        // One division rounds once. Adding the fraction would round twice, and turn 1.128 into 1.1280000000000001.
+        // Divide last so that the result is rounded only once. Adding the fraction to the integer part would round
+        // twice, turning 1.128 into 1.1280000000000001.
         let magnitude = (self.integer as f64 * f64::from(MILLION) + f64::from(self.millionths)) / f64::from(MILLION);
         serializer.serialize_f64(if self.negative { -magnitude } else { magnitude })
     }

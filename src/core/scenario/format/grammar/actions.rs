@@ -226,7 +226,7 @@ pub fn read(node: &Node<'_>, mons: &Mons<'_>, outer_fields: &[&str]) -> Result<A
     let unknown = || verb.unknown(Phrase::DocAction, word, &names());
     let rows = || ROWS.iter().filter(|row| row.name == word);
     let mut action_fields = rows().next().ok_or_else(unknown)?.syntax.field_names();
-    // The link is optional for these actions, so error messages list the required value first.
+    // For `latency` and `loss` the link is optional, so move the required value first for error messages.
     if action_fields.first() == Some(&"from") && matches!(action_fields.last(), Some(&("latency_ms" | "loss"))) {
         action_fields.rotate_right(1);
     }

@@ -1,4 +1,4 @@
-//! The `compare` line, which states a [`Change`].
+//! The grammar of `compare` lines, each of which describes one [`Change`].
 
 use super::{Form, Syntax, actions, find};
 use crate::mon::release::options::OPTIONS;

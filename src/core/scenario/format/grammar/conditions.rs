@@ -77,7 +77,8 @@ conditions! {
     };
 }
 
-/// Returns a condition's keyword in the text format. `elections ==` and `elections >=` differ only in their operator.
+/// Returns a condition's keyword in the text format. This is the row's name, except that `min_elections` shares the
+/// keyword `elections` and is distinguished by its `>=` operator.
 const fn keyword(name: &'static str) -> &'static str {
     if matches!(name.as_bytes(), b"min_elections") { "elections" } else { name }
 }

@@ -23,7 +23,7 @@ pub(super) struct Syntax {
 
 enum Part {
     Word(&'static str),
-    /// A field. If it has a keyword, the field is optional and follows that keyword.
+    /// A field's introducing keyword, JSON name and syntax. The field is optional if it has a keyword.
     Field(Option<&'static str>, &'static str, Form),
 }
 
@@ -102,7 +102,7 @@ enum Shape {
     Shorthand,
 }
 
-/// The grammar of one variant of `M`.
+/// A grammar table entry, which describes one variant of the action or condition type `M`.
 struct Row<M: 'static> {
     name: &'static str,
     shape: Shape,
@@ -125,7 +125,8 @@ impl<M> Row<M> {
     }
 }
 
-/// Appends the fields for one argument. A null value usually adds none, and `Form::Fields` can add several.
+/// Appends the JSON fields for one argument. A null value adds none unless `form` is nullable, and `Form::Fields` can
+/// add several.
 fn push_argument(fields: &mut Vec<Field>, name: &str, form: Form, value: Value) {
     match value.data {
         Data::Null if !form.is_nullable() => {}

@@ -17,7 +17,7 @@ pub struct Term<T> {
     pub form: Form,
     read: ReadFn<T>,
     pub to_value: fn(&T, &Names<'_>) -> Value,
-    /// Returns the value of an omitted argument. `None` if the argument is required.
+    /// A function that supplies the value of an omitted argument, or `None` if the argument is required.
     default_value: Option<fn() -> T>,
 }
 

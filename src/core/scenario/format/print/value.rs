@@ -60,7 +60,7 @@ pub fn scenario(names: &Names<'_>) -> Value {
     doc.push_some("tiebreaker", scenario.tiebreaker.map(|mon| names.mon_value(mon)));
     doc.push_non_empty("marked_down", names.marked_down());
     doc.push_some("min_mon_release", scenario.min_release.map(Release::name));
-    // JavaScript's numbers are exact up to 2^53 only.
+    // Write large seeds as strings, because JavaScript numbers are exact only up to 2^53.
     let seed = scenario.seed;
     doc.push("seed", if seed < 1 << 53 { Value::from(seed) } else { seed.to_string().into() });
     doc.push_non_empty("network", network(&scenario.network));

@@ -34,13 +34,13 @@ pub(super) fn questions(
     Ok(questions)
 }
 
-/// Separates items from their specs, and keeps the specs that are not empty.
+/// Splits pairs into a list of items and a map from item index to spec. Default specs are omitted.
 pub(super) fn split<T, S: Default + PartialEq, M: FromIterator<(usize, S)>>(pairs: WithSpec<T, S>) -> (Vec<T>, M) {
     let (items, specs): (Vec<T>, Vec<S>) = pairs.into_iter().unzip();
     (items, specs.into_iter().enumerate().filter(|(_, spec)| *spec != S::default()).collect())
 }
 
-/// Reads `FIELD_in`, the translations of `field`.
+/// Reads the translations of `field`, which are stored under its name plus `_in`, such as `title_in`.
 pub(super) fn translations(
     node: &Node<'_>,
     field: &str,
@@ -123,7 +123,7 @@ impl QuestionReader<'_> {
         };
         let mut script = read_list(node, "script", |line| {
             let at = time(line, "at_ms")?;
-            // The cluster that the question shows must not depend on its answer.
+            // An answer's actions must come after the question, so that they cannot change the state being asked about.
             if at <= time(question, "at_ms")? {
                 return Err(line.require("at_ms")?.error(Phrase::DocAnswerTooEarly));
             }
@@ -172,7 +172,8 @@ impl QuestionReader<'_> {
         if let Some(script) = answer.get("script") {
             return Err(script.error(Phrase::DocTaskScript));
         }
-        // Released documents do not state a kind, and must stay readable. The player checks its own extra forms.
+        // Validate the goal only if `kind` is explicit, so that older documents without it still load. Goals in
+        // breakpoint syntax are validated by the player instead.
         let is_player_form = ["outage", "unwritable", "branch any"].iter().any(|form| goal.text.starts_with(form));
         if spec.kind.is_some() && !is_player_form {
             read_conditions(&goal.text, self.scenario).map_err(|error| answer.error(error.said.clone()))?;

@@ -223,7 +223,7 @@ fn apply_as_now(starts_down: bool, scenario: &mut Scenario) {
         }
         if !starts_down && !down.is_empty() {
             down.clear();
-            // Otherwise every monitor would count as a member of the quorum that Ceph printed.
+            // Mark the quorum as unknown. With `down` empty, every monitor would otherwise appear to be in it.
             *led = Led::Unsaid;
         }
     }

@@ -5,7 +5,7 @@ use crate::scenario::format::grammar::{Form, find};
 use crate::scenario::syntax::{Data, DocError, Field, Place, Value};
 use crate::text::Phrase;
 
-/// The text that an `in` line translates.
+/// Identifies which preceding text a translation line, such as `in zh "…"`, applies to.
 #[derive(Clone, Copy)]
 pub(super) enum Translatable {
     Title,
@@ -15,8 +15,8 @@ pub(super) enum Translatable {
     Because(usize),
 }
 
-/// Adds the `fields` of a line that begins with `word` to the document. Returns the text that a following `in` line
-/// translates.
+/// Adds the `fields` of a continuation line to the statement that it extends. Returns the text that a translation on
+/// the next line would apply to.
 pub(super) fn attach(
     document: &mut Vec<Field>,
     word: &str,
@@ -114,7 +114,7 @@ pub(super) fn format_answer(text: &Value) -> String {
     if !text.is_empty() && text.bytes().all(is_plain) { text } else { quote(&text) }
 }
 
-/// Returns the lines to print below the statement that begins with `word` and has these `fields`.
+/// Formats the continuation lines of the statement with this `keyword` and these `fields`.
 pub(super) fn lines(word: &str, fields: &[Field]) -> Vec<String> {
     match word {
         "title" => translations("in", fields, "title_in"),

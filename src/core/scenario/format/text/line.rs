@@ -36,7 +36,8 @@ pub struct Line {
     end: Place,
     /// Monitor names that do not end a list, even though they are also keywords.
     monitor_names: Vec<String>,
-    /// Each request with the index of its token, if requests are being recorded.
+    /// The tokens that the parser looked for, each with the token index at which it looked. `None` unless recording is
+    /// enabled.
     requests: Option<Vec<(usize, Request)>>,
 }
 
@@ -131,7 +132,7 @@ impl Line {
         self.skip(literal)
     }
 
-    /// Like [`Self::eat`], but the word is not offered for completion.
+    /// Like [`Self::eat`], but does not record `literal` as a candidate for editor completion.
     pub fn skip(&mut self, literal: &str) -> bool {
         let is_match = self.peek().is_some_and(|token| token.kind != Kind::Quoted && token.text == literal);
         self.next += usize::from(is_match);
@@ -195,7 +196,7 @@ impl Line {
         self.mon_expecting(Phrase::DocMonSuch)
     }
 
-    /// Like [`Self::mon`], but errors describe the input as `expected`.
+    /// Like [`Self::parse_mon`], but error messages use `expected` to describe the valid input.
     pub fn mon_expecting(&mut self, expected: Phrase) -> Result<Value, DocError> {
         let token = self.word(expected)?;
         match token.kind {

@@ -163,8 +163,8 @@ pub fn parse(text: &str) -> Result<Value, DocError> {
     Ok(parser.finish())
 }
 
-/// Ignores the `skipped` lines, and continues after an error. Invalid lines are added to `skipped`, and so are the
-/// lines that extend them, which would otherwise extend an earlier line.
+/// Parses a document, continuing after errors and ignoring the line numbers in `skipped_lines`. Each invalid line is
+/// added to that set along with its continuation lines, which would otherwise attach to the wrong statement.
 pub fn parse_lines(text: &str, skipped: &mut BTreeSet<u32>, max_errors: usize) -> (Value, Vec<DocError>) {
     let (mut parser, mut errors) = (Parser::default(), Vec::new());
     let (mut is_text_skipped, mut is_question_skipped) = (false, false);
@@ -248,7 +248,7 @@ fn parse_unquoted(cursor: &mut Cursor<'_>) -> String {
     text
 }
 
-/// Adds a line to the document. Returns the text that a following `in` line translates.
+/// Parses a statement and adds it to the document. Returns the text that a translation on the next line would apply to.
 fn parse_statement(
     line: &mut Line,
     document: &mut Vec<Field>,

@@ -17,7 +17,7 @@ use crate::scenario::syntax::Cursor;
 use crate::scenario::{Edition, Overlay, RankOrder, Scenario, Session, Starts, StateName, Strategy};
 use crate::text::Phrase;
 
-/// Statements that monscope writes into saved runs. They are not offered to authors.
+/// Statements that monscope itself writes into documents. Completion does not offer them.
 const GENERATED_STATEMENTS: [&str; 4] = ["imported", "engine", "as_now", "monscope"];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -62,10 +62,10 @@ pub(crate) fn tokens(text: &str) -> Vec<(Range<usize>, TokenRole)> {
     tokens
 }
 
-/// Returns the words that can follow the start of a line.
+/// Returns the words that can follow `line_prefix`, for completion.
 pub(crate) fn next_words(start: &str, scenario: &Scenario) -> Vec<String> {
-    // Parse with and without a dummy word: a list requests an item only if one is present, and otherwise the next
-    // argument.
+    // Parse with and without a trailing dummy word. With it, a list parser looks for another item; without it, the
+    // parser moves on to the next argument. Both are valid completions.
     let (line, extended_line) = (record_requests(start), record_requests(&format!("{start} x")));
     let index = line.tokens().len();
     if extended_line.tokens().len() == index {
@@ -100,7 +100,7 @@ fn record_requests(text: &str) -> Line {
     let mut line = split(text).or_else(|_| split(before_quote)).unwrap_or_default().with_recording();
     let keyword = line.word(Phrase::DocStatement).map(|word| word.text).unwrap_or_default();
     if let Some(statement) = STATEMENTS.iter().find(|statement| statement.keyword == keyword) {
-        // The requests up to an error are still valid.
+        // Ignore parse errors: the expected tokens recorded before an error are still valid.
         let _ = statement.syntax.parse(&mut line);
     }
     line

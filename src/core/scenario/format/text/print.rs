@@ -40,7 +40,7 @@ pub fn print(document: &[Field], scenario: &Scenario) -> String {
                     emit(fields);
                 }
             }
-            // Printed together with the statement that it extends.
+            // Continuation lines are printed together with the statement that they extend.
             Target::Above => {}
             Target::Document => {
                 if find(document, statement.syntax.terms[0].0).is_some() && !is_default(statement.keyword, scenario) {

@@ -14,7 +14,7 @@ use crate::scenario::format::keywords;
 use crate::scenario::syntax::{Cursor, Number, closest_match};
 use crate::scenario::{Edition, How, Overlay, Session, Starts, StateName, Strategy, limits};
 
-/// Common English words that the grammar does not use. One of them marks a line as a sentence.
+/// Common English words that the grammar does not use. A line that contains any of them is treated as a sentence.
 const PROSE_WORDS: &str = "about again also an and any are as be been but can cheers could dear did do does for had \
     has have he hello her here hi his if is it its just me my not of or our please regards she should so than thank \
     thanks that the their them there these they this those too us very was we were what when where which while who \
@@ -75,7 +75,7 @@ impl Features {
         !self.classes.is_empty() && self.unknown_words() == 0
     }
 
-    /// Whether the line would parse if `start` replaced its first word.
+    /// Returns whether the line would parse if `keyword` replaced its first word.
     fn parses_with_keyword(&self, start: &str) -> bool {
         has_valid_syntax(&[start, &self.words[1..].join(" ")].join(" "))
     }
@@ -107,7 +107,8 @@ impl Recognizer {
         let lines: Vec<Features> = lines.iter().filter_map(|(raw, line)| recognizer.features(raw, line)).collect();
         recognizer.has_question =
             lines.iter().any(|line| matches!(&line.words[..], [ask, time, ..] if ask == "ask" && is_time(time)));
-        // Any words can be names, so "Monitors keep flapping" counts only if there is no better line.
+        // Any word can be a monitor name, so use a line such as "Monitors keep flapping" as the monitor list only if
+        // there is no more plausible one.
         let lists = lines.into_iter().filter(|line| line.words[0] == "monitors" && !line.is_sentence);
         let best = lists.min_by_key(|line| line.is_capitalized && line.unknown_words() > 0);
         recognizer.monitors = best.map(|mut line| line.words.split_off(1)).unwrap_or_default();
@@ -120,7 +121,7 @@ impl Recognizer {
         let first = line.words[0].as_str();
         let is_command = self.keywords.contains(&first) || is_action(&line.words);
         let is_statement = if strsim::osa_distance(first, "title") <= 1 {
-            // Any text can follow, so only a complete sentence such as "Title says it all." is prose.
+            // Any text can follow `title`, so only a complete sentence such as "Title says it all." is prose.
             let continues_lowercase =
                 raw.split_whitespace().nth(1).is_some_and(|word| word.starts_with(char::is_lowercase));
             !(line.is_capitalized && !line.is_labeled && continues_lowercase && line.has_final_punctuation)
@@ -207,7 +208,7 @@ impl Recognizer {
             let has_text = line.words.iter().any(|word| word.starts_with('"'));
             return !line.is_sentence && (has_text || line.has_only_known_words());
         }
-        // The text of a note is a sentence too, if its quotes are missing.
+        // A note with missing quotes looks like a sentence, so accept any text after the keyword and time.
         let takes_text = statement.is_some_and(|it| it.syntax.terms.iter().any(|it| matches!(it.1, Form::Quoted(_))));
         if takes_text && line.words.get(1).is_some_and(|word| is_time(word)) {
             return true;

@@ -14,8 +14,8 @@ fn words(line: &Line) -> Vec<String> {
     line.tokens().iter().map(to_source).collect()
 }
 
-/// Builds a suggestion. Its `near` argument is shortened for display, and `statement` is the complete replacement line,
-/// if there is one.
+/// Builds a "did you mean" message. Its `near` argument is `replacement`, shortened for display. If `replacement` is a
+/// whole line, the `statement` argument holds it in full.
 fn suggest(phrase: Phrase, replacement: String) -> Said {
     let message = phrase.with("near", shorten(&replacement));
     if replacement.contains(' ') { message.with("statement", replacement) } else { message }
@@ -105,7 +105,7 @@ pub(super) fn is_time(word: &str) -> bool {
 /// Whether the words begin with the name of an action.
 pub(super) fn is_action(words: &[String]) -> bool {
     let is_name = |name: &str| actions::names().contains(&name);
-    // `quorum exit`
+    // An action's name can span two words, as in `quorum exit`.
     words.first().is_some_and(|word| is_name(word)) || words.get(..2).is_some_and(|pair| is_name(&pair.join("_")))
 }
 
