@@ -1,6 +1,6 @@
-//! A copy of the decoded input, for the page to store if the original files contain a key.
+//! A copy of the decoded input with secret keys masked, which the page stores instead of files that contain a key.
 
-/// Browsers allow about 5 MB of storage, and may use two bytes for each character.
+/// Maximum size of the saved input. Browsers allow about 5 MB of storage, and may use two bytes for each character.
 pub const MAX_SAVED_BYTES: usize = 2_000_000;
 
 /// The name and the text of each file.
@@ -30,12 +30,13 @@ impl MaskedCopy {
         self.has_key = true;
     }
 
-    /// A file that is not text would be restored as an empty one, which is evidence.
+    /// Drops the current file. A binary file would otherwise be restored as empty, and read as a command that got no
+    /// response.
     pub fn discard_file(&mut self) {
         self.files.pop();
     }
 
-    /// `None` if no key was masked. Empty if the text is too large to store.
+    /// Returns the masked files, an empty list if they are too large to store, or `None` if no key was masked.
     pub fn finish(self) -> Option<Files> {
         self.has_key.then(|| if self.bytes <= MAX_SAVED_BYTES { self.files } else { Vec::new() })
     }

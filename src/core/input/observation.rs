@@ -12,7 +12,7 @@ pub struct Evidence {
     pub(crate) observations: Vec<Observation>,
     /// File names, indexed by [`Source::file`].
     pub(crate) files: Vec<String>,
-    /// Whether a file is a systemd journal.
+    /// Whether any input file is a systemd journal.
     pub(crate) has_journal: bool,
     /// Whether the logs have entries, but none in the period that was asked for.
     pub(crate) is_outside_window: bool,
@@ -44,9 +44,9 @@ pub(crate) struct Observation {
     /// The monitors that the fact is about. Empty if it concerns the cluster, or if the input does not name them.
     pub monitors: Vec<String>,
     pub reporter: Option<String>,
-    /// The last occurrence.
+    /// The location and text of the fact's last occurrence.
     pub source: Source,
-    /// `None` for status output and for log lines without a timestamp.
+    /// The times of the first and last occurrence. `None` for status output and for log lines without a timestamp.
     pub period: Option<Period>,
     pub count: u32,
     pub detail: Option<Box<Detail>>,
@@ -55,7 +55,7 @@ pub(crate) struct Observation {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Source {
     pub file: usize,
-    /// Counted from 1; 0 stands for the whole file.
+    /// The 1-based line number, or 0 for the whole file.
     pub line: u64,
     pub text: String,
     /// A version of `text` with only fixed keywords, which is safe to publish.
@@ -86,7 +86,7 @@ impl Period {
 pub(crate) enum Fact {
     /// A complete monmap. A truncated one is never recorded.
     Monmap(Monmap),
-    /// The monitors formed a quorum. They are listed by rank, or not at all if the output only proves that one exists.
+    /// A quorum exists. The observation's `monitors` lists its members by rank, or is empty if they are unknown.
     Quorum(Quorum),
     /// The monitor's own answer to `mon_status`.
     Answer(Answer),
@@ -114,7 +114,7 @@ pub(crate) enum Fact {
     Incident(Kind),
     /// A change of the quorum or the monmap that the timeline shows.
     Change(Change),
-    /// The input has the result of a step, so the report need not recommend it.
+    /// The input already includes the output of a troubleshooting command, so the report need not recommend it.
     StepResult(StepResult),
 }
 
@@ -149,7 +149,7 @@ impl Monmap {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Member {
     pub name: String,
-    /// `IP:PORT`
+    /// The address, as `IP:PORT`.
     pub address: Option<String>,
 }
 
@@ -182,10 +182,10 @@ pub(crate) struct Election {
     pub is_requested: bool,
 }
 
-/// The meaning of a message. `logs/parse/table.rs` lists the keywords of each.
+/// The kind of a recognized log or error message. `logs/parse/table.rs` lists the keywords of each kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Message {
-    // The process.
+    // Process lifecycle.
     Started,
     ServiceStarted,
     Terminated,
@@ -201,7 +201,7 @@ pub(crate) enum Message {
     Exited,
     SocketRefused,
     SocketMissing,
-    // The store.
+    // Store and configuration errors.
     DiskFull,
     StoreMissing,
     StoreCorrupt,
@@ -215,7 +215,7 @@ pub(crate) enum Message {
     StoreFsid,
     NoKeyring,
     BadOption,
-    // The address.
+    // Address errors.
     AddressMissing,
     AddressInUse,
     AddressMismatch,
@@ -235,10 +235,11 @@ pub(crate) enum Message {
     QuorumExit,
     QuorumEnter,
     LeaseTimeout,
-    /// This message and `PeerUnknown` carry the address of a peer that the monitor has ignored.
+    /// The monitor ignored a peer whose release is too old. The value is the peer's address.
     PeerTooOld,
+    /// The monitor ignored a peer that is not in its monmap. The value is the peer's address.
     PeerUnknown,
-    /// The monitor has found that it or a peer is behind, and corrects that itself.
+    /// The monitor has found that it or a peer is out of date, and is recovering automatically.
     CatchingUp,
     // Delays and clocks.
     SlowOps,
@@ -252,21 +253,21 @@ pub(crate) enum Message {
     StoreLarge,
     Netsplit,
     OtherCheck,
-    /// A check that is not about monitors.
+    /// A health check that is not about monitors.
     ClusterCheck,
     RecentCrash,
     OutOfQuorum,
     BackInQuorum,
-    /// The health check with this code, or every check, has cleared.
+    /// A health check has cleared. The value is its code; without a value, all checks have cleared.
     Cleared,
-    // The `ceph` command.
+    // Errors of the `ceph` command.
     ClientTimeout,
     ClientDenied,
     ClientNoKeyring,
     ClientNoConfig,
     /// Any other error of a client.
     ClientError,
-    /// An error that is not in the table.
+    /// An error that matches no row of the message table.
     Unrecognized,
 }
 
@@ -356,7 +357,7 @@ pub(crate) fn unnamed(rank: impl std::fmt::Display) -> String {
     format!("rank {rank}")
 }
 
-/// The rank in a name made by [`unnamed`].
+/// Parses the rank from a name made by [`rank_placeholder`].
 pub(crate) fn unnamed_rank(name: &str) -> Option<usize> {
     name.strip_prefix("rank ")?.parse().ok()
 }

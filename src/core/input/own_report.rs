@@ -5,9 +5,9 @@ use std::sync::LazyLock;
 use crate::text::{Lang, PHRASES, Phrase, Piece, Said, Strings};
 
 const MAX_EXAMINED_BYTES: usize = 1_000;
-/// A line that is wrapped, or is a finding's title, must match this much fixed text.
+/// Minimum length of template text that a wrapped line or a finding's title must match.
 const MIN_FIXED_BYTES: usize = 14;
-/// The tables that have the titles of findings.
+/// The names of the phrase tables that contain the titles of findings.
 const TITLE_TABLES: [&str; 6] = ["findings", "errors", "history", "peers", "diagnosis", "steps"];
 
 /// The fixed parts of each line with which a report or one of its findings can begin, in each language.
@@ -23,24 +23,25 @@ static OPENINGS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
         Phrase::DiagnosisUnsaid,
         Strings::SummaryConflict,
     ];
-    // `Quorum:` alone is too common.
+    // Include the member count, because `Quorum:` alone also occurs in other text.
     let quorum = Phrase::SummaryQuorum.with("quorum", Phrase::SummaryCount);
     let evidence = Phrase::verbatim("{label}  {file}:{line}").with("label", Phrase::ReportEvidence);
     let heading = |severity: Phrase| Phrase::verbatim("### {label}: ").with("label", severity);
-    // A fixed start rejects other lines at once.
+    // Start the pattern with the literal `mon.`, so that unrelated lines are rejected quickly.
     let outage = Strings::SummaryOutage.with("mons", Phrase::verbatim("mon.{name}"));
     let others = [quorum, outage, evidence, heading(Phrase::ReportError), heading(Phrase::ReportWarning)];
     let headlines: Vec<Said> = fixed.into_iter().map(Said::from).chain(others).collect();
     Lang::ALL.iter().flat_map(|lang| headlines.iter().map(|headline| fixed_parts(headline, *lang))).collect()
 });
 
-/// `error: ` and the other severities.
+/// The severity prefixes, such as `error: `, in each language.
 static LABELS: LazyLock<Vec<String>> = LazyLock::new(|| {
     let labels = [Phrase::ReportError, Phrase::ReportWarning, Phrase::ReportNote];
     Lang::ALL.iter().flat_map(|lang| labels.map(|label| format!("{}: ", lang.say(label)))).collect()
 });
 
-/// The fixed parts of the titles that can follow a label. Other tools print `error: ` too.
+/// The fixed parts of each finding's title. A severity label alone does not identify a report, because other tools also
+/// print `error: `.
 static TITLES: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
     let phrases = PHRASES.iter().filter(|(table, _)| TITLE_TABLES.contains(table)).flat_map(|(_, phrases)| *phrases);
     let subjects = [Phrase::verbatim("mon.{name}"), Phrase::ReportRank, Phrase::ReportUnnamed];
@@ -63,7 +64,7 @@ fn fixed_parts(headline: &Said, lang: Lang) -> Vec<String> {
 #[derive(Default)]
 pub(super) struct ReportFilter {
     is_in_report: bool,
-    /// Where the first report begins.
+    /// The line number at which the first report begins.
     pub first_line: Option<u64>,
 }
 
@@ -85,7 +86,8 @@ fn begins_report(line: &str) -> bool {
     let line = line.trim_start_matches(['>', '*', ' ', '\t']).trim_end();
     let item = line.trim_start_matches(['-', '#', ' ']);
     let title = LABELS.iter().find_map(|label| item.strip_prefix(label)).map(|title| title.replace('\\', ""));
-    // In Ceph's JSON, `quorum` is a list. `jq --sort-keys` puts the findings first.
+    // A JSON report starts with a `quorum` object (Ceph's `quorum` is a list), or with `findings` after
+    // `jq --sort-keys`.
     ["\"quorum\": {", "\"findings\": ["].contains(&line)
         || ["{\"quorum\":{\"state\":", "{\"findings\":["].iter().any(|start| line.starts_with(start))
         || OPENINGS.iter().any(|parts| matches(line, parts))
@@ -108,7 +110,7 @@ fn matches(line: &str, parts: &[String]) -> bool {
     true
 }
 
-/// Whether this is a shell prompt, or the start of Ceph's own output. No line of a report is.
+/// Whether `line` is a shell prompt or the start of Ceph's output, either of which ends a report.
 fn begins_other_output(line: &str) -> bool {
     const STARTS: [&str; 9] =
         ["{", "}", "==> ", "+ ", "  cluster:", "HEALTH_", "admin_socket:", "[errno ", "timed out"];

@@ -8,7 +8,7 @@ use super::masked_copy::{Files, MaskedCopy};
 use super::observation::Evidence;
 use crate::scenario::DocError;
 
-/// How much has been read.
+/// Counts of the input that has been read so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
     /// The bytes read, before decompression.
@@ -18,7 +18,7 @@ pub struct Progress {
     pub events: u64,
 }
 
-/// Everything that was read.
+/// The combined result of reading all input files.
 pub struct Reading {
     pub evidence: Evidence,
     /// The timeline of the logs.
@@ -30,7 +30,7 @@ pub struct Reading {
 }
 
 impl Document {
-    /// All evidence in the file that this was opened from.
+    /// Returns the evidence in this document's source file, given the file's `name` and `bytes`.
     pub fn evidence(&self, name: &str, bytes: &[u8]) -> Evidence {
         if self.is_status() { read_evidence(name, bytes) } else { Evidence::of_scenario(&self.scenario) }
     }
@@ -74,7 +74,7 @@ impl Reader {
         }
     }
 
-    /// How many files were begun. Each member of an archive counts.
+    /// Returns the number of files started so far, counting each archive member separately.
     pub fn file_count(&self) -> usize {
         self.collector.evidence.files.len()
     }
@@ -83,19 +83,19 @@ impl Reader {
         Progress { events: self.collector.logs.event_count(), ..self.collector.progress }
     }
 
-    /// Also keeps the decoded text, for [`Self::take_masked_copy`].
+    /// Makes the reader keep the decoded text for [`Self::take_masked_copy`].
     pub(crate) fn keep_masked_copy(&mut self) {
         self.collector.copy = Some(MaskedCopy::default());
     }
 
-    /// The files with their keys masked, if any had one.
+    /// Returns the files with their secret keys masked, or `None` if no file contains a key.
     pub(crate) fn take_masked_copy(&mut self) -> Option<Files> {
         self.end();
         self.collector.copy.take()?.finish()
     }
 }
 
-/// Ends the last file, and combines all of them.
+/// Ends the last file, and combines the results of all files.
 pub fn finish_reading(mut reader: Reader) -> Reading {
     reader.end();
     reader.collector.finish()

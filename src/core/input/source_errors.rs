@@ -13,7 +13,7 @@ pub struct SourceError {
     pub line: Option<String>,
 }
 
-/// Lists the errors of a file that [`open`](super::open) has refused with `first`.
+/// Lists all errors of a file that [`open`](super::open) rejected with `first_error`.
 pub fn source_errors(bytes: &[u8], first: DocError) -> Vec<SourceError> {
     let text = encoding::decode(bytes).map(|text| without_keys(&text).unwrap_or_else(|| text.to_string()));
     let text = text.unwrap_or_default();
@@ -27,7 +27,7 @@ pub fn source_errors(bytes: &[u8], first: DocError) -> Vec<SourceError> {
     let Some(statements) = statements.filter(|statements| is_cause(statements)) else {
         return vec![with_line(first.clone(), if is_cause(&text) { &text } else { "" })];
     };
-    // The statements are normalized. Where the file has the same error, it is quoted as it was typed.
+    // `statements` is normalized, so quote the original line if the original text has the same error.
     let original_errors = recover(&text).errors;
     let quote = |error: DocError| match original_errors.iter().find(|it| it.line == error.line && it.said == error.said)
     {

@@ -6,20 +6,20 @@ use super::decode::encoding;
 use super::status::{FILE_MAX, Outputs, surroundings};
 use crate::scenario::limits::DOCUMENT_MAX;
 
-/// How much of another tool's log is searched for quoted status output.
+/// Maximum bytes of another tool's log to search for quoted status output.
 const MAX_FOREIGN_LOG_BYTES: usize = 1 << 20;
 /// Markers of documents that can exceed a window but must be parsed whole: Ceph's JSON about monitors, and saved runs.
 const LARGE_OUTPUT_FIELDS: [&str; 4] = ["\"monmap\"", "\"daemon_type\"", "\nengine ", "\"engine\""];
 
-/// Parsing takes many times the memory of the text, so a long file is searched in windows, and only the windows that
-/// have status output are kept.
+/// A buffer of the lines that may be status output. Parsing takes many times the memory of the text, so a long file is
+/// searched in windows, and only windows with status output are kept.
 #[derive(Default)]
 pub(super) struct StatusText {
     text: Vec<u8>,
     lines: u64,
     /// The bytes seen so far, including dropped windows.
     total_bytes: usize,
-    /// Pairs of a line in `text` and the same line in the file, after each gap.
+    /// For the first line after each gap: its number in `text`, and its number in the file.
     line_map: Vec<(u64, u64)>,
     /// The bytes and lines before the current window.
     window_start: (usize, u64),

@@ -6,16 +6,16 @@ use super::excerpt::excerpt;
 use super::logs::{Kind, Reason, Run};
 use super::observation::{Election, Fact, Observation, Period, Source, unnamed};
 
-/// The state of a cluster depends only on its last elections.
+/// Maximum number of elections to convert. Only the most recent ones affect the cluster's current state.
 const MAX_ELECTIONS: usize = 200;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Change {
-    /// The monitor has no quorum until its log ends. The others may have one.
+    /// The monitor is out of quorum until its log ends. The other monitors may have a quorum.
     NoQuorum,
-    /// The cluster had no quorum, and recovered. The monitors are those that started in the meantime.
+    /// The cluster lost its quorum and recovered. The record lists the monitors that started during the outage.
     PastOutage,
-    /// The monitor had no quorum, and recovered. The others may have had one.
+    /// The monitor was out of quorum and rejoined. The other monitors may have kept a quorum.
     PastIsolation,
     Added,
     Removed,
@@ -60,7 +60,7 @@ pub(super) fn observe(run: &Run) -> Vec<Observation> {
     elections.chain(incidents(run)).chain(changes(run)).collect()
 }
 
-/// The last occurrence of each change, for each set of monitors.
+/// Returns one observation per kind of change and set of monitors, based on its last occurrence.
 fn changes(run: &Run) -> impl Iterator<Item = Observation> {
     let mut groups: BTreeMap<(Change, &[usize]), Vec<&ChangeRecord>> = BTreeMap::new();
     for record in &run.changes {
@@ -78,7 +78,7 @@ fn changes(run: &Run) -> impl Iterator<Item = Observation> {
     })
 }
 
-/// One observation for all incidents of the same kind and monitors.
+/// Returns one observation per kind of incident and set of monitors.
 fn incidents(run: &Run) -> Vec<Observation> {
     let mut groups: BTreeMap<(Kind, &[usize]), (u32, Period, usize)> = Default::default();
     for (index, (kind, monitors, when)) in run.incidents().enumerate() {
@@ -97,7 +97,7 @@ fn incidents(run: &Run) -> Vec<Observation> {
     observations.collect()
 }
 
-/// The timeline calls a monitor by its rank if no line names it.
+/// Returns a monitor's name, or a rank placeholder if the logs identify it only by rank.
 pub(super) fn name(run: &Run, monitor: usize) -> String {
     let name = run.name(monitor);
     let rank = run.monitors.get(monitor).and_then(|monitor| monitor.rank);

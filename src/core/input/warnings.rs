@@ -1,4 +1,4 @@
-//! Summarizes the problems with files, so that a folder of unrelated files does not bury the report.
+//! Groups and limits warnings about files, so that a folder of unrelated files produces only a few lines.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use crate::text::{Lang, Said, Strings};
 const MAX_WARNINGS: usize = 10;
 const MAX_NAMED_FILES: usize = 3;
 
-/// One line for each problem, which names the files that have it.
+/// Returns one warning line per distinct problem, with the names of the affected files.
 pub fn file_warnings(problems: &[(String, DocError)], lang: Lang) -> Vec<String> {
     let mut groups: BTreeMap<String, (usize, Vec<&str>)> = BTreeMap::new();
     for (index, (file, problem)) in problems.iter().enumerate() {

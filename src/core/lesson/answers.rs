@@ -10,9 +10,10 @@ use crate::text::{Lang, Phrase};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AnswerLabel {
     pub text: String,
-    /// The monitor that the answer names. It can also be clicked in the cluster.
+    /// The monitor that the answer names. Clicking that monitor in the cluster view selects the answer.
     pub monitor: Option<MonId>,
-    /// The time range that the answer names, counted from the question. It can also be clicked in the timeline.
+    /// The time range that the answer names, relative to the question's time. Clicking that range in the timeline
+    /// selects the answer.
     pub range: Option<(Span, Span)>,
 }
 
@@ -65,7 +66,8 @@ fn parse_range(text: &str, asked_at: Time) -> Option<(Span, Span)> {
 pub struct Verdict {
     pub right: bool,
     pub summary: String,
-    /// The explanation of the chosen answer. If none was chosen, every distinct explanation, after its answers.
+    /// The explanation of the chosen answer. If none was chosen, each distinct explanation, prefixed with the answers
+    /// that share it.
     pub explanations: Vec<String>,
 }
 
@@ -111,12 +113,12 @@ impl Verdict {
     }
 }
 
-/// The `detail` of the element's `monscope-answer` event. Its texts are as written, whatever the page's language.
+/// The `detail` of the element's `monscope-answer` event. The question and answer are untranslated.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct AnswerReport {
     pub at_ms: f64,
     pub question: String,
-    /// `None` if the answer was revealed.
+    /// The chosen answer, or `None` if the learner revealed the correct answer instead of choosing.
     pub answer: Option<String>,
     pub right: bool,
 }

@@ -1,4 +1,4 @@
-//! The learner's answers and task as text, so that they survive a reload or a change of language.
+//! Serializes the learner's answers and task state, so that they survive a reload or a change of language.
 
 use super::Lesson;
 use super::task::Attempt;
@@ -9,7 +9,8 @@ const OPEN_TASK: &str = "task";
 const SOLVED_TASK: &str = "solved";
 
 impl Lesson {
-    /// One field for each question and task: the index of the chosen answer, the state of the attempt, or nothing.
+    /// Returns one comma-separated field per question or task: the chosen answer's index, the attempt's state, or an
+    /// empty string.
     pub fn bookmark(&self, player: &Player) -> String {
         let field = |ask_index| match self.attempt.as_ref().filter(|attempt| attempt.ask_index == ask_index) {
             Some(attempt) => if attempt.solved { SOLVED_TASK } else { OPEN_TASK }.to_owned(),
@@ -34,7 +35,7 @@ impl Lesson {
                 self.attempt = Some(attempt);
             }
         }
-        // A task starts only after the last question.
+        // A task can start only after all questions are closed, so close them when restoring an attempt.
         for ask_index in self.steps.iter().filter_map(|step| step.question).filter(|_| self.attempt.is_some()) {
             self.answers.entry(ask_index).or_insert(None);
         }

@@ -33,7 +33,7 @@ impl LessonPath {
         Self { name: name.to_owned(), ..self.clone() }
     }
 
-    /// Identifies the lesson in stored progress. It leaves out the language, and the folders above the course, whose
+    /// Returns the lesson's key in stored progress. The key omits the language, and the course's parent folders, whose
     /// names contain monscope's version.
     pub(super) fn scope(&self) -> String {
         let course = self.course.trim_end_matches('/').rsplit('/').next().unwrap_or_default();

@@ -28,16 +28,16 @@ use crate::player::Player;
 use crate::scenario::{By, Scenario};
 use task::{Attempt, Solution};
 
-/// The state of a lesson as the learner sees it. The numbers are indexes in [`Scenario::asks`].
+/// The state of a lesson as the learner sees it. Each `usize` is an index into [`Scenario::asks`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Phase {
     Note,
-    /// Time cannot pass until the question is answered.
+    /// Playback is paused until the learner answers the question.
     Question(usize),
     /// The question of this step was answered. The next note gives the verdict.
     Answered(usize),
     Task(usize, TaskStatus),
-    /// The learner has acted, so the notes may no longer be true.
+    /// The learner has left the script by applying an action, so the notes may no longer match the run.
     Left,
 }
 
@@ -50,7 +50,7 @@ pub enum Command {
     /// Goes to a step, or to the first open question before it.
     GoTo(usize),
     Answer(usize),
-    /// Plays the part of the run that decided the latest question again, up to the current note.
+    /// Replays the part of the run that determined the latest question's answer, up to the current note.
     Replay,
     /// Starts to repeat the loop of the current step.
     Loop,
@@ -87,7 +87,7 @@ pub struct Lesson {
     /// The chosen answer of each closed question; `None` if it was revealed or skipped.
     answers: BTreeMap<usize, Option<usize>>,
     attempt: Option<Attempt>,
-    /// The step whose loop is repeating. It stays the current step wherever the loop is.
+    /// The index of the step whose loop is playing. That step remains current throughout the loop.
     looping: Option<usize>,
     reports: Vec<AnswerReport>,
 }
@@ -165,7 +165,7 @@ impl Lesson {
     pub fn due_questions(&self, player: &Player) -> Vec<usize> {
         let Some(index) = self.step_index(player) else { return Vec::new() };
         let (has_note, end) = match self.phase(player) {
-            // No later note can give the verdict.
+            // Show the verdict immediately if there is no later note to show it with.
             Phase::Answered(_) => (self.steps[index + 1..].iter().all(|step| step.note.is_none()), index + 1),
             Phase::Note | Phase::Question(_) => (self.steps[index].note.is_some(), index),
             Phase::Task(..) | Phase::Left => (false, index),
@@ -174,18 +174,19 @@ impl Lesson {
         self.steps[start..end].iter().filter(|_| has_note).filter_map(|step| step.question).collect()
     }
 
-    /// The loop that [`Command::Loop`] would start: that of the step at which the run is waiting.
+    /// Returns the time range that [`Command::Loop`] would repeat, if the run is waiting at a step with a loop.
     pub fn pending_loop(&self, player: &Player) -> Option<(Time, Time)> {
         let step = self.step(player).filter(|step| step.at == player.now())?;
         step.section.filter(|_| !self.is_looping() && self.phase(player) == Phase::Note)
     }
 
-    /// The section that is repeating.
+    /// Returns the time range of the loop that is playing, if any.
     pub fn active_loop(&self) -> Option<(Time, Time)> {
         self.steps[self.looping?].section
     }
 
-    /// Makes the clock stop at the first step after `after` and the present, and returns its time.
+    /// Schedules a pause at the first step that is later than both `after` and the current time. Returns the time of
+    /// the pause.
     pub fn arm_next_stop(&self, player: &mut Player, after: Time) -> Option<Time> {
         let after = after.max(player.now());
         let next = self.steps.iter().map(|step| step.at).find(|at| *at > after);
@@ -207,7 +208,7 @@ impl Lesson {
         self.hold_at_open_question(player);
     }
 
-    /// Catches up with the player after it has played, moved or been acted on.
+    /// Updates the loop, task and questions after the player has advanced, seeked or applied an action.
     pub fn sync(&mut self, player: &mut Player) {
         if self.steps.is_empty() {
             return;
@@ -296,7 +297,7 @@ impl Lesson {
         }
         self.answers.insert(ask_index, answer);
         self.reports.push(AnswerReport::new(player.scenario(), ask_index, answer));
-        // Another question may be asked at the same instant.
+        // Stay paused if another question is due at the same instant.
         Some(Plan { play: !matches!(self.phase(player), Phase::Question(_)), ..Plan::PLAY })
     }
 

@@ -1,4 +1,4 @@
-//! The list under Learn: lessons and built-in stories, by topic.
+//! The entries of the page's Learn mode: lessons and built-in stories, grouped by topic.
 
 use std::rc::Rc;
 
@@ -11,7 +11,8 @@ use crate::text::{Lang, Phrase, Said, Strings, parse_catalog};
 /// The latest simulated time of a lesson's thumbnail, which limits the cost of rendering it.
 const MAX_THUMBNAIL_TIME: Time = Time::from_ms(60_000);
 
-/// Stories whose usual picture answers a question of the lesson beside them, with an earlier time in milliseconds.
+/// Earlier thumbnail times, in milliseconds, for stories whose default thumbnail would reveal an answer of a
+/// neighboring lesson.
 const EARLY_THUMBNAILS: [(&str, u64); 4] =
     [("leader-dies", 19_425), ("paused-leader", 25_000), ("broken-link-connectivity", 30_000), ("too-old", 12_000)];
 
@@ -29,7 +30,7 @@ const TOPICS: [(&str, Phrase); 9] = [
     ("edge-cases", Phrase::GalleryRare),
 ];
 
-/// A story's topic is its group, except for the topics that the released [`Group`] has no variant for.
+/// Returns a story's topic heading: its group's title, unless [`Group`] has no variant for the topic.
 fn story_topic(story: &Entry) -> Phrase {
     match story.slug {
         "sync" | "quorum-exit-enter" | "exit-vs-kill" | "latecomer" => Strings::LearnRejoining,
@@ -49,7 +50,8 @@ pub struct ListedLesson {
 }
 
 impl ListedLesson {
-    /// `topics` is the course's `topics.txt`: lines of `NAME.topic = ID` and `NAME.LANG = SUMMARY`, all optional.
+    /// Creates a numbered lesson for each path. `topics` is the course's `topics.txt`, with optional lines of
+    /// `NAME.topic = ID` and `NAME.LANG = SUMMARY`.
     pub fn list(paths: Vec<LessonPath>, topics: &str, lang: Lang) -> Vec<Self> {
         let lesson = |(number, path): (u64, LessonPath)| {
             let field = |name: &str| {
@@ -97,7 +99,7 @@ impl LearnEntry {
         }
     }
 
-    /// "Lesson 3" or "Story".
+    /// Returns the entry's label, such as "Lesson 3" or "Story".
     pub fn kind(&self) -> Said {
         match self {
             Self::Lesson(lesson) => Strings::LearnLesson.with("n", lesson.number),
@@ -105,7 +107,8 @@ impl LearnEntry {
         }
     }
 
-    /// A lesson is drawn at its first question, because any later picture could show an answer.
+    /// Returns the simulated time of the thumbnail. A lesson uses its first question's time, because a later image
+    /// could reveal an answer.
     pub fn thumbnail_time(&self) -> Time {
         match self {
             Self::Lesson(lesson) => {
@@ -123,7 +126,7 @@ impl LearnEntry {
         progress.is_finished(&self.id())
     }
 
-    /// The learner's first guesses and solved tasks. Empty until the lesson is started.
+    /// Returns labels that count the correct first guesses and the solved tasks. Empty until the lesson is started.
     pub fn scores(&self, progress: &Progress) -> Vec<Said> {
         let Self::Lesson(ListedLesson { scenario: Some(scenario), path, .. }) = self else { return Vec::new() };
         let (correct, guesses) = progress.score(scenario, Some(&path.url()));

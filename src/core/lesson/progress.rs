@@ -1,4 +1,4 @@
-//! Whether the first guess at each question was right, which tasks are solved, and which entries are finished.
+//! Stores the learner's progress: first guesses, solved tasks, and finished lessons and stories.
 
 use std::collections::BTreeMap;
 
@@ -9,8 +9,8 @@ use crate::scenario::Scenario;
 /// Do not edit it when a question is reworded.
 const FORMER_WORDINGS: &str = include_str!("former_wordings.txt");
 
-/// Guesses are keyed by `COURSE/LESSON#ID`, or by the text of a question that has no id. Other keys begin with
-/// their kind and the version of their format, so earlier releases keep and ignore them.
+/// The learner's stored progress. Guesses are keyed by `COURSE/LESSON#ID`, or by the text of a question without an id.
+/// Other keys have a prefix such as `solved.v1:`, which earlier releases preserve and ignore.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress(BTreeMap<String, bool>);
 
@@ -36,14 +36,14 @@ impl Progress {
         self.0.insert(key(scenario, src, ask_index), first_guess);
     }
 
-    /// How many first guesses in a lesson were right, and how many were made.
+    /// Returns the number of correct first guesses in a lesson, and the total number of first guesses.
     pub fn score(&self, scenario: &Scenario, src: Option<&str>) -> (usize, usize) {
         let guesses: Vec<bool> =
             (0..scenario.asks.len()).filter_map(|ask_index| self.guess(scenario, src, ask_index)).collect();
         (guesses.iter().filter(|right| **right).count(), guesses.len())
     }
 
-    /// How many tasks of a lesson are solved, and how many it has.
+    /// Returns the number of solved tasks in a lesson, and the total number of tasks.
     pub(super) fn solved_tasks(&self, scenario: &Scenario, src: Option<&str>) -> (usize, usize) {
         let tasks = (0..scenario.asks.len()).filter(|ask_index| scenario.is_task(*ask_index));
         (
@@ -61,7 +61,7 @@ impl Progress {
         let prefix = built_in.map(|(path, id)| format!("{} {id} ", path.name));
         let former_keys = FORMER_WORDINGS.lines().filter_map(|line| line.strip_prefix(prefix.as_deref()?));
         let key = key(scenario, src, ask_index);
-        // The current text also counts, so that giving a question an id keeps its guess.
+        // Also look up the question's text, so that adding an id to a question preserves its stored guess.
         let mut keys =
             [key.as_str()].into_iter().chain(former_keys).chain([scenario.asks[ask_index].question.as_str()]);
         keys.find_map(|key| self.0.get(key).copied())

@@ -11,7 +11,7 @@ pub struct Step {
     pub at: Time,
     /// An index in [`Scenario::notes`].
     pub note: Option<usize>,
-    /// An index in [`Scenario::asks`]. Tasks are not steps: they are offered after the last one.
+    /// The question's index in [`Scenario::asks`]. Tasks are not steps: they are offered after the last step.
     pub question: Option<usize>,
     /// The section that repeats while the step waits. It ends at the next step or earlier.
     pub section: Option<(Time, Time)>,
@@ -20,12 +20,12 @@ pub struct Step {
 pub(super) fn from_scenario(scenario: &Scenario) -> Vec<Step> {
     let mut steps: Vec<Step> = Vec::new();
     for (index, note) in scenario.notes.iter().enumerate() {
-        // A note hides another one at the same instant.
+        // Of several notes at the same instant, keep only the last.
         steps.pop_if(|step| step.at == note.at);
         steps.push(Step { at: note.at, note: Some(index), ..Step::default() });
     }
     for (index, ask) in scenario.asks.iter().enumerate().filter(|(index, _)| !scenario.is_task(*index)) {
-        // A note at the same instant introduces the question.
+        // A question shares its step with a note at the same instant, which introduces it.
         match steps.iter_mut().find(|step| step.at == ask.at && step.question.is_none()) {
             Some(step) => step.question = Some(index),
             None => steps.push(Step { at: ask.at, question: Some(index), ..Step::default() }),
@@ -42,7 +42,7 @@ pub(super) fn from_scenario(scenario: &Scenario) -> Vec<Step> {
     steps
 }
 
-/// Gives a loop to the first step inside it, or else to the last step before it.
+/// Attaches a loop to the first step within `from..=to`, or else to the last step before `from`.
 fn add_loop(steps: &mut [Step], from: Time, to: Time) {
     let first_inside = steps.iter().position(|step| (from..=to).contains(&step.at));
     let Some(index) = first_inside.or_else(|| steps.iter().rposition(|step| step.at < from)) else { return };

@@ -5,9 +5,9 @@ use crate::player::Player;
 use crate::scenario::{Action, By, Scripted};
 use crate::text::{Phrase, Said};
 
-/// How far one skip goes if the goal is not reached. This is enough for a failover.
+/// Maximum simulated time of one skip, which is enough for a failover.
 const MAX_SKIP: Span = Span::from_secs(30);
-/// Keeps a skip in a large or busy cluster from blocking the page.
+/// Maximum simulation steps of one skip, so that a large or busy cluster does not block the page.
 const MAX_SKIP_STEPS: usize = 20_000;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,7 +18,7 @@ pub enum TaskStatus {
     Failed(Said),
 }
 
-/// The last action before the goal was reached, and the time between the two.
+/// The last action before the goal was reached, and the time from that action to the goal.
 #[derive(Clone, Debug)]
 pub(crate) struct Solution {
     pub action: Scripted,
@@ -53,7 +53,7 @@ impl Attempt {
         self.error = player.stop_when(&goal).err().map(|error| Phrase::TaskBadGoal.with("error", error.said.clone()));
     }
 
-    /// Returns true once, when the task has just been solved.
+    /// Marks the attempt as solved if it has reached the goal within the rules. Returns whether this call did so.
     pub(super) fn check(&mut self, player: &Player) -> bool {
         let is_solved_now = !self.solved && self.is_at_goal(player) && self.status(player) == TaskStatus::Open;
         self.solved |= is_solved_now;
@@ -83,7 +83,7 @@ impl Attempt {
         let is_allowed = |name| !rules.forbid.contains(&name) && (rules.only.is_empty() || rules.only.contains(&name));
         if let Some(action) = user_actions.iter().find(|action| !is_allowed(action.name())) {
             let [.., menu_label] = action.told();
-            // The label of a one-way cut names its monitors.
+            // The menu label of a one-way cut needs monitor names, so use the generic label instead.
             let label = if menu_label == Phrase::MenuCutTo { Phrase::ToolCut } else { menu_label };
             return Some(Phrase::TaskForbidden.with("action", label));
         }
@@ -96,7 +96,8 @@ impl Attempt {
     }
 }
 
-/// Runs ahead, and returns whether the player stopped at a breakpoint such as the goal. A seek would pass it.
+/// Advances the player, and returns whether it stopped at a breakpoint such as the goal. Seeking would ignore
+/// breakpoints.
 pub(super) fn skip_ahead(player: &mut Player) -> bool {
     let until = player.now() + MAX_SKIP;
     player.pause_at(None);

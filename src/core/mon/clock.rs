@@ -28,12 +28,13 @@ impl ClockOffset {
         Span::from_ms(self.0.abs_diff(other.0) as u64)
     }
 
-    /// Returns what this clock shows at `at`, in microseconds. The result is negative early in a run if it is behind.
+    /// Returns this clock's reading at `at`, in microseconds. A clock that is behind has a negative reading early in a
+    /// run.
     pub const fn reading(self, at: Time) -> i64 {
         (at.0 as i64).saturating_add(self.0 as i64 * 1_000)
     }
 
-    /// Returns when this clock shows `reading`, or time zero if that was before the run began.
+    /// Returns the virtual time at which this clock shows `reading`, clamped to the start of the run.
     pub const fn time_of(self, reading: i64) -> Time {
         let at = reading.saturating_sub(self.0 as i64 * 1_000);
         Time(if at < 0 { 0 } else { at as u64 })

@@ -52,7 +52,7 @@ impl Path {
         self.steps.clear();
     }
 
-    /// Records that `branch` was taken. `take1` to `take3` also record that many values.
+    /// Records that `branch` was taken. `take1`, `take2` and `take3` also record one, two or three values.
     pub fn take(&mut self, branch: Branch) {
         self.take3(branch, 0_u32, 0_u32, 0_u32);
     }

@@ -45,8 +45,8 @@ impl AddrSet {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Site(pub u8);
 
-/// The messenger protocols on which a monitor listens. They do not affect its identity, but the daemon must listen on
-/// those that the monmap lists.
+/// The messenger protocols on which a monitor listens. The protocols are not part of a monitor's identity, but the
+/// daemon's protocols must match its monmap entry.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Protocols {
     #[default]

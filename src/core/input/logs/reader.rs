@@ -75,7 +75,7 @@ impl LogReader {
         self.files.push(File { name: name.to_owned(), ..File::default() });
     }
 
-    /// Returns `None` for a line without a timestamp. The time is provisional: see `Run::corrected_time`.
+    /// Parses one line, or returns `None` if it has no timestamp. The time is provisional: see `Run::corrected_time`.
     pub fn line<'a>(&mut self, line: &'a [u8]) -> Option<LogLine<'a>> {
         self.parser.as_mut()?.line(line, &mut self.store)
     }

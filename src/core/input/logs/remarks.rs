@@ -1,4 +1,4 @@
-//! Remarks on what was assumed, and on what could not be read.
+//! Builds the remarks about assumed years and time zones, and about unreadable log files.
 
 use super::parse::instant::{HOUR, zone_name};
 use super::run::{Run, Trouble};
@@ -8,7 +8,7 @@ use crate::text::{Phrase, Said, Strings};
 pub(super) struct RemarkContext {
     /// For files that are not text: the index, and the message that names the format.
     pub unsupported: Vec<(usize, Said)>,
-    /// Monitors in another zone, and how far their times are ahead.
+    /// The name of each monitor in another time zone, and how far its times are ahead, in microseconds.
     pub zone_offsets: Vec<(String, i64)>,
     pub is_over_limit: bool,
 }
@@ -21,7 +21,7 @@ pub(super) fn remarks(run: &Run, context: RemarkContext) -> Vec<Said> {
         let remark = match (unsupported, file.trouble) {
             (Ok(position), _) => Phrase::LogsUnsupported.with("why", context.unsupported[position].1.clone()),
             (_, Some(Trouble::NoLog)) if file.lines > 0 => Phrase::LogsNoLog.into(),
-            // Log rotation leaves empty files.
+            // Log rotation leaves empty files, so report them only if no file has entries.
             (_, Some(Trouble::NoLog)) if run.from.is_none() => Phrase::LogsEmpty.into(),
             (_, Some(Trouble::Cut)) => Phrase::LogsCut.into(),
             (_, Some(Trouble::Damaged)) => Phrase::LogsDamaged.into(),
@@ -47,7 +47,7 @@ pub(super) fn remarks(run: &Run, context: RemarkContext) -> Vec<Said> {
         remarks.push(phrase.with("mons", format!("mon.{name}")).with("span", size));
     }
     let unknown: Vec<usize> = run.clocks.iter().filter(|it| it.ahead.is_none()).map(|it| it.monitor).collect();
-    // With zones in all timestamps, skew that matters is reported by Ceph itself.
+    // Unaligned clocks need no remark if all timestamps have zones, because Ceph itself reports significant skew.
     if !unknown.is_empty() && logs().any(|file| file.lacks_zone) {
         remarks.push(Phrase::LogsNoClock.with("mons", run.names(&unknown)));
     }

@@ -17,7 +17,7 @@ const FIRST_INCIDENT_US: i64 = 12_000_000;
 const FIRST_MODERN_RELEASE: u32 = 15;
 /// How long a crash-looping monitor stays down each time.
 const CRASH_LOOP_DOWNTIME: Span = Span::from_ms(1_400);
-/// Long enough for all lease timeouts to fire.
+/// Duration of the pause that simulates a slow store, long enough for all lease timeouts to fire.
 const SLOW_STORE_PAUSE_US: i64 = 11_000_000;
 const MAX_ACTIONS: usize = 500;
 

@@ -1,5 +1,5 @@
-//! The timeline of the logs, as data. A monitor is an index into [`Run::monitors`], and a log line is an argument of
-//! [`Run::line`].
+//! The timeline reconstructed from logs. Monitors are identified by their index in [`Run::monitors`], and log lines by
+//! an index that [`Run::line`] resolves.
 
 use super::analysis::clocks::{self, Clock};
 use super::analysis::episodes::Episode;
@@ -120,7 +120,7 @@ impl Run {
         run
     }
 
-    /// The period that was analyzed: the one requested, less what was dropped at the event limit.
+    /// Returns the analyzed period: the requested window, with a later start if the event limit dropped old events.
     pub const fn window(&self) -> Window {
         self.window
     }
@@ -130,7 +130,7 @@ impl Run {
         self.remarks.iter().filter(|remark| !self.is_empty() && remark.value("file").is_none())
     }
 
-    /// The start of an outage that has not ended when the logs do.
+    /// Returns the start of the outage that is still ongoing at the end of the logs, if any.
     pub(crate) fn quorum_lost_at(&self) -> Option<Instant> {
         self.outages.last().filter(|outage| outage.to.is_none()).map(|outage| outage.from)
     }
@@ -160,7 +160,7 @@ impl Run {
         self.incidents.iter().map(|incident| (incident.kind, &incident.monitors[..], incident.when))
     }
 
-    /// One of [`Run::incidents`], by its index.
+    /// Returns the incident at `index` in [`Run::incidents`] as an `Episode`.
     pub(crate) fn episode(&self, index: usize) -> Option<Episode> {
         self.incidents.get(index).map(Episode::new)
     }

@@ -1,4 +1,4 @@
-//! Converts status output to observations. Their sources are filled in later.
+//! Converts status output to observations. `Outputs` later adds the file and line of each.
 
 use std::net::SocketAddr;
 
@@ -20,7 +20,7 @@ pub(super) fn member(name: &str, address: &str) -> Member {
 
 impl Listing {
     pub fn monmap(&self) -> Monmap {
-        // Releases whose `ceph status` prints the monmap have no other strategy.
+        // Releases whose `ceph status` prints the monmap support only the `classic` strategy.
         let is_classic = (!self.is_summary || self.command == "ceph status") && self.strategy == Strategy::Classic;
         let barred = [&self.disallowed, &self.tiebreaker, &self.marked_down];
         let barred = barred.into_iter().flat_map(|names| names.split([',', ' '])).filter(|name| !name.is_empty());

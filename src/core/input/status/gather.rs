@@ -23,7 +23,7 @@ pub(super) fn gather(text: &str, depth: usize, outputs: &mut Outputs) {
     for fragment in find_fragments(text) {
         let end = fragment.start + fragment.text.len();
         rest.push_str(&text[offset..fragment.start]);
-        // Preserve line numbers.
+        // Keep the fragment's newlines, so that later lines keep their numbers.
         rest.extend(fragment.text.matches('\n'));
         offset = end;
         let is_log_entry = LOG_MESSAGE_KEYS.iter().any(|name| fragment.text.contains(name));
@@ -56,7 +56,7 @@ pub(super) fn gather(text: &str, depth: usize, outputs: &mut Outputs) {
     }
     rest.push_str(&text[offset..]);
     if hint::is_truncated(&rest) {
-        // These are the first entries of a monmap whose end is missing, not a smaller cluster.
+        // Drop the members of a truncated monmap, which would otherwise look like a smaller cluster.
         list_items.retain(|value| Node::root(value).get("rank").is_none());
     }
     if let Some(value) = if list_items.len() > 1 { Some(list_items.into()) } else { list_items.pop() } {

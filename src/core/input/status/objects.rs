@@ -79,8 +79,8 @@ fn looks_like_json(text: &str) -> bool {
     inner.starts_with(['"', '\'', '\\']) || inner.starts_with("u'")
 }
 
-/// Larger values are skipped unless they mention monitors, because parsed values take many times the memory of their
-/// text. An example is the OSD data in `ceph report`.
+/// Maximum size of a JSON value that does not mention monitors. Larger values, such as the OSD data in `ceph report`,
+/// are skipped, because parsing takes many times the memory of the text.
 const MAX_UNRELATED_BYTES: usize = 1 << 18;
 
 /// Replaces large objects and lists that do not mention monitors with `null`. Preserves line numbers.

@@ -15,7 +15,8 @@ use crate::text::{Phrase, Strings};
 
 /// Strings that identify the health checks of stretch mode.
 const STRETCH_CHECKS: [&str; 2] = ["stretch mode buckets", "Stretch mode buckets"];
-/// Limits memory use, because an operator's log can repeat the same output any number of times.
+/// Maximum number of stored outputs. Limits memory use, because the Rook operator's log can repeat an output
+/// indefinitely.
 const MAX_OUTPUTS: usize = 1_000;
 
 #[derive(Default)]
@@ -23,7 +24,7 @@ pub(crate) struct Outputs {
     list: Vec<Output>,
     /// A health check that shows stretch mode, which `ceph status` does not show otherwise.
     stretch_check: Option<Source>,
-    /// The first output that is truncated or malformed.
+    /// The error of the first output that is truncated or malformed.
     parse_error: Option<DocError>,
     /// The line of the quotation that is being scanned, if any. It replaces the line numbers within the quoted text.
     pub(super) outer_line: Option<u32>,

@@ -6,7 +6,7 @@ use crate::scenario::format::text::{LineKind, Recognizer, begins_with_action, st
 use crate::scenario::{self, DocError, Place, Scenario};
 use crate::text::{Said, Strings};
 
-/// The warning lists at most this many ranges of lines.
+/// Maximum number of line ranges in the remark about skipped prose.
 const MAX_RANGES: usize = 20;
 
 struct TextLine<'a> {
@@ -77,7 +77,7 @@ pub(in crate::input) fn parse_scenario(text: &str) -> Option<Result<Scenario, Do
 pub(in crate::input) fn extract_statements(text: &str) -> Option<(String, Vec<usize>)> {
     let text = Some(Text::new(text)).filter(Text::is_scenario)?;
     let classified: Vec<_> = text.lines.iter().map(|line| text.classify(line)).collect();
-    // The first and the last statement of each block.
+    // For each block, the line indexes from its first statement to its last.
     let mut spans = vec![None; text.lines.last()?.block + 1];
     for (index, line) in text.lines.iter().enumerate() {
         if matches!(classified[index], Some((_, LineKind::Statement))) {
@@ -98,13 +98,13 @@ pub(in crate::input) fn extract_statements(text: &str) -> Option<(String, Vec<us
     Some((document, skipped))
 }
 
-/// Checks the `text` around a scenario in the JSON format, and adds a remark that lists its lines.
+/// Rejects statements in the `text` around a JSON scenario, and adds a remark that lists the skipped prose lines.
 pub(in crate::input) fn check_text_around_json(scenario: Scenario, text: &str) -> Result<Scenario, DocError> {
     let text = Text::new(text);
     let mut skipped = Vec::new();
     for (number, line) in (1..).zip(&text.lines) {
         match text.classify(line) {
-            // The command that ran the scenario is often quoted with it.
+            // Allow a `monscope` command line, which is often pasted together with the scenario.
             Some((_, LineKind::Statement)) if first_word(line.content) != "monscope" => {
                 return Err(DocError::new(Place { line: number as u32, column: 1 }, Strings::DocBesideJson));
             }
@@ -141,11 +141,11 @@ fn strip_markers<'a>(line: &'a str, is_listing: bool, has_keyword: &dyn Fn(&str)
     let line = line.strip_suffix("**").unwrap_or(line).trim_start_matches(is_marker);
     let rest = line.trim_start_matches(|c: char| is_marker(c) || c.is_ascii_digit() || ".:)".contains(c));
     let words: Vec<&str> = line.split_whitespace().take(3).collect();
-    // "3 monitors remain" is not line 3 of a listing.
+    // In prose such as "3 monitors remain", the leading number is not a line number.
     if !is_listing && matches!(words[..], [count, "monitors", name] if is_number(count) && !is_number(name)) {
         return line;
     }
-    // Before any other word, the digits may be a time.
+    // Strip leading digits only before a statement, code or a comment. Elsewhere they may be a time.
     if has_keyword(rest) || rest.starts_with(['`', '#']) || begins_with_action(rest) { rest } else { line }
 }
 

@@ -27,7 +27,7 @@ pub(in crate::input) fn scenario_observations(scenario: &Scenario) -> Vec<Observ
     // A saved run stores adjusted epochs, chosen so that its first election reaches the epoch that Ceph printed.
     let has_printed_epochs = scenario.engine.is_none() || *led == Led::Nobody;
     let election_epoch = |mon: &MonSpec| mon.epoch.filter(|_| has_printed_epochs).map(u64::from);
-    // For other commands, the import may have assumed the ranks, the strategy and the default epoch.
+    // If the command does not print the monmap, the import may have assumed the ranks, the strategy and the epoch.
     let prints_monmap = MONMAP_COMMANDS.contains(command);
     let monmap = Monmap {
         epoch: Some(scenario.monmap_epoch.into()).filter(|epoch| prints_monmap || *epoch != 1),
@@ -68,7 +68,8 @@ pub(in crate::input) fn scenario_observations(scenario: &Scenario) -> Vec<Observ
         {
             *own_entry = member(&mon.name, address);
         }
-        // The scenario does not record which of the monitors that answered reached each other.
+        // The scenario does not record reachability between monitors that returned a status, so list only peers without
+        // one.
         let peers_without_status =
             running.iter().map(spec).filter(|other| other.state.is_none() && *led == Led::Nobody && !down.is_empty());
         let reached = peers_without_status.chain([mon]).map(|mon| mon.name.clone()).collect();

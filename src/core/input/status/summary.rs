@@ -138,7 +138,8 @@ impl Summary {
         new_observation(Fact::Quorum(self.quorum(size)), self.mons.iter().map(|mon| mon.name.clone()).collect())
     }
 
-    /// If the quorum's ranks follow the numbers in the names, the other ranks probably do too.
+    /// Sorts by name, with numbers in numeric order, if only names are known and the quorum is already in that order.
+    /// The remaining ranks then probably follow the same order.
     fn sort_naturally(&mut self) {
         let is_up = |mon: &&Mon| mon.is_up == Some(true);
         let has_only_names = self.mons.iter().all(|mon| mon.rank.is_none() && mon.addr.is_none());

@@ -8,7 +8,7 @@ const ROOT_TAGS: [&str; 5] = ["<mon_status>", "<quorum_status>", "<monmap>", "<r
 /// The elements that are lists in JSON.
 const LIST_ELEMENTS: [&str; 6] = ["mons", "quorum", "quorum_names", "outside_quorum", "addrvec", "extra_probe_peers"];
 const MAX_DEPTH: usize = 32;
-/// Enough for one output per monitor, plus some malformed ones.
+/// Maximum number of root elements to try: one output per monitor, plus some malformed ones.
 const MAX_ATTEMPTS: usize = 64;
 
 pub(super) fn find_values(text: &str) -> Vec<Value> {

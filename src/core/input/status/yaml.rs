@@ -6,7 +6,7 @@ use crate::scenario::syntax::{Data, Field, Place, Value};
 
 const MARKER_KEYS: [&str; 5] = ["mons:", "daemon_type:", "service_type:", "ceph_version:", "clusterIP:"];
 
-/// Enough for Kubernetes objects. Deeper values are ignored.
+/// Maximum nesting depth, which is enough for Kubernetes objects. Deeper values are ignored.
 const MAX_DEPTH: usize = 32;
 
 /// A key with its value, a bare value, or a list item marker (with empty `text`).

@@ -48,7 +48,7 @@ pub struct ValueInfo {
     pub kind: ValueKind,
 }
 
-/// The outcome of an ack that is counted. The log adds the number of the vote.
+/// The outcome text of an ack that counts as a vote. The event log appends the vote count.
 pub const VOTE: &str = "vote";
 
 #[derive(Debug)]

@@ -17,7 +17,7 @@ use crate::mon::{Branch, Features, Rank, RankSet};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Elector {
-    /// The election epoch, which is odd during an election, and 0 until the first INIT.
+    /// The election epoch, which is odd during an election, and 0 until `init` first runs.
     pub epoch: u32,
     /// The stored `election_epoch`, or 0 if there is none. Writes are synchronous.
     pub stored_epoch: u32,
@@ -27,8 +27,8 @@ pub struct Elector {
     pub electing_me: bool,
     /// The monitors that acked this one, including itself, with their features, in order of arrival.
     pub acked_me: Vec<(Rank, Features)>,
-    /// The candidate that this monitor acked. Survives BUMP and bootstrap: only START, VICTORY and a peer's victory
-    /// message clear it.
+    /// The candidate that this monitor acked. An epoch bump or a bootstrap keeps it; only starting an election,
+    /// winning, or receiving a victory clears it.
     pub leader_acked: Option<Rank>,
     pub timer_armed: bool,
 }
@@ -46,7 +46,7 @@ impl Elector {
 
     /// START: becomes a candidate and proposes to all peers. (`Elector::call_election`)
     pub fn start(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
-        // Cannot fail: the only reachable assertion is BUMP-1, and START always increases the epoch.
+        // Cannot fail: the only reachable assertion (BUMP-1) forbids lowering the epoch, which a start never does.
         let _aborted = self.try_start(view, out);
     }
 
@@ -106,7 +106,7 @@ impl Elector {
         self.epoch = self.stored_epoch;
         out.path.take1(Branch::Init1, self.stored_epoch);
         if self.epoch == 0 {
-            // Epoch 1 is not persisted, so every start uses it again until the first BUMP.
+            // Epoch 1 is not persisted, so every start reuses it until the first `bump_epoch`.
             self.epoch = 1;
             out.path.take1(Branch::Init2, self.epoch);
         } else if self.epoch % 2 == 1 {

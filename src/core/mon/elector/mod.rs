@@ -66,7 +66,7 @@ pub enum ElectorEffect {
     ValidateStore,
     /// JOIN-ELECTION: leaves the quorum and enters the electing state.
     JoinElection,
-    /// Runs the monitor's part of START-ELECTION. The elector runs START inline.
+    /// Runs the monitor's part of `Monitor::start_election`. The elector starts its own round inline.
     StartElection,
     /// BOOTSTRAP: returns to probing.
     Bootstrap,

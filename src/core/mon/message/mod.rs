@@ -110,7 +110,8 @@ pub struct Probe {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ProbeOp {
     Probe {
-        /// The sender's first Paxos version. Real monitors leave it at 0, so their probes never trigger PROBE-3.
+        /// The sender's first Paxos version. Real monitors leave it at 0, so their probes never make a lagging receiver
+        /// bootstrap (PROBE-3).
         first_committed: u64,
     },
     Reply {
@@ -178,7 +179,7 @@ pub struct Paxos {
     pub last_committed: u64,
     /// The proposal number, or 0 if the operation has none.
     pub pn: u64,
-    /// Committed versions for the receiver. Boxed to keep messages small, because few have any.
+    /// Committed versions that the receiver lacks. Boxed to keep messages small, because most messages have none.
     pub share: Option<Box<Share>>,
 }
 
@@ -199,7 +200,7 @@ pub enum PaxosOp {
     Lease {
         /// The end of the lease in virtual time.
         until: Time,
-        /// The leader's clock. Ceph sends what that clock will show at `until`.
+        /// The leader's clock offset. Ceph sends the expiry as a reading of that clock at `until`.
         clock: crate::mon::ClockOffset,
     },
     LeaseAck,
@@ -214,7 +215,7 @@ pub struct Forward {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Request {
     Commit {
-        /// The id of the first value. The others are numbered consecutively.
+        /// The id of the first value. Later values have consecutive ids.
         first: u32,
         count: u32,
     },

@@ -41,8 +41,8 @@ impl Monitor {
         self.bootstrap(now, out)
     }
 
-    /// Restricts the seed monmap to `mon_initial_members`, and adds any of them that are missing. The monitors that
-    /// this removes are still probed.
+    /// Restricts the seed monmap to `mon_initial_members`, and adds any initial members that it lacks. Removed monitors
+    /// become extra probe peers.
     fn apply_initial_members(&mut self, out: &mut Outcome) {
         let initial_members = self.options.mon_initial_members;
         let mut map = (*self.monmap).clone();
@@ -99,7 +99,7 @@ impl Monitor {
         if new_rank != self.rank {
             out.path.take2(Branch::Boot5c, self.rank, new_rank);
             if self.state != State::Down {
-                // A process that just started has no session yet.
+                // Only a process that was already running has sessions to drop.
                 out.effects.push(Effect::DropSessions);
             }
             self.rank = new_rank;

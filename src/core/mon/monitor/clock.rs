@@ -36,7 +36,7 @@ impl Monitor {
         self.edition.has_wall_clock_timers(self.settings.release)
     }
 
-    /// Moves the pending timers after the clock has jumped from `old` to its current offset. Returns them with their
+    /// Reschedules the pending timers after the clock has jumped from `old_offset` to its current offset. Returns their
     /// new deadlines, earliest first. Pings keep their schedule, because the elector does not use the offset.
     pub(crate) fn move_timers(&mut self, now: Time, old: ClockOffset) -> Vec<(Timer, Time)> {
         let pending = Timer::ALL.into_iter().filter(|timer| *timer != Timer::Ping);

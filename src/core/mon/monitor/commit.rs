@@ -16,7 +16,7 @@ impl Monitor {
             return Ok(());
         };
         out.path.take1(Branch::Propose, self.store.paxos.last_committed + 1);
-        // This includes the lease timers: leases are not renewed during a write.
+        // Cancel the lease timers too, because leases are not renewed during a write.
         self.cancel_paxos_timers(out);
         self.paxos.phase = Phase::Updating;
         self.begin(now, value, out)

@@ -63,7 +63,7 @@ impl Monitor {
         self.call_elector(now, &ElectorCall::Standalone, out)
     }
 
-    /// Leaves the quorum and enters the electing state. Shared by JOIN-ELECTION and START-ELECTION.
+    /// Leaves the quorum and enters the electing state, both when joining and when starting an election.
     fn enter_election(&mut self, now: Time, step: Branch, out: &mut Outcome) -> MonitorResult {
         out.path.take(step);
         self.wait_for_write(now, out)?;
@@ -168,7 +168,7 @@ impl Monitor {
             ElectorEffect::Lose { epoch, leader, quorum, features } => {
                 self.lose_election(now, (epoch, leader), (quorum, features), out)?;
             }
-            // The leader's command table is not modeled. HVIC-8 only asserts that it was sent.
+            // The leader's command table is not modeled. The elector only asserts that the victory message includes it.
             ElectorEffect::SetLeaderCommands => {}
             ElectorEffect::Ping { to, ping } => self.send(to, Body::Ping(ping), out),
             ElectorEffect::ArmPing(timeout) => self.arm_timer(now, Timer::Ping, timeout, out),

@@ -125,7 +125,7 @@ pub struct Monitor {
     pub options: Options,
     pub settings: DaemonSettings,
     pub store: Store,
-    /// The host's wall clock. Like the store, it outlives the process.
+    /// The offset of the host's wall clock, which persists across restarts.
     pub clock: ClockOffset,
 
     pub state: State,
@@ -165,7 +165,7 @@ pub struct Monitor {
     pub wants_degraded: bool,
     /// The pairs of quorum members that cannot reach each other. Tracked only by the leader.
     pub netsplits: Netsplits,
-    /// The start time of the process, from which ticks are counted.
+    /// The start time of the process, from which the periodic `mon_tick_interval` ticks are counted.
     pub started: Time,
     pub timers: [Option<Armed>; Timer::ALL.len()],
 
@@ -277,7 +277,7 @@ impl Monitor {
     }
 
     /// Updates the leader's list of quorum members that cannot reach each other. Requires the connectivity strategy and
-    /// at least three monitors, because a split between two breaks the quorum.
+    /// at least three monitors, because any split in a two-monitor cluster breaks the quorum.
     fn detect_netsplits(&mut self, now: Time) {
         let is_enabled = self.monmap.rules.strategy == Strategy::Connectivity && self.monmap.len() >= 3;
         let splits = match self.elector.modern() {

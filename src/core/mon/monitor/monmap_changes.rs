@@ -148,7 +148,7 @@ impl Monitor {
         Arc::clone(pending.unwrap_or(&self.monmap))
     }
 
-    /// Returns `old` with the next epoch, and without the members that match `should_remove`.
+    /// Returns `old_map` with the next epoch, and without the members that match `should_remove`.
     pub(super) fn next_map(&self, old: &MonMap, should_remove: impl Fn(&Member) -> bool) -> MonMap {
         let mut map = old.clone();
         map.epoch += 1;

@@ -55,7 +55,8 @@ impl Monitor {
         self.waiting.extend(self.under_way.drain(..).filter(|entry| entry.by.is_none()).map(|entry| entry.request));
     }
 
-    /// MON-WAITWRITE: completes the commit that is being written, and any further write that this starts.
+    /// MON-WAITWRITE: completes the commit that is being written, and any further commit whose write starts as a
+    /// result.
     pub(super) fn wait_for_write(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         while self.paxos.phase.is_writing() {
             out.path.take(Branch::MonWaitWrite);

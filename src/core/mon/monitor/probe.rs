@@ -62,8 +62,7 @@ impl Monitor {
         }
     }
 
-    /// HANDLE-PROBE-PROBE: answers a peer's probe. `release` and `peer_first` are the peer's release and first
-    /// committed Paxos version.
+    /// HANDLE-PROBE-PROBE: answers a peer's probe, given the peer's release and first committed Paxos version.
     fn handle_probe_probe(
         &mut self,
         now: Time,

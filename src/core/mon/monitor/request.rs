@@ -126,7 +126,7 @@ impl Monitor {
             };
             self.queue_map(map)
         };
-        // A join needs no reply.
+        // Do not track a join as in flight, because it needs no reply.
         if !matches!(request, Request::Join { .. }) {
             self.under_way.push(UnderWay { request, value, by: forwarder });
         }

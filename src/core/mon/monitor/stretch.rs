@@ -13,7 +13,7 @@ use crate::mon::{Branch, Monitor, State, Time, Timer};
 
 impl Monitor {
     /// C4: passes the monmap's disallowed leaders to the elector. If they changed and `may_elect` is set, the elector
-    /// starts an election directly, bypassing START-ELECTION.
+    /// starts an election directly, bypassing `start_election`.
     pub(super) fn update_disallowed_leaders(&mut self, now: Time, may_elect: bool, out: &mut Outcome) -> MonitorResult {
         let disallowed = self.monmap.disallowed_leaders();
         let Some(owner) = self.elector.modern_mut() else {

@@ -12,7 +12,7 @@ use crate::mon::{Addr, Branch, Monitor, Span, State, Time, Timer};
 /// The assumed size of a Paxos version, which determines how many fit in `mon_sync_max_payload_size`.
 const VERSION_BYTES: u64 = 4_096;
 
-/// The position of the provider's election epoch in a cookie. The lower bits are a counter.
+/// The bit offset of the provider's election epoch in a cookie. The lower bits are a counter.
 const COOKIE_EPOCH_SHIFT: u32 = 24;
 
 impl Monitor {
@@ -197,7 +197,8 @@ impl Monitor {
         self.finish_sync(now, out)
     }
 
-    /// Completes the sync after the last chunk. Clears the version floor on disk, but not the one in memory.
+    /// Completes the sync after the last chunk. Clears the stored `last_committed_floor`, but keeps `sync_floor` in
+    /// memory.
     fn finish_sync(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         if let Some(sync) = self.syncing.take()
             && let Some(content) = sync.content

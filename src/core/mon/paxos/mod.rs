@@ -50,7 +50,7 @@ pub struct Share {
     pub from: u64,
     pub to: u64,
     pub maps: Maps,
-    /// The sender's oldest version. The receiver trims up to it.
+    /// The sender's oldest version. The receiver discards any older versions.
     pub first_committed: u64,
 }
 
@@ -160,7 +160,8 @@ impl Paxos {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Paxos {
     pub phase: Phase,
-    /// The highest proposal number promised, initially from the store. A leader's own (COLLECT-4) is not written back.
+    /// The highest proposal number promised, initially from the store. A leader does not store this value when it picks
+    /// its own number (COLLECT-4).
     pub accepted_pn: u64,
     /// The number of replies to the current collect, counting the leader.
     pub num_last: usize,
@@ -173,7 +174,8 @@ pub struct Paxos {
     pub accepted: RankSet,
     /// The expiry time of the current lease, or zero if there is none.
     pub lease_expire: Time,
-    /// The leader's clock when it granted the latest lease. Ceph stores what that clock shows at `lease_expire`.
+    /// The leader's clock offset when it granted the latest lease. Ceph stores the expiry as that clock's reading at
+    /// `lease_expire`.
     pub lease_clock: ClockOffset,
     pub acked_lease: RankSet,
     /// The values that the leader has yet to propose, oldest first.

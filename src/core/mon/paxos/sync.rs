@@ -45,7 +45,7 @@ pub struct Client {
 pub struct Scan {
     /// The number of keys that remain to be sent.
     pub left: u64,
-    /// The snapshot, which is delivered whole with its last key.
+    /// The store snapshot. The simulator delivers all of it in the chunk that completes the scan.
     pub content: Arc<PaxosStore>,
 }
 

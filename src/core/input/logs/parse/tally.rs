@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use crate::input::observation::{Fact, Message, Observation};
 
-/// Bounds memory for damaged logs, which can name any number of monitors.
+/// Maximum number of distinct observations. Bounds memory for damaged logs, which can name any number of monitors.
 const MAX_ENTRIES: usize = 2_000;
 
-/// Observations with equal keys are repetitions.
+/// The identity of an observation. Observations with equal keys are merged as repetitions.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Key {
     kind: &'static str,
@@ -55,9 +55,9 @@ impl Tally {
             return;
         };
         let is_newer = !old.is_after(&new);
-        // A state has lasted only since the monitor last entered it.
+        // Do not accumulate states: a state's period starts when the monitor last entered it.
         if !matches!(new.fact, Fact::State(_)) {
-            // A crash report repeats recent lines with their original times.
+            // A crash report repeats recent lines with their original times. Do not count those copies again.
             let is_unique = [Message::Crashed, Message::Started, Message::Terminated].iter().any(|kind| new.is(*kind));
             let is_copy = is_unique && old.period.zip(new.period).is_some_and(|(old, new)| old.union(new) == old);
             new.count = if is_copy { old.count.max(new.count) } else { old.count.saturating_add(new.count) };

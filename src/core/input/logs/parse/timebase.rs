@@ -9,11 +9,11 @@ use super::instant::{DAY, HOUR, Instant, MINUTE};
 use super::timestamp::LogTimestamp;
 use crate::input::logs::reader::Assumed;
 
-/// Bounds memory for input whose timestamp format changes on every line.
+/// Maximum number of segments. Bounds memory for input whose timestamp format changes on every line.
 const MAX_SEGMENTS: usize = 100_000;
-/// A date without a year that goes back further than this belongs to the next year.
+/// Maximum backward step between dates without a year. After a larger step, the date belongs to the next year.
 const MAX_BACKWARD_STEP_US: i64 = 60 * DAY;
-/// Lines that are merely out of order go back less than this.
+/// Minimum backward step that can be a clock change. Smaller steps are treated as out-of-order lines.
 const MIN_CLOCK_CHANGE_US: i64 = 5 * MINUTE;
 
 /// A provisional time, and the index of the segment that corrects it.
@@ -23,6 +23,7 @@ pub(in crate::input) struct LineTime {
     pub segment: u32,
 }
 
+/// Consecutive lines of one file whose times all need the same correction.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::input) struct Segment {
     pub file: usize,
@@ -33,7 +34,7 @@ pub(in crate::input) struct Segment {
     pub lacks_zone: bool,
     /// Whether a time in the repeated hour is from before the clocks went back, if this file shows it.
     is_dst: Option<bool>,
-    /// The correction. `years` is `None` until a year has been chosen.
+    /// The years to add to provisional times, or `None` until a year has been chosen.
     years: Option<i64>,
     micros: i64,
 }
@@ -43,19 +44,19 @@ pub(in crate::input) struct Timebase {
     pub segments: Vec<Segment>,
     /// The start of the hour that occurs twice when daylight saving time ends.
     repeated_hour: Option<Instant>,
-    /// The parts of that hour that have lines from before and after the change.
+    /// The time ranges of the segments before and after the end of daylight saving time, in that order.
     repeated_ranges: [Option<(Instant, Instant)>; 2],
 }
 
-/// The state for the file that is being read.
+/// The timestamp state of the file that is being read.
 pub(in crate::input) struct FileClock {
     file: usize,
     first_segment: usize,
     assumed: Assumed,
-    /// Minutes east of UTC, as a line with two timestamps showed.
+    /// The file's zone in minutes east of UTC, inferred from a line with both a local and a zoned timestamp.
     zone: Option<i64>,
     has_year: bool,
-    /// From the header of a journal.
+    /// The year in which the file ends, if a journal header gives it.
     pub end_year: Option<i64>,
     previous: Option<Instant>,
     forward_steps: u64,
@@ -189,14 +190,14 @@ impl Timebase {
         });
     }
 
-    /// When daylight saving time ended, if local times showed it.
+    /// Returns the start of the repeated hour, if local times showed the end of daylight saving time.
     pub const fn dst_end(&self) -> Option<Instant> {
         self.repeated_hour
     }
 
     pub fn corrected(&self, LineTime { at, segment }: LineTime) -> Instant {
         let Some(segment) = self.segments.get(segment as usize) else { return at };
-        // The assumed zone is taken to be the one in force at the end.
+        // The assumed zone applies at the end of the logs, so earlier daylight saving times move back an hour.
         let is_dst = segment.lacks_zone && self.is_dst(at, segment);
         segment.corrected(at).plus(if is_dst { -HOUR } else { 0 })
     }
@@ -236,14 +237,15 @@ fn distance(at: Instant, (from, to): (Instant, Instant)) -> i64 {
     from.since(at).max(at.since(to)).max(0)
 }
 
-/// By how many years to move `at` to bring it closest to a range. Of equally close years, the latest wins.
+/// Returns the years to add to `at` to bring it closest to `range`. Ties go to the latest year.
 fn years_towards(at: Instant, range: (Instant, Instant)) -> i64 {
     let end = range.1.year();
     let best = [end + 1, end, end - 1].into_iter().min_by_key(|year| distance(at.in_year(*year), range));
     best.unwrap_or(end) - at.year()
 }
 
-/// The zone of `outer` in minutes east of UTC, given the same instant with a zone. Zones are quarters of an hour apart.
+/// Infers the zone of `outer`, in minutes east of UTC, from `inner`, which is the same instant with a zone. The result
+/// is rounded to a quarter of an hour.
 fn zone_between(outer: &LogTimestamp, inner: &LogTimestamp) -> Option<i64> {
     const QUARTER_HOUR: i64 = 15 * MINUTE;
     if outer.has_zone || !inner.has_zone {

@@ -134,7 +134,7 @@ fn parse_syslog(bytes: &[u8]) -> Option<LogTimestamp> {
     };
     let time = parse_time(rest, 4)?;
     let (micros, digits) = parse_fraction(&rest[12..]);
-    // The year is a placeholder; a leap year has every date.
+    // Use 2000 as a placeholder year, because a leap year accepts February 29.
     let at = Instant::from_date(2000, parse_month(name)?, day)?.plus(time + micros);
     Some(LogTimestamp {
         at,
@@ -147,7 +147,7 @@ fn parse_syslog(bytes: &[u8]) -> Option<LogTimestamp> {
 
 fn parse_month(name: &[u8]) -> Option<i64> {
     let name = str::from_utf8(name).ok()?.trim_end_matches('.');
-    // Chinese and Japanese.
+    // Chinese and Japanese write a month as its number followed by `月`.
     if let Some(number) = name.strip_suffix('月') {
         return number.parse().ok();
     }

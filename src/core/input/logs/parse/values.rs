@@ -1,4 +1,4 @@
-//! Extracts monitors and values from the messages in the table.
+//! Extracts monitor names and values from lines that match a row of the message table in `table.rs`.
 
 use super::mentions;
 use super::origin::{self, Source};
@@ -10,7 +10,9 @@ use crate::input::status;
 pub(super) struct Hit<'a> {
     /// The line without its timestamps.
     pub line: &'a str,
+    /// The text before the keywords.
     pub before: &'a str,
+    /// The text after the keywords.
     pub after: &'a str,
     pub is_logged: bool,
 }
@@ -20,9 +22,10 @@ pub(super) struct ParsedMessage {
     pub attribution: Attribution,
 }
 
+/// The rule that determines which monitors a message is about.
 #[derive(PartialEq, Eq)]
 pub(super) enum Attribution {
-    /// The monitor that wrote the line. It is followed by the `peers` that the line names.
+    /// The monitor that wrote the line, followed by the `peers` that the line names.
     Writer {
         peers: Vec<String>,
     },
@@ -30,13 +33,13 @@ pub(super) enum Attribution {
     Daemon,
     /// The monitor that a command tried to reach.
     Target,
-    /// Like `Target`, but only if the command names the monitor.
+    /// Like `CommandTarget`, but only if the command names the monitor.
     Subject,
     Client,
     Monitors(Vec<String>),
 }
 
-/// Monitors below this percentage of free space do not start (`mon_data_avail_crit`).
+/// The percentage of free space below which a monitor does not start (`mon_data_avail_crit`).
 const CRITICAL_FREE_PERCENT: u32 = 5;
 
 pub(super) fn without_value(message: Message, attribution: Attribution) -> ParsedMessage {
@@ -74,14 +77,15 @@ pub(super) fn next_word(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage
     Some(with_value(message, first_word(hit.after), writer()))
 }
 
-/// `starting mon.a rank -1 at public addrs [v2:127.0.0.1:3300/0,…]`. With a rank, the address is the monmap's.
+/// Detects a loopback address in `starting mon.a rank -1 at public addrs [v2:127.0.0.1:3300/0,…]`. Only rank -1 is
+/// checked, because a monitor with a rank takes its address from the monmap.
 pub(super) fn startup_address(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let address = hit.after.split_once(" rank ")?.1.split(" at bind").next()?;
     let is_loopback = address.starts_with("-1") && [":127.", " 127.", "[::1]"].iter().any(|ip| address.contains(ip));
     Some(without_value(if is_loopback { Message::Loopback } else { message }, writer()))
 }
 
-/// `Out of memory: Killed process 2342 (ceph-mon)`
+/// Parses `Out of memory: Killed process 2342 (ceph-mon)`.
 pub(super) fn oom_kill(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     ["Killed process", "Kill process"]
         .iter()
@@ -89,19 +93,21 @@ pub(super) fn oom_kill(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage>
         .then(|| without_value(message, writer()))
 }
 
-/// A line about a systemd unit or a pod, which counts only if that is a monitor's.
+/// Accepts a line about a systemd unit or a pod only if the unit or pod belongs to a monitor.
 pub(super) fn unit(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     (origin::from_mention(hit.line).source == Source::Monitor).then(|| without_value(message, writer()))
 }
 
-/// A row of `docker ps`, which ends with the container's name.
+/// Accepts a row of `docker ps` if it ends with the name of a monitor's container.
 pub(super) fn docker_row(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     (origin::from_label(hit.after).source == Source::Monitor).then(|| without_value(message, writer()))
 }
 
-/// A state or error of a container. A row of `kubectl get` names its pod; other lines concern that of their block.
+/// Parses a container's state or error. A row of `kubectl get` names its pod; other lines are attributed to the monitor
+/// of the enclosing block of output.
 pub(super) fn container(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
-    // Units remove the old container before each start, and `exec` does not start one.
+    // These errors are not startup failures: units remove the old container before each start, and `exec` does not
+    // start a container.
     const ROUTINE_ERRORS: [&str; 4] = ["o such container", "is not running", "exec failed", "-canary"];
     let is_column = |word: &str| word.split_once('/').is_some_and(|(kind, _)| kind == "pod" || number(kind).is_some());
     if ROUTINE_ERRORS.iter().any(|marker| hit.line.contains(marker)) {
@@ -113,27 +119,27 @@ pub(super) fn container(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage
     }
 }
 
-/// `unable to find container "ceph-FSID-mon-a"`, from `cephadm enter`.
+/// Parses `unable to find container "ceph-FSID-mon-a"`, from `cephadm enter`.
 pub(super) fn missing_container(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
     hit.after
         .contains("-mon")
         .then_some(ParsedMessage { fact: Fact::Process { is_running: false }, attribution: Attribution::Target })
 }
 
-/// `kubectl` found no pod or container.
+/// Treats a `kubectl` error about a missing pod or container as a stopped monitor.
 pub(super) fn missing_pod(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
     (!hit.is_logged)
         .then_some(ParsedMessage { fact: Fact::Process { is_running: false }, attribution: Attribution::Subject })
 }
 
-/// The collection script prints this status if `timeout` ended a command.
+/// Parses the exit status that the collection script prints when `timeout` ends a command.
 pub(super) fn command_timeout(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
     hit.before.is_empty().then_some(ParsedMessage { fact: Fact::NoAnswer, attribution: Attribution::Subject })
 }
 
 /// `daemon mon.c on host3 is in error state`, a detail of cephadm's health check.
 pub(super) fn failed_daemon(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
-    // In a log, nothing shows when this stops being true.
+    // Ignore the message in logs, because no later line shows that the daemon has recovered.
     let attribution = last_named(hit.before).filter(|_| !hit.is_logged)?;
     Some(ParsedMessage { fact: Fact::Process { is_running: false }, attribution })
 }
@@ -149,7 +155,8 @@ pub(super) fn snap_service(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
     Some(ParsedMessage { fact: Fact::Process { is_running }, attribution: writer() })
 }
 
-/// `unable to find a keyring on /etc/ceph/ceph.client.admin.keyring`. Daemons log the same about their own keyrings.
+/// Parses `unable to find a keyring on /etc/ceph/ceph.client.admin.keyring`. Ignores the same message about a daemon's
+/// keyring.
 pub(super) fn client_keyring(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let is_daemon_keyring = hit.after.contains("mon.") || origin::from_mention(hit.after).source != Source::Unknown;
     (hit.after.contains("client.") || !is_daemon_keyring).then(|| without_value(message, Attribution::Client))
@@ -186,7 +193,8 @@ pub(super) fn unit_state(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
     Some(ParsedMessage { fact: Fact::Process { is_running }, attribution: Attribution::Daemon })
 }
 
-/// A killed monitor leaves its socket behind, and one that exits removes it.
+/// Classifies an admin socket error. A killed monitor leaves a socket that refuses connections, whereas a clean exit
+/// removes the socket.
 pub(super) fn socket_error(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
     let message = match hit.after.split_once("Errno ")?.1.split(']').next()? {
         "111" => Message::SocketRefused,
@@ -207,7 +215,7 @@ pub(super) fn store_error(hit: &Hit<'_>, message: Message) -> Option<ParsedMessa
     Some(without_value(message, writer()))
 }
 
-/// `error accessing '/var/lib/ceph/mon/ceph-a': (13) Permission denied`
+/// Parses `error accessing '/var/lib/ceph/mon/ceph-a': (13) Permission denied`.
 pub(super) fn access_error(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     unit(hit, message).and(store_error(hit, message))
 }
@@ -221,12 +229,12 @@ pub(super) fn ignored_peer(hit: &Hit<'_>, message: Message) -> Option<ParsedMess
         .then_some(ParsedMessage { fact: Fact::Message(message, address), attribution: writer() })
 }
 
-/// An OSD's database has relative paths, such as `db/000123.sst`.
+/// Accepts a database error unless it has a relative path such as `db/000123.sst`, which indicates an OSD.
 pub(super) fn database_error(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     (!hit.line.contains(" db/")).then(|| without_value(message, Attribution::Daemon))
 }
 
-/// An error of RocksDB or LevelDB about a file in `store.db`, which only monitors have.
+/// Classifies a RocksDB or LevelDB error about a file in `store.db`, a directory that only monitors have.
 pub(super) fn store_path(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
     let contains_any = |words: &[&str]| words.iter().any(|words| hit.line.contains(words));
     let message =
@@ -265,7 +273,7 @@ pub(super) fn rejected_join(hit: &Hit<'_>, message: Message) -> Option<ParsedMes
     (is_rejection && monitors.len() == 1).then(|| without_value(message, Attribution::Monitors(monitors)))
 }
 
-/// `unable to bind to v2:10.0.0.3:3300/0: (99) Cannot assign requested address`
+/// Parses `unable to bind to v2:10.0.0.3:3300/0: (99) Cannot assign requested address`.
 pub(super) fn bind_error(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let message = match hit.after {
         text if text.contains("(99)") || text.contains("Cannot assign") => Message::AddressMissing,
@@ -277,7 +285,7 @@ pub(super) fn bind_error(hit: &Hit<'_>, message: Message) -> Option<ParsedMessag
     Some(with_value(message, &address, if is_monitor_port { writer() } else { Attribution::Daemon }))
 }
 
-/// A client logs the same function name when the monitors reject its key.
+/// Attributes an authentication failure to a monitor or to a client, both of which log the same function name.
 pub(super) fn auth_rejected(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let is_client = hit.before.contains("monclient");
     Some(if is_client {
@@ -287,7 +295,8 @@ pub(super) fn auth_rejected(hit: &Hit<'_>, message: Message) -> Option<ParsedMes
     })
 }
 
-/// The audit entry for a command on the admin socket. Every monitor logs it, so only the local copy counts.
+/// Parses the audit entry for `quorum exit` or `quorum enter` on the admin socket. Every monitor logs the entry, so
+/// only the originating monitor's copy is used.
 pub(super) fn socket_command(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
     let command = hit.after.trim_start_matches('\'').strip_prefix("quorum")?.split(": ").next()?;
     let message = match (command.contains("exit"), command.contains("enter")) {
@@ -311,7 +320,7 @@ pub(super) fn slow_daemons(hit: &Hit<'_>, message: Message) -> Option<ParsedMess
     (!monitors.is_empty()).then(|| without_value(message, Attribution::Monitors(monitors)))
 }
 
-/// `… due to mon delay (slow election?) of 64.5 seconds`
+/// Parses `… due to mon delay (slow election?) of 64.5 seconds`.
 pub(super) fn stall(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let seconds = hit.after.split_once(" of ").and_then(|(_, rest)| number(rest));
     Some(ParsedMessage { fact: Fact::Message(message, seconds.map(str::to_owned)), attribution: writer() })
@@ -343,14 +352,14 @@ pub(super) fn future_stamp(hit: &Hit<'_>, message: Message) -> Option<ParsedMess
     Some(ParsedMessage { fact, attribution })
 }
 
-/// `clock skew detected on mon.b, mon.c`
+/// Parses the monitors listed after the keywords, as in `clock skew detected on mon.b, mon.c`.
 pub(super) fn listed_after(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let words = hit.after.split(';').next()?.split_whitespace();
     let list: Vec<&str> = words.take_while(|word| word.starts_with("mon.") || *word == "and").collect();
     Some(without_value(message, Attribution::Monitors(mentions::prefixed_names(&list.join(" ")))))
 }
 
-/// `mon c is low on …`, `mons a,b are low on …`
+/// Parses the monitors listed before the keywords, as in `mon c is low on …` or `mons a,b are low on …`.
 pub(super) fn listed_before(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let mut words = hit.before.split_whitespace().rev().skip(1);
     let (list, noun) = (words.next()?, words.next()?);
@@ -362,12 +371,12 @@ fn last_named(text: &str) -> Option<Attribution> {
     Some(Attribution::Monitors(vec![mentions::prefixed_names(text.rsplit(';').next()?).pop()?]))
 }
 
-/// `mon.c (rank 2) addr … is down (out of quorum)`
+/// Parses the monitor named before the keywords, as in `mon.c (rank 2) addr … is down (out of quorum)`.
 pub(super) fn named_before(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     Some(without_value(message, last_named(hit.before)?))
 }
 
-/// `mon.c has 3% avail`
+/// Parses the percentage of free disk space from `mon.c has 3% avail`.
 pub(super) fn free_space(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let (subject, percent) = hit.before.rsplit_once(" has ")?;
     let is_critical = percent.parse::<u32>().ok()? <= CRITICAL_FREE_PERCENT;
@@ -394,7 +403,7 @@ pub(super) fn monitors_down(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> 
     let members = mentions::parse_list(hit.after.split_whitespace().nth(usize::from(size.is_none()))?);
     let total = down.parse::<usize>().ok()?.checked_add(members.len())?;
     let ranks = first_word(hit.after).split(',').count();
-    // A truncated list is not a smaller quorum.
+    // Reject a truncated list of members, which would otherwise look like a smaller quorum.
     let is_complete = size.map_or(ranks == members.len(), |size: usize| size == total);
     let quorum = Quorum { size: Some(total), is_from_health: true, ..Quorum::default() };
     is_complete.then_some(ParsedMessage { fact: Fact::Quorum(quorum), attribution: Attribution::Monitors(members) })
@@ -413,7 +422,7 @@ pub(super) fn netsplit_summary(hit: &Hit<'_>, _: Message) -> Option<ParsedMessag
     check(hit, "MON_NETSPLIT").filter(|_| hit.after.trim_start_matches('s').starts_with(" detected"))
 }
 
-/// The code of a health check that has no row of its own.
+/// Parses the code of a `MON_*` health check that has no row of its own in the message table.
 pub(super) fn check_code(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
     const KNOWN_CODES: [&str; 5] = ["DOWN", "CLOCK_SKEW", "DISK_LOW", "DISK_CRIT", "DISK_BIG"];
     let code = code(hit.after);
@@ -436,7 +445,8 @@ pub(super) fn cleared(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> 
     Some(with_value(message, &code(hit.after), Attribution::Monitors(Vec::new())))
 }
 
-/// Only a quorum can answer `ceph health`. In a log, `HEALTH_OK` ends all earlier checks.
+/// Parses a `HEALTH_*` status. As command output, it proves that a quorum exists. In a log, `HEALTH_OK` clears all
+/// earlier checks.
 pub(super) fn health_status(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let status = code(hit.after);
     let label = hit.before.trim_matches(|c: char| c.is_whitespace() || "\"':`".contains(c));
@@ -453,7 +463,7 @@ pub(super) fn logged_monmap(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> 
     Some(ParsedMessage { fact: Fact::Monmap(monmap), attribution: Attribution::Monitors(Vec::new()) })
 }
 
-/// `marking mon "h" out of quorum`, or `back in quorum`.
+/// Parses Rook's `marking mon "h" out of quorum` or `back in quorum`.
 pub(super) fn rook_mark(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let message = match hit.after {
         text if text.contains("back in quorum") => Message::BackInQuorum,
@@ -467,7 +477,7 @@ pub(super) fn rook_mark(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage
     ))
 }
 
-/// `mon "h" not found in quorum`
+/// Parses Rook's `mon "h" not found in quorum`.
 pub(super) fn rook_missing(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     let name = hit.before.rsplit_once(" mon ").filter(|(_, name)| !name.contains(' '))?.1.trim_matches(['"', '\\']);
     Some(without_value(message, Attribution::Monitors(mentions::parse_list(name.trim_start_matches("rook-ceph-mon-")))))
@@ -480,7 +490,7 @@ pub(super) fn rook_removed(hit: &Hit<'_>, message: Message) -> Option<ParsedMess
         .then(|| without_value(message, Attribution::Monitors(monitors)))
 }
 
-/// `command 'ceph -s' failed: got timeout`
+/// Parses Proxmox's `command 'ceph -s' failed: got timeout`.
 pub(super) fn proxmox_timeout(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
     hit.before.contains("command 'ceph ").then(|| without_value(message, Attribution::Client))
 }

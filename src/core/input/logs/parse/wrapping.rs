@@ -8,7 +8,7 @@ use super::header;
 use crate::input::decode::quoted_printable;
 use crate::input::detail::SlowOps;
 
-/// Mail programs wrap lines at about these lengths.
+/// The line lengths, in bytes, at which mail programs typically wrap.
 const WRAPPED_LENGTHS: RangeInclusive<usize> = 40..=132;
 const MAX_JOINED_BYTES: usize = 2_000;
 /// Prefixes that begin a new line of a crash report or of a command's output.
@@ -35,7 +35,7 @@ pub(super) fn is_unfinished(text: &str) -> bool {
     is_list || is_assertion || SlowOps::is_cut_off(text)
 }
 
-/// Appends `line` to `record`, unless it begins something else. Returns whether it did.
+/// Appends `line` to `record` if it is a continuation. Returns whether the line was appended.
 pub(super) fn join(record: &mut Vec<u8>, line: &[u8]) -> bool {
     let text = header::strip_quoting(line);
     let digits = text.iter().take_while(|byte| byte.is_ascii_digit()).count();

@@ -21,7 +21,8 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     Some(Ok(Parsed { facts, ..Parsed::default() }))
 }
 
-/// Older releases repeat one key in an object, and newer ones print a list.
+/// Iterates over the values of an object or list. Older releases repeat one key in an object, and newer ones print a
+/// list.
 fn entries(value: &Value) -> impl Iterator<Item = &Value> {
     value.fields().iter().map(|field| &field.value).chain(value.items())
 }

@@ -33,7 +33,7 @@ pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
         return Some(Err(DocError::new(lines.position(), Phrase::PrintedCutOff)));
     }
     summary.is_modern = lines.current().contains("v2:") || lines.current().contains("v1:");
-    // Monitors also write these lines to their logs.
+    // Monitors also write these lines to their logs, where the quorum may be out of date.
     summary.is_quorum_assumed = ["cluster [WRN]", "log [WRN]"].iter().any(|prefix| lines.current().contains(prefix))
         || lines.above(MAX_LINES).any(|line| line.contains("Health detail: "));
     summary.finish()

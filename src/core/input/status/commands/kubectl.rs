@@ -33,7 +33,7 @@ fn parse_row(line: &str) -> Option<Mon> {
         let is_up = ready == total && rest.get(1) == Some(&"Running");
         let is_addr = |word: &&&str| word.split('.').count() == 4 && word.parse::<std::net::Ipv4Addr>().is_ok();
         let addr = rest.iter().find(is_addr).copied().unwrap_or_default();
-        // A pod can be running but not ready, and the container that fails may be a sidecar.
+        // If the pod is running but not ready, the monitor's state is unknown: the failing container may be a sidecar.
         let is_running = (is_up || rest.get(1) != Some(&"Running")).then_some(is_up);
         return Some(Mon { is_running, ..Mon::new(mon_name_from_pod(name)?, Some(is_up)).with_addr(addr) });
     }
@@ -71,7 +71,8 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     Some(summary.finish()?.map(|parsed| Parsed { facts: [parsed.facts, faults].concat(), ..parsed }))
 }
 
-/// Returns whether the `mon` container is running, and its fault. The pod's phase stays `Running` in a crash loop.
+/// Returns whether the `mon` container is running, and its fault. The pod's phase cannot show either, because it stays
+/// `Running` in a crash loop.
 fn container_state(status: &Node<'_>) -> (Option<bool>, Option<Message>) {
     let Some(containers) = status.get("containerStatuses") else { return (None, None) };
     let Some(mon) = containers.items_or_one().find(|container| text_field(container, "name").as_deref() == Some("mon"))

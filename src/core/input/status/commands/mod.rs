@@ -34,7 +34,7 @@ pub(super) struct Parsed {
     /// The details that a simulation needs. `None` if the output does not list all monitors.
     pub(super) listing: Option<Listing>,
     pub(super) views: Vec<View>,
-    /// Why this output alone cannot be simulated, although it is informative.
+    /// The reason that this output cannot be simulated on its own. Its observations remain valid.
     pub(super) import_error: Option<DocError>,
 }
 
@@ -69,7 +69,7 @@ pub(super) const FORMATS: &[(&str, Format)] = &[
     ("ceph report", Object(&["monmap", "monmap_last_committed"], quorum_status::parse_json)),
     ("ceph status", Object(&["monmap", "health", "quorum_names"], status::parse_json)),
     ("ceph quorum_status", Object(&["monmap", "quorum_names"], quorum_status::parse_json)),
-    // The dashboard's API leaves out the names.
+    // The dashboard's API omits `quorum_names`.
     ("ceph quorum_status", Object(&["monmap", "quorum"], quorum_status::parse_json)),
     ("ceph mon dump", Object(&["mons"], mon_dump::parse_json)),
     ("pvesh get ceph/mon", Object(&["host", "name", "state"], proxmox::parse_json)),

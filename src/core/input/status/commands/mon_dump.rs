@@ -6,11 +6,11 @@ use crate::scenario::format::keywords::STORED_MAP_COMMANDS;
 use crate::scenario::syntax::{Data, DocError, Field, Node, Place};
 use crate::text::Phrase;
 
-/// Enough lines for the header and every monitor, even if pasting added blank lines.
+/// Maximum lines of one dump: enough for the header and every monitor, even if pasting added blank lines.
 const MAX_LINES: usize = 80;
 
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
-    // Health output also has a `mons` list, with disk and clock data.
+    // These fields distinguish monmap members from the `mons` list of health output, which has disk and clock data.
     const FIELDS: [&str; 4] = ["rank", "addr", "public_addr", "public_addrs"];
     let is_member = |mon: Node<'_>| FIELDS.iter().any(|name| mon.get(name).is_some());
     if !node.get("mons")?.items_or_one().next().is_none_or(is_member) {

@@ -25,7 +25,7 @@ pub(crate) fn classify(value: &Value) -> Kind {
     }
 }
 
-/// Explains JSON that lists no monitors.
+/// Returns the error for JSON that lists no monitors.
 pub(crate) fn no_monitors_error(value: &Value) -> DocError {
     DocError::new(value.at, hint::for_json(&Node::root(value)))
 }
@@ -77,7 +77,7 @@ fn read_monmap(doc: &Node<'_>, map: &Node<'_>, command: &'static str) -> Result<
     let leader =
         listing.read_text(doc, "quorum_leader_name").or_else(|| listing.read_text(doc, "name").filter(|_| is_leader));
     listing.leader = leader.unwrap_or_default();
-    // A probing monitor lists the peers that it has reached. Assume that the others are down.
+    // A probing monitor lists the peers that it has reached. Assume that unlisted monitors are down.
     let is_probing = listing.read_text(doc, "state").as_deref() == Some("probing") && listing.monmap_epoch != Some(0);
     if listing.as_now.unwrap_or(is_probing) && listing.quorum.is_none_or(RankSet::is_empty) {
         listing.quorum = Some(reached_ranks(doc, &mut listing));

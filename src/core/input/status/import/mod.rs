@@ -33,16 +33,17 @@ pub(crate) struct Listing {
     /// The `min_mon_release` number, or 0 if it is not printed.
     pub min_release: u64,
     pub election_epoch: Option<u64>,
-    /// The quorum, or else the monitors that appear to be running.
+    /// The ranks of the quorum or, without a quorum, of the monitors that appear to be running.
     pub quorum: Option<RankSet>,
     pub leader: String,
     pub no_quorum: bool,
-    /// The user's `as_now` field. If it is false, the monitors that are out of quorum start too.
+    /// The `as_now` field that a user can add to the JSON. If it is false, the simulation also starts the monitors that
+    /// are out of quorum.
     pub as_now: Option<bool>,
     pub quorum_age: Option<u64>,
     /// Whether the output omits the election strategy and the ranks of monitors that are out of quorum.
     pub is_summary: bool,
-    /// The command, if it does not print every address.
+    /// The name of the command, if its output omits any monitor's address.
     pub omits_addresses: Option<&'static str>,
     /// The reason that the output cannot be simulated, even though it is valid.
     pub import_error: Option<Said>,
@@ -79,7 +80,7 @@ impl Listing {
         self.remarks.push(Phrase::PrintedUnread.with("name", name));
     }
 
-    /// Adds a remark if the field could not be parsed.
+    /// Returns `parsed`, and adds a remark about the field `name` if it is `None`.
     fn warn_if_none<T>(&mut self, name: &str, parsed: Option<T>) -> Option<T> {
         if parsed.is_none() {
             self.warn_unparsed(name);

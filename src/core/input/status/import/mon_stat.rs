@@ -9,14 +9,14 @@ use crate::mon::{Rank, RankSet};
 use crate::scenario::{Edition, addr_key, limits};
 use crate::text::{Phrase, Said};
 
-/// Enough for `monmap e1000000000: 31 mons at`.
+/// Maximum length of the text before the opening brace: enough for `monmap e1000000000: 31 mons at`.
 const MAX_HEAD_CHARS: usize = 32;
-/// Enough for the largest monmap with IPv6 addresses.
+/// Maximum length of the joined output: enough for the largest monmap with IPv6 addresses.
 const MAX_BYTES: usize = 16 << 10;
-/// The fixed words and the numbers after the monmap are shorter than this.
+/// Maximum total length of the labels and numbers that follow the monmap.
 const MAX_FIELD_BYTES: usize = 160;
 
-/// A text without its whitespace.
+/// Text with its whitespace removed, and the offsets at which its words ended.
 #[derive(Default)]
 struct JoinedText {
     text: String,
@@ -62,7 +62,7 @@ impl JoinedText {
 
     /// Parses `0,2 a,c` into pairs of a rank and an index of `members`. `None` if it is truncated.
     fn ranked_names(&self, rest: &str, members: &[Member]) -> Option<Vec<(usize, usize)>> {
-        // Names can begin with digits too.
+        // A name can begin with digits, so try each possible end of the rank list.
         let length = rest.bytes().take_while(|byte| byte.is_ascii_digit() || *byte == b',').count();
         (1..=length).filter(|end| self.is_boundary(&rest[*end..])).find_map(|end| {
             let rank = |rank: &str| rank.parse().ok().filter(|rank| *rank < members.len());
@@ -142,8 +142,8 @@ fn parse_fields(listing: &mut Listing, joined: &JoinedText, fields: &str) {
     }
 }
 
-/// Sorts the members, which Ceph prints by name, by rank. Members that are out of quorum get the remaining ranks by
-/// address, as in Luminous.
+/// Reorders the members from Ceph's printed order (by name) to rank order. Members that are out of quorum get the
+/// remaining ranks by address, as in Luminous.
 fn sort_by_rank(members: &mut Vec<Member>, quorum: &[(usize, usize)]) {
     let mut order: Vec<usize> = (0..members.len()).filter(|i| quorum.iter().all(|(_, index)| index != i)).collect();
     order.sort_by_cached_key(|index| addr_key(&members[*index].addr));

@@ -30,7 +30,7 @@ impl Listing {
         (0..self.mons.len()).filter(|index| predicate(&self.mons[*index].addr)).collect()
     }
 
-    /// Assigns the first free default address, counting from number `first`.
+    /// Gives the monitor at `index` the first unused default address, starting at `default_addr(first_candidate)`.
     fn assign(&mut self, index: usize, first: usize) {
         let is_free = |addr: &String| self.mons.iter().all(|mon| addr_key(&mon.addr) != addr_key(addr));
         self.mons[index].addr = (first..).map(default_addr).find(is_free).unwrap_or_default();

@@ -1,8 +1,8 @@
 //! The modern elector's message handling and election timer. Mirrors `src/mon/Elector.cc`. Steps that are unchanged
 //! since luminous keep their luminous branch ids.
 //!
-//! The logic's effects are translated in order after each call returns. This is equivalent to Ceph's inline callbacks,
-//! because no call changes the live scores after sending a message.
+//! The effects of `ElectionLogic` are translated in order after each call returns. This is equivalent to Ceph's inline
+//! callbacks, because no call changes the live scores after sending a message.
 
 use std::sync::Arc;
 
@@ -37,7 +37,7 @@ pub struct Owner {
     /// The monitors that acked this one, including itself, in order of arrival. Only those that are also in
     /// `logic.acked_me` count as votes.
     pub peer_info: Vec<Peer>,
-    /// A reusable buffer for the logic's effects.
+    /// A reusable buffer for the effects of `ElectionLogic`.
     effect_buffer: Vec<LogicEffect>,
 }
 

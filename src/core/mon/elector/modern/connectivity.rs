@@ -132,8 +132,8 @@ impl ElectionLogic {
         }
     }
 
-    /// A-CONN-7b: handles a proposer that beats the already acked `leader`. The vote moves only if that leader's own
-    /// scores agree. If only the live scores agree, a new round starts.
+    /// A-CONN-7b: handles a proposer that outscores the already acked `leader`. Switches the vote if the proposer also
+    /// wins by the scores that `leader` sent. Otherwise starts a new round if it wins by the live scores.
     fn consider_switching(
         &mut self,
         view: &LogicView,

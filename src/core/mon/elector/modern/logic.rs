@@ -21,7 +21,7 @@ pub struct ElectionLogic {
     /// The score advantage that another leader must have before a proposal from outside the quorum starts an election.
     /// (`mon_elector_ignore_propose_margin`)
     pub ignore_propose_margin: Real,
-    /// The election epoch, which is odd during an election, and 0 until the first A-INIT.
+    /// The election epoch, which is odd during an election, and 0 until `init` first runs.
     pub epoch: u32,
     /// The state that survives a restart.
     pub store: Store,
@@ -33,9 +33,9 @@ pub struct ElectionLogic {
     /// Whether this monitor is a candidate.
     pub electing_me: bool,
     pub acked_me: RankSet,
-    /// The candidate that this monitor acked. Survives A-BUMP, so it can be stale.
+    /// The candidate that this monitor acked. `bump_epoch` does not clear it, so it can be stale.
     pub leader_acked: Option<Rank>,
-    /// The live scores, which the owner updates from pings and from peers' reports.
+    /// The live connectivity scores, which `Owner` updates from pings and from peers' reports.
     pub peer_tracker: ConnectionTracker,
     /// The scores frozen for the current round. (`stable_peer_tracker`)
     pub stable_tracker: Option<ConnectionTracker>,
@@ -152,7 +152,7 @@ impl ElectionLogic {
         self.epoch = self.store.epoch;
         out.path.take1(Branch::AInit1, self.epoch);
         if self.epoch == 0 {
-            // Epoch 1 is not persisted, so every start uses it again until the first A-BUMP.
+            // Epoch 1 is not persisted, so every start reuses it until the first `bump_epoch`.
             self.epoch = 1;
             out.path.take1(Branch::AInit2, self.epoch);
         } else if self.epoch % 2 == 1 {
@@ -235,7 +235,7 @@ impl ElectionLogic {
         Ok(())
     }
 
-    /// Requests the monitor's START-ELECTION, and runs the resulting A-START inline.
+    /// Asks the monitor to run its part of `Monitor::start_election`, and then starts a new round inline.
     pub(super) fn trigger_new_election(&mut self, view: &LogicView, out: &mut Out<'_>) -> ElectorResult {
         out.effect(LogicEffect::TriggerNewElection);
         self.try_start(view, out)

@@ -70,9 +70,9 @@ pub enum LogicEffect {
     PersistEpoch(u32),
     /// Writes a dummy key to check that the disk is writable (A-START-4b).
     ValidateStore,
-    /// Reports a new epoch, so that the monitor runs JOIN-ELECTION.
+    /// Reports a new epoch, so that the monitor leaves its quorum and enters the electing state.
     NotifyBumpEpoch,
-    /// Runs the monitor's part of START-ELECTION. The logic runs A-START inline.
+    /// Runs the monitor's part of `Monitor::start_election`. `ElectionLogic` starts its own round inline.
     TriggerNewElection,
     /// BOOTSTRAP: returns to probing.
     ResetElection,

@@ -1,8 +1,8 @@
 //! The pings with which the modern elector measures connectivity. They update scores, but never start an election.
 //!
-//! Ceph sets a timer for each peer. Here, those timers are a list of scheduled checks, and a single monitor timer fires
-//! at the earliest one. As in Ceph, checks are never canceled, so a peer that dies and recovers within one interval has
-//! two.
+//! Ceph sets a timer for each peer. The simulator keeps a list of scheduled checks instead, and one monitor timer fires
+//! at the earliest check. As in Ceph, checks are never canceled, so a peer that fails and recovers within one interval
+//! has two scheduled checks.
 
 use super::Owner;
 use crate::mon::elector::{ElectorEffect, Out, assert_that};
@@ -42,9 +42,9 @@ pub enum PingCall<'a> {
     Message(Option<Rank>, &'a Ping),
     /// The monitor joined a quorum with these common monitor features, so pending pings can start.
     InQuorum(u64),
-    /// The monitor's rank changed (C2).
+    /// The monitor's rank changed to the given value.
     RankChanged(Option<Rank>),
-    /// Ranks were removed from the monmap (C3). `now` is this monitor's new rank.
+    /// Ranks were removed from the monmap. `now` is this monitor's new rank.
     Removed {
         /// The removed ranks, as numbered in the previous monmap.
         ranks: RankSet,
@@ -350,7 +350,7 @@ impl Owner {
         let Some(new_rank) = new_rank else { return };
         let (asserts_rank, old_rank) = (self.release < Release::TENTACLE, self.logic.peer_tracker.rank);
         for removed in (0..64).rev().map(Rank).filter(|rank| ranks.contains(*rank)) {
-            // This monitor's own entry was replaced. The next bootstrap handles the rank change.
+            // Skip this monitor's own rank: its entry was replaced, and the next bootstrap handles the rank change.
             let own_rank = if asserts_rank { self.logic.peer_tracker.rank } else { old_rank };
             if own_rank == Some(removed) {
                 continue;
