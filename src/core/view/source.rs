@@ -85,7 +85,7 @@ pub struct Proof {
 pub enum Stride {
     Event,
     Election,
-    /// To a fault, a victory or another mark of the timeline.
+    /// Moves to a fault, a victory or another event that is marked on the timeline.
     Mark,
 }
 
@@ -107,10 +107,10 @@ pub trait Source: Notes {
     /// Plays for `real_us` microseconds of wall-clock time.
     fn advance(&mut self, clock: &mut Clock, real_us: u64);
 
-    /// Like [`Self::advance`], but from event to event, for reduced motion. Returns whether it moved.
+    /// Like [`Self::advance`], but jumps from event to event, for reduced motion. Returns whether the position changed.
     fn advance_in_steps(&mut self, clock: &mut Clock, real_us: u64) -> bool;
 
-    /// Whether playback has to pause here.
+    /// Whether playback must pause at the current instant.
     fn is_stopped(&self) -> bool;
 
     fn skip(&mut self, stride: Stride, direction: Direction);
@@ -120,16 +120,16 @@ pub trait Source: Notes {
 
     fn scene(&self) -> Scene;
 
-    /// One entry for each monitor, by id. Empty for a simulation.
+    /// Returns how each monitor's state is known, indexed by monitor id. Empty for a simulation.
     fn provenance(&self) -> Vec<Provenance>;
 
-    /// The headline for `scene`, which is the current one.
+    /// Returns the headline for `scene`, which must be the scene at the current instant.
     fn verdict(&self, scene: &Scene, lang: Lang) -> Verdict;
 
     /// Formats the current time for the playback controls.
     fn clock_text(&self, lang: Lang) -> String;
 
-    /// Facts for the timeline, to be kept up to date with [`Self::update_facts`].
+    /// Creates the timeline's data. Keep it up to date with [`Self::update_facts`].
     fn new_facts(&self) -> Facts;
 
     fn update_facts(&self, facts: &mut Facts);

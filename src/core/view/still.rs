@@ -45,7 +45,7 @@ impl Picture {
 /// The minimum width, in pixels, at which the verdict and legend overlay the stage. Must match the style sheet.
 pub const OVERLAYS_FROM: f32 = 640.0;
 
-/// A stage narrower than this is a thumbnail and has no overlays.
+/// The width in pixels below which the cluster view is treated as a thumbnail, with no text over it.
 const MAX_THUMBNAIL_WIDTH: f32 = 200.0;
 
 /// Returns the areas of the stage that text covers: the verdict and legend, or only the tour link on a narrow stage.

@@ -8,13 +8,13 @@ use crate::mon::{Kind, MonId, Rank, Span, Time};
 use crate::scenario::{Action, StateName};
 use crate::text::Strings;
 
-/// A first election that takes longer than this counts as an outage.
+/// The time after which an unfinished first election is reported as an outage.
 pub(super) const STARTUP_DEADLINE: Time = Time(15_000_000);
 
-/// By this time, the monitors that start together have booted.
+/// The time by which all monitors that start together have booted.
 const BOOT_DEADLINE: Time = Time(1_000_000);
 
-/// A longer list of names is replaced by a count.
+/// The maximum length of the list of quorum names. A longer list is replaced by a count.
 const MAX_QUORUM_CHARS: usize = 60;
 
 /// A short summary of the cluster's state.

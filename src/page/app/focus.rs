@@ -18,7 +18,8 @@ const SUCCESSORS: [(&str, &str); 5] = [
 #[derive(Clone)]
 struct FocusedControl {
     element: Element,
-    /// Looked up in advance, because a removed element has no ancestors.
+    /// The selector of the element to focus if this control disappears. It is resolved in advance, because a removed
+    /// element has no ancestors.
     successor: Option<&'static str>,
 }
 
@@ -39,7 +40,7 @@ pub fn use_focus_retention<T: PartialEq + 'static>(
     root: &NodeRef,
     layout: T,
 ) -> (Callback<FocusEvent>, Callback<FocusEvent>) {
-    // Firefox and Safari fire no `focusout` for an element that is removed, so this is set on `focusin`.
+    // Track the focused control on `focusin`, because Firefox and Safari fire no `focusout` for a removed element.
     let focused = use_mut_ref(|| None::<FocusedControl>);
     {
         let (root, focused) = (root.clone(), focused.clone());
@@ -51,7 +52,7 @@ pub fn use_focus_retention<T: PartialEq + 'static>(
         });
     }
     {
-        // Asking for visibility forces a layout, which is too slow for every render.
+        // Check visibility only when `layout` changes: the check forces a reflow, which is too slow for every render.
         let (root, focused) = (root.clone(), focused.clone());
         use_effect_with(layout, move |_| {
             let element = focused.borrow().clone().map(|last| last.element);
@@ -70,7 +71,7 @@ pub fn use_focus_retention<T: PartialEq + 'static>(
     let onfocusout = Callback::from(move |event: FocusEvent| {
         let Some(element) = event.target_dyn_into::<Element>() else { return };
         let (root, focused, is_focus_lost) = (root.clone(), focused.clone(), event.related_target().is_none());
-        // Chromium fires this just before it removes the element.
+        // Defer the check, because Chromium fires `focusout` just before it removes the element.
         wasm_bindgen_futures::spawn_local(async move {
             let last = focused.borrow_mut().take_if(|last| last.element == element);
             if is_focus_lost && (is_removed_or_disabled(&element) || is_hidden(&element)) {

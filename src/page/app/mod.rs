@@ -157,7 +157,7 @@ pub fn App(props: &AppProps) -> Html {
     let first_load = *use_memo((), |()| loads);
     let last_run = initial.last_run.clone().filter(|_| loads == first_load && in_story);
 
-    // The style sheet gives the background a transition, as there is no other event for a change of colors.
+    // Detect theme changes through the background's CSS transition, because no other event reports a change of colors.
     let ontransitionend = page.callback(|page, event: TransitionEvent| {
         let target = event.target_dyn_into::<Element>();
         if target.is_some_and(|target| target.matches(".monscope").unwrap_or_default()) {
@@ -174,7 +174,7 @@ pub fn App(props: &AppProps) -> Html {
         _ => "panels",
     };
     let by_phase = has_phase_axis(&page);
-    // A story hides the button that ends its loops until the time controls are expanded.
+    // In a story, hide the button that ends a playback loop until the time controls are expanded.
     let is_folded = in_story && !page.shows_time_controls;
     let flag = |is_set: bool| is_set.then_some("");
     let content = html! {
@@ -323,7 +323,7 @@ fn use_scroll_on_open(root: &NodeRef, selector: &'static str, is_open: bool) {
 #[hook]
 fn use_playback(initial: &InitialState, root: &NodeRef) {
     let (run, root) = (initial.run.clone(), root.clone());
-    // The lesson list focuses its own search field.
+    // Do not take the focus in the lesson list, which focuses its own search field.
     let (autoplay, takes_focus) = (initial.autoplay, initial.standalone && initial.ui.view != View::Lessons);
     use_effect_with((), move |()| {
         if takes_focus && let Some(root) = root.cast::<HtmlElement>() {

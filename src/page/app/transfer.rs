@@ -29,8 +29,8 @@ pub fn on_drop(page: &PageHandle, event: DragEvent) {
     }
 }
 
-/// Listens on the document, because browsers send a paste to the selection or the body rather than to the focus. An
-/// embedded element takes it only while it has the focus.
+/// Handles pasted text and files. The listener is on the document, because browsers send a paste to the selection or
+/// the body rather than to the focused element. An embedded element handles a paste only while it has the focus.
 #[hook]
 pub fn use_paste(page: &PageHandle, root: &NodeRef, standalone: bool) {
     let page = page.clone();

@@ -23,7 +23,7 @@ extern "C" {
     #[wasm_bindgen(method)]
     fn catalog(this: &Kit, host: &HtmlElement) -> Option<String>;
 
-    /// See `run` in `www/workers/files.js`.
+    /// Runs a serialized job in the worker. Implemented by `run` in `www/workers/files.js`.
     #[wasm_bindgen(method, catch, js_name = run)]
     async fn run_job(
         this: &Kit,
@@ -38,7 +38,7 @@ thread_local! {
     static KIT: RefCell<Option<Kit>> = const { RefCell::new(None) };
 }
 
-/// Installs the kit. Call this before any other function in this module.
+/// Stores the JavaScript services that this module calls. Call this before any other function in the module.
 pub fn set_kit(kit: Kit) {
     KIT.replace(Some(kit));
 }

@@ -118,7 +118,7 @@ fn mode_links(page: &PageHandle, standalone: bool) -> Html {
         html! { <li data-mode={mode.name()}>{ link(url, (mode == current).then_some("page"), open, label) }</li> }
     };
     let items = html! { <ul class="modes">{ for Mode::ALL.map(item) }</ul> };
-    // An element adds no landmark to its host's page.
+    // Use `<nav>` only on the standalone page: an embedded element must not add a landmark to its host page.
     if standalone {
         html! { <nav aria-label={page.lang.say(Phrase::NavLabel)}>{ items }</nav> }
     } else {

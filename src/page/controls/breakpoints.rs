@@ -17,7 +17,7 @@ const PRESETS: [(Phrase, &str); 3] = [
     (Phrase::StopTwo, "leaders >= 2"),
 ];
 
-/// Followed by a monitor's starting rank, this condition matches any decision of that monitor.
+/// The prefix of the condition that matches any decision by one monitor. Append the monitor's starting rank.
 const ANY_BRANCH_PREFIX: &str = "branch any mon ";
 
 const EXAMPLES: [&str; 6] = [

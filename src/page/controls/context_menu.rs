@@ -20,7 +20,7 @@ use crate::page::widgets::{close_on_blur, focus, keep_focus, siblings, use_popup
 /// The distance from the left edge of the message list to the right edge of the stage.
 pub(super) const MESSAGE_LIST_WIDTH_PX: f32 = 216.0;
 
-/// The list shows only this many of the messages that arrive next.
+/// The maximum length of the message list, which shows the messages that arrive soonest.
 const MAX_LISTED_MESSAGES: usize = 100;
 
 #[derive(PartialEq, Properties)]
@@ -42,7 +42,7 @@ fn build_menu(page: &PageHandle, target: Menu) -> Option<menu::Menu> {
     let monitor_count = page.run.scene().monitors.len();
     let any_missing = |mons: &[MonId]| mons.iter().any(|mon| mon.index() >= monitor_count);
     page.run.with_player(|player| match target {
-        // A comparison can end while a menu of its second run is open.
+        // The monitors may no longer exist if a comparison ended while a menu of its second run was open.
         Menu::Link(a, b, _) if any_missing(&[a, b]) => None,
         Menu::Selection(..) if any_missing(&page.picked) => None,
         Menu::Monitor(id) | Menu::MonitorMore(id) => {
@@ -60,7 +60,8 @@ fn build_menu(page: &PageHandle, target: Menu) -> Option<menu::Menu> {
     })
 }
 
-/// Whether an item of a monitor's menu is rarely needed, or unsupported in this cluster.
+/// Whether a monitor's menu item belongs in the More submenu, because it is rarely needed or unsupported in this
+/// cluster.
 fn is_second_level(item: &Item) -> bool {
     match item.does {
         Does::Link(..) | Does::Act(Action::Wipe(_) | Action::Commit { .. } | Action::Clock { .. }) => true,

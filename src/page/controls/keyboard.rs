@@ -50,7 +50,7 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
         }
         return;
     }
-    // Any other key could reveal the answer.
+    // While a question is open, ignore the keys that could reveal its answer.
     if page.run.story().is_question_open()
         && !matches!(key.as_str(), "PageDown" | "PageUp" | "Escape" | "?" | "v" | "V" | "o" | "O")
     {
@@ -68,7 +68,7 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
         "b" | "B" if page.is_presenting => page.dispatch(Change::Blank(!page.is_blank)),
         "[" => breakpoints::set_loop_bound(&page.run, true),
         "]" => breakpoints::set_loop_bound(&page.run, false),
-        // With nothing to close, the key is left to a dialog around the element.
+        // If there is nothing to close, let Escape reach any dialog of the host page that contains this element.
         "Escape" if !page.handles_escape() => return,
         "Escape" => page.dispatch(Change::Escape),
         "?" => page.dispatch(Change::Dialog(Dialog::Help)),
@@ -99,7 +99,7 @@ fn on_letter(page: &PageHandle, target: &Element, letter: &str, shift: bool) -> 
         "N" => page.run.skip(Stride::Election, Direction::Forward),
         "B" => page.run.skip(Stride::Election, Direction::Back),
         "M" => page.run.skip(Stride::Mark, if shift { Direction::Back } else { Direction::Forward }),
-        // The rest act on the simulation, which the report does not show.
+        // The remaining shortcuts act on the simulation, so they apply only in the run view.
         _ if page.view != View::Run => return false,
         PRESENT_KEY => page.dispatch(Change::Present(!page.is_presenting)),
         HEAL_KEY => page.apply(Action::Heal(None)),

@@ -20,7 +20,7 @@ pub fn items(page: &PageHandle) -> Html {
             Overlay::Scores => Phrase::OverlayScoresUnavailable,
         };
         let onclick = page.callback(move |page, event: MouseEvent| {
-            // The menu would move the focus to its button, and close.
+            // Keep the click from reaching the menu, which would close and move the focus to its button.
             event.stop_propagation();
             if is_available {
                 page.run.toggle_overlay(overlay);

@@ -22,7 +22,7 @@ pub fn view(page: &PageHandle) -> Html {
     html! {
         <>
             if !is_recorded { { breakpoints::button(page) } }
-            // Compared runs share a linear scale.
+            // Hide the scale selector in a comparison, where both runs share a linear scale.
             if page.second().is_none() {
                 <span class="choice scale" role="group" aria-label={lang.say(Phrase::StripScale)}>
                     if !is_recorded { { scale_button(Axis::Phases, Strings::PhasesLabel) } }

@@ -51,7 +51,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     use_run(&page.run, |run| run.revision().commands);
     let lang = page.lang;
     let undo = undo_description(page);
-    // The label names only actions, because the title of a previous run may not fit in the row.
+    // The visible Undo label describes only actions. A previous run's title may not fit in the row.
     let action_text = undo.as_ref().filter(|_| page.last_action().is_some());
     let undo_label = |undo: Option<&String>| match undo {
         Some(description) => Phrase::ToolUndoWhat.with("what", description).text(lang),

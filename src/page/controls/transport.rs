@@ -105,7 +105,7 @@ fn phase_row(page: &PageHandle, play: Html, clock: Html) -> Html {
                 { play }
                 { button(page, "icon-only", Strings::PhasesNext, "Shift+N", icon::STEP, next) }
             </div>
-            // One sentence cannot describe two runs.
+            // Hide the phase sentence in a comparison, because it can describe only one run.
             if page.second().is_none() {
                 <PhaseSentence run={page.run.clone()} {lang} />
             }
@@ -173,7 +173,8 @@ pub fn clock_state(run: &RunHandle, lang: Lang) -> Option<String> {
         return Some(lang.owned(Phrase::RecordedChip));
     }
     let breakpoint = run.with_player(|player| Some(breakpoint_label(run, lang, &player.stopped()?.words)));
-    // A task reports its own result. Its goal is scenario syntax, which has ranks instead of names.
+    // Hide the breakpoint during a lesson task: the task reports its own result, and its raw condition uses ranks
+    // instead of names.
     let breakpoint = breakpoint.filter(|_| !run.story().is_task_open());
     let (slowdown, speedup) = (run.clock().stretch(), run.clock().haste());
     Some(match () {
@@ -187,7 +188,7 @@ pub fn clock_state(run: &RunHandle, lang: Lang) -> Option<String> {
         () if !run.is_playing() => lang.owned(Phrase::TimePaused),
         () if run.is_suspended() => lang.owned(Phrase::TimeHeld),
         () if prefers_reduced_motion() => lang.owned(Phrase::TimeInSteps),
-        // The phase bar shows the pace.
+        // Show no speed status during playback by phase, because the phase bar already shows the pace.
         () if run.real_time_speed().is_none() => return None,
         () if slowdown > 1 => Phrase::TimeSlowed.with("n", slowdown).text(lang),
         () if speedup > 1 => Phrase::TimeHurried.with("n", speedup).text(lang),
@@ -199,7 +200,7 @@ pub fn clock_state(run: &RunHandle, lang: Lang) -> Option<String> {
 #[hook]
 pub fn use_clock(run: &RunHandle, lang: Lang, clock: &NodeRef, is_mounted: bool) {
     let (run, clock) = (run.clone(), clock.clone());
-    // A recording has its own controls, and so its own element.
+    // Rerun when `is_recorded` changes: recordings use a different clock element.
     use_effect_with((is_mounted, run.is_recorded()), move |_| {
         let handle = run.clone();
         let write = move || {

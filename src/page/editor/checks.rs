@@ -20,7 +20,8 @@ pub(super) struct Checks {
     pub is_running: bool,
 }
 
-/// Each render advances the check by one slice, and requests another render until the check is over.
+/// Returns the results of the draft's expectations so far. Each render runs the check for one time slice, and schedules
+/// another render until the check finishes.
 #[hook]
 pub(super) fn use_checks(page: &PageHandle) -> Checks {
     let check = use_memo((page.run.revision().loads, page.is_editing()), |_| {

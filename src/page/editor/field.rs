@@ -11,7 +11,7 @@ use yew::NodeRef;
 use crate::page::browser::has_coarse_pointer;
 use crate::page::state::PageHandle;
 
-/// Browsers are slow to insert long texts as if they were typed.
+/// The size of the largest edit that is inserted as typed input, which browsers process slowly.
 const MAX_TYPED_BYTES: usize = 2_000;
 
 #[derive(Default, PartialEq)]
@@ -56,7 +56,8 @@ impl Field {
     pub fn show(&self, text: &str, is_undoable: bool) {
         let Some(area) = self.area().filter(|area| area.value() != text || !is_undoable) else { return };
         let focused = area.get_root_node().dyn_into::<ShadowRoot>().ok().and_then(|root| root.active_element());
-        // Taking the focus could open the on-screen keyboard, or take it from the host page.
+        // An undoable edit must focus the text box. Skip it if that could open the on-screen keyboard or take the focus
+        // from the host page.
         match focused.filter(|_| is_undoable && !has_coarse_pointer()) {
             Some(focused) => {
                 self.write(&TextEdit::between(&area.value(), text));

@@ -10,8 +10,9 @@ use yew::prelude::*;
 
 use super::checks::Checks;
 
-/// Text that exceeds either limit is shown without highlighting.
+/// The maximum number of lines in a text that is highlighted.
 const MAX_LINES: usize = 500;
+/// The maximum size of a text that is highlighted.
 const MAX_BYTES: usize = 64_000;
 
 #[derive(Clone, Default, PartialEq, Properties)]
@@ -77,7 +78,7 @@ pub(super) fn CodeLine(props: &LineProps) -> Html {
     let class = classes!(mark.map(|it| it.0), is_current.then_some("latest"), list.is_some().then_some("completing"));
     html! {
         <div {class}>
-            // Screen readers read the text box, and the messages below it.
+            // Hide this copy from screen readers, which read the text box and the messages below it instead.
             <p aria-hidden="true" data-mark={mark.map(|it| it.1)}>{ for highlight(text).into_iter().map(part) }</p>
             { list.clone() }
         </div>

@@ -15,7 +15,7 @@ use crate::page::widgets::with_code;
 
 /// The maximum number of skipped lines that the summary lists. Beyond it, only their count is shown.
 const MAX_LISTED_LINES: usize = 6;
-/// The limit for failed expectations, and for warnings.
+/// The maximum number of failed expectations shown. The same limit applies separately to warnings.
 const MAX_MESSAGES: usize = 50;
 
 pub(super) fn view(page: &PageHandle, field: &Rc<Field>, checks: &Checks, current: Option<usize>) -> Html {

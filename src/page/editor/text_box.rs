@@ -18,7 +18,7 @@ pub(super) struct TextBoxProps {
     pub page: PageHandle,
     pub field: Rc<Field>,
     pub text: Rc<str>,
-    /// `None` if the text is too long to highlight.
+    /// The highlighted lines, or `None` if the text is too long to highlight.
     pub lines: Option<Vec<LineProps>>,
     pub current: Option<usize>,
     pub on_caret: Callback<usize>,
@@ -89,7 +89,7 @@ impl Controller {
     }
 
     fn on_key_down(&self, event: KeyboardEvent) {
-        // These keys belong to the input method.
+        // During IME composition, leave all keys to the input method.
         if event.is_composing() {
             return event.stop_propagation();
         }
@@ -119,7 +119,7 @@ impl Controller {
             }
         };
         html! {
-            // The text box keeps the focus.
+            // Cancel `mousedown`, so that clicking a suggestion leaves the focus in the text box.
             <ul role="listbox" id="suggestions" aria-label={self.page.lang.say(Strings::EditorSuggestions)}
                 onmousedown={|event: MouseEvent| event.prevent_default()}>
                 { for popup.completion.words.iter().enumerate().map(option) }
@@ -153,13 +153,14 @@ pub(super) fn TextBox(props: &TextBoxProps) -> Html {
         line.filter(|_| area.matches(":focus") == Ok(false)).map(|line| reveal_line(&area, line))
     });
     let (typed, typed_field) = (text.clone(), field.clone());
-    // A new message shrinks the text box, which could hide the line being typed.
+    // Keep the caret's line in view, because a new error message shrinks the text box.
     use_element(&field.node, (text.clone(), page.editor.pending_text().is_some()), move |area: Element| {
         let line = typed[..typed_field.caret(&typed)].matches('\n').count();
         (area.matches(":focus") == Ok(true)).then(|| reveal_line(&area, line))
     });
     use_element(&field.node, popup.clone(), |area: Element| {
-        // The line that is being typed matters more than the end of a long list.
+        // Scroll to the suggestion list first, so that the edited line and the selected suggestion take priority if
+        // space is short.
         ["[role=listbox]", ".completing", "[aria-selected=true]"].map(|selector| reveal(&area, selector))
     });
     let line = |(index, line): (usize, &LineProps)| {

@@ -93,8 +93,8 @@ impl ElementConfig {
         self.mode == Some(Mode::Sandbox) && !self.specifies_run()
     }
 
-    /// Whether a built-in story may open after its startup. A free run that is shared at 0 s has no `t`, only
-    /// `autoplay=0`. A page in a frame starts at 0 s like an element.
+    /// Whether a built-in story may skip the cluster's startup. Embedded pages start at 0 s. So do links with
+    /// `autoplay=0`, because a run shared at 0 s has no `t` parameter.
     pub fn skips_startup(&self) -> bool {
         self.standalone && !self.options.embed && self.options.autoplay != Some(false)
     }

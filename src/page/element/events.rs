@@ -13,7 +13,7 @@ use web_sys::{CustomEvent, CustomEventInit, HtmlElement};
 use crate::page::browser::to_js;
 use crate::page::state::{Pace, RunHandle, Subscription};
 
-/// Limits each frame's batch, because a single API call can simulate days.
+/// The maximum number of simulation events reported per frame. A single API call can simulate days of events.
 const MAX_EVENTS_PER_FRAME: u32 = 10_000;
 
 fn dispatch(host: &HtmlElement, name: &str, detail: &impl Serialize) {

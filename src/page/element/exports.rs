@@ -18,7 +18,8 @@ use crate::page::state::RunHandle;
 pub struct Mounted {
     container: HtmlElement,
     page: Page,
-    /// [`Page::update`]. A direct call from an exported method would link the application into the figure.
+    /// A pointer to [`Page::update`]. Calling it directly from an exported method would link the whole application into
+    /// the figure's wasm module.
     update: fn(&Page, &str),
 }
 

@@ -135,7 +135,7 @@ impl Page {
             // Run rather than seek, so that listeners receive every event. A time in the past is ignored.
             let _ = run.handle_call(Call::RunUntil(Time::from_ms(at as u64)));
         }
-        // A lesson waits for the learner.
+        // Do not autoplay a lesson unless `autoplay` was set explicitly.
         let autoplay = autoplay && (!run.story().has_questions() || config.options.autoplay.is_some());
         if config.standalone {
             SavedRun::offer_previous(&run);
@@ -147,7 +147,8 @@ impl Page {
             Rc::new(InitialState { run, ring, ui, autoplay, standalone, restored: is_restored, last_run, dispatch });
         let root = Root::acquire(container, html! { <App initial={&initial} /> }).ok_or_else(|| render_error(lang))?;
         let ring = initial.ring.clone();
-        // Runs right after yew's first render. The resize observer would not fire until the next frame.
+        // Measure the ring right after yew's first render, because the resize observer does not fire until the next
+        // frame.
         spawn_local(async move { ring.measure() });
         Ok(Self {
             initial,
@@ -173,7 +174,7 @@ impl Page {
 
     /// Applies the options that have changed, and leaves the rest of the state as the user set it.
     pub fn update(&self, document: &str) {
-        // The standalone page rewrites its own URL, which is no request to change anything.
+        // Ignore updates that are caused only by the standalone page rewriting its own URL.
         if self.document.replace(document.to_owned()) == document && self.initial.standalone {
             return;
         }

@@ -9,7 +9,7 @@ use crate::scenario::{Action, Scenario};
 /// The maximum number of rounds in one diagram.
 pub(super) const MAX_ROUNDS: usize = 6;
 
-/// How far to look for an election if no end time is given.
+/// How much time to simulate in search of an election if no end time is given.
 const SEARCH_SPAN: Span = Span::from_secs(600);
 const SEARCH_STEP: Span = Span::from_secs(5);
 
@@ -36,7 +36,8 @@ fn split_rounds(phases: &[Phase]) -> Vec<&[Phase]> {
 }
 
 impl SequenceRounds {
-    /// The election in progress, or else the latest one. A long election is divided into pages.
+    /// Selects the election in progress, or else the latest one. A long election is split into pages of `MAX_ROUNDS`
+    /// rounds, and only the current page is selected.
     pub fn current(phases: &Phases, player: &Player) -> Self {
         let (now, question) = (player.world().last_event(), player.question_time());
         let all_phases = phases.all();
@@ -55,7 +56,7 @@ impl SequenceRounds {
         Self { omits_earlier: skipped > 0, ..selection }
     }
 
-    /// The rounds that overlap a period. Without an end time, only those of the first election.
+    /// Selects the election rounds that overlap a period. Without an end time, selects only the first election.
     fn between(phases: &Phases, from: Time, to: Option<Time>) -> Self {
         let is_over = |round: &[Phase]| round.last().and_then(|phase| phase.end).is_some_and(|end| end < from);
         let rounds = split_rounds(phases.all()).into_iter().skip_while(|round| is_over(round) || !is_election(round));
@@ -73,14 +74,15 @@ impl SequenceRounds {
         Self { phases, last_event, omits_later: rounds.len() > MAX_ROUNDS, ..Self::default() }
     }
 
-    /// The phase that contains an event, unless it is after the last round.
+    /// Returns the last selected phase that starts at or before `event`.
     pub(super) fn phase_at(&self, event: u32) -> Option<&Phase> {
         self.phases[..self.phases.partition_point(|phase| phase.first_event <= event)].last()
     }
 }
 
 impl Sequence {
-    /// The diagram of a period. By default, it shows the first election after the first fault, or else the startup.
+    /// Builds the diagram for a period of a scenario. By default, the diagram shows the first election after the first
+    /// fault, or else the startup election.
     pub fn of_scenario(scenario: &Scenario, from: Option<Time>, to: Option<Time>) -> Self {
         if let Some(from) = from {
             return Self::search(scenario, from, to, from);

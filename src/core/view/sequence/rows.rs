@@ -30,8 +30,9 @@ pub struct Sequence {
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Participant {
     pub name: String,
-    /// The rank and state before the first row.
+    /// The monitor's rank before the first row.
     pub rank: Option<u8>,
+    /// The monitor's state before the first row.
     pub state: State,
 }
 
@@ -66,7 +67,8 @@ pub(super) enum Content {
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum GapEnd {
-    /// For a candidate's election timer, `missing` holds the monitors whose votes it lacks.
+    /// A timer fires. For a candidate's election timer, `missing_voters` holds the monitors that have not voted for the
+    /// candidate.
     Timer {
         monitor: MonId,
         timer: Timer,
@@ -76,7 +78,7 @@ pub(super) enum GapEnd {
     Other,
 }
 
-/// Messages that are counted in one row.
+/// A category of messages that the diagram summarizes in a single row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Family {
     Probe,
@@ -93,15 +95,16 @@ pub(super) struct Message {
     pub epoch: u32,
     pub sender: MonId,
     pub transfers: Vec<Transfer>,
-    /// A victory, or a proposal from or an ack to the leading candidate.
+    /// Whether the message is highlighted. Victories are, as are the leading candidate's proposals and the acks sent to
+    /// that candidate.
     pub is_emphasized: bool,
-    /// The candidate's votes after this ack arrived, if the ack counted.
+    /// The candidate's votes after this ack arrived, if the candidate accepted the ack as a vote.
     pub votes: Option<Votes>,
-    /// The proposal that caused this ack.
+    /// The index of the proposal that this ack answers.
     pub in_reply_to: Option<usize>,
 }
 
-/// One copy of a message.
+/// The transmission of a message from one sender to one receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Transfer {
     pub from: MonId,
@@ -133,11 +136,11 @@ impl Votes {
     }
 }
 
-/// Where a row is in the run.
+/// The position in the run that a diagram row corresponds to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SequenceTarget {
     pub at: Time,
-    /// The id of the row's event. A gap has none, and refers to the event before it.
+    /// The id of the row's event or, for a gap, of the event before the gap.
     pub event: u32,
     pub is_gap: bool,
 }

@@ -120,7 +120,7 @@ fn check_against_trace(name: &str, scenario: &Scenario, sequence: &Sequence) {
             GapEnd::Other => assert!(at_end.next().is_some(), "{context}"),
         }
     }
-    // No vote is left out, unless a note says so.
+    // Every election message must be drawn, unless its sender is listed as hidden.
     let first = sequence.rows[0].event.get();
     let is_vote = |kind| matches!(kind, Kind::Propose | Kind::Ack | Kind::Victory | Kind::Nak);
     let sent = events_from(first)
@@ -203,7 +203,8 @@ fn seeking_to_a_row_makes_it_current() {
     let mut phases = Phases::new(&player);
     let rounds = SequenceRounds::current(&phases, &player);
     let sequence = Sequence::new(&player, &phases, &rounds);
-    // The first Paxos message is sent in the same step as the victory.
+    // Skip the last two rows: the first Paxos message is sent in the same step as the victory, so a seek by time cannot
+    // separate them.
     for (index, row) in sequence.rows.iter().enumerate().take(sequence.rows.len() - 2) {
         player.seek(row.target().at);
         phases.update(&player);

@@ -20,14 +20,15 @@ pub(super) fn crowd_shapes(mon: &MonScene, layout: &Layout, context: Around<'_>)
     epoch_badge(mon, layout, context).into_iter().flatten().chain(bar.into_iter().flatten()).collect()
 }
 
-/// The area in the center of a monitor's ring that is kept for the votes, if they are shown there.
+/// Returns the area reserved for the vote bar at the center of a monitor's ring. Returns `None` if the labels show the
+/// votes or the ring is too small.
 pub(super) fn vote_card(mon: MonId, layout: &Layout) -> Option<Rect> {
     let ((x, y), radius) = layout.ring_of(mon);
     let card = Rect { left: x - 70.0, top: y - 22.0, right: x + 70.0, bottom: y + 22.0 };
     (layout.detail >= Detail::Name && radius >= MIN_RADIUS).then_some(card)
 }
 
-/// A candidate's votes, with a mark at the majority.
+/// Draws a candidate's votes as a bar, with a tick at the number needed for a majority.
 fn vote_bar(candidate: &MonScene, votes: usize, card: Rect, context: Around<'_>) -> [Shape; 5] {
     let (x, y) = (f32::midpoint(card.left, card.right), card.bottom - 19.0);
     let background = [card.left, card.top, card.right - card.left, card.bottom - card.top];
@@ -45,7 +46,7 @@ fn vote_bar(candidate: &MonScene, votes: usize, card: Rect, context: Around<'_>)
     ]
 }
 
-/// The epoch of a running monitor that has no label, if most monitors are in another one.
+/// Draws the epoch of a running, unlabeled monitor if it differs from the cluster's most common epoch.
 fn epoch_badge(mon: &MonScene, layout: &Layout, context: Around<'_>) -> Option<[Shape; 2]> {
     let epoch = mon.epoch.filter(|epoch| ![0, context.usual_epoch].contains(epoch))?;
     let spot = layout.spot(mon.id).filter(|_| layout.detail == Detail::Bare && mon.state != Some(State::Down))?;

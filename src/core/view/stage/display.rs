@@ -20,17 +20,19 @@ use crate::view::wording::{Lang, Line, Phrase};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StagePicture {
-    /// The quorum region, the outlines of groups and, above fifteen monitors, a circle instead of the intact links.
+    /// The background layer: quorum regions, group outlines and, with more than 15 monitors, a circle that replaces the
+    /// intact links.
     pub back: Vec<Shape>,
     pub links: Vec<Link>,
-    /// A broad arrow from each monitor to the one it follows. Above them, the connection scores and the walls.
+    /// The layer above the links: an arrow from each monitor to its leader or acked candidate, then the connection
+    /// scores and partition walls.
     pub follows: Vec<Shape>,
     pub discs: Vec<Disc>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Link {
-    /// The sending end, when one direction is cut.
+    /// One end of the link. If only one direction is cut, this is the monitor whose messages are blocked.
     pub a: MonId,
     pub b: MonId,
     pub from: Point,
@@ -165,9 +167,9 @@ impl StagePicture {
     }
 }
 
-/// With more monitors, intact links are not drawn.
+/// The largest cluster in which intact links are drawn.
 pub(super) const MAX_MONITORS_WITH_ALL_LINKS: usize = 15;
-/// With more monitors, only the scores of dead links are drawn.
+/// The largest cluster in which every link's score is drawn. Larger clusters show only the scores of dead links.
 pub(super) const MAX_MONITORS_WITH_ALL_SCORES: usize = 7;
 
 pub(super) struct Painter<'a> {
@@ -212,7 +214,7 @@ impl Painter<'_> {
             true => Pen::line("electing", 4.0).dashed(8.0, 4.0),
             false => Pen::line("peon", 4.0),
         };
-        // Arrows that cross a wall are faint, so that they do not hide the sides.
+        // Fade arrows that cross a partition wall, so that the sides still look separate.
         let opacity = if self.layout.separates(mon.id, target.id) { 0.12 } else { 0.26 };
         Some([Shape::line(shaft.opacity(opacity), a, end), arrowhead(shaft.stroke, a, b)])
     }
@@ -265,7 +267,7 @@ impl Painter<'_> {
             parts.push(Phrase::PageMonitorPaused);
         }
         let context = Around { scene: self.scene, usual_epoch: 0, lang };
-        // Without the countdown, which a screen reader would announce continually.
+        // Use the short form, which omits the countdown that a screen reader would announce continually.
         let overlays = label_lines(mon, Detail::Short, context).into_iter();
         let overlays = overlays.map(|(line, _)| Phrase::OverlayInName.with("detail", line.text()).text(lang));
         parts
@@ -297,7 +299,8 @@ fn disc_shapes(mon: &MonScene, (x, y): Point, layout: &Layout) -> Vec<Shape> {
     }
     let numeral = match mon.rank {
         _ if style == Look::Unknown => String::from("?"),
-        // Sentences name monitors, and in a large cluster there is no other room for the name.
+        // Show the name instead of the rank: explanations refer to monitors by name, and a large cluster has no room
+        // for labels.
         Some(_) if layout.detail == Detail::Bare && layout.spots.len() > 9 && mon.name.len() <= 2 => mon.name.clone(),
         Some(rank) => rank.0.to_string(),
         None => String::from("–"),

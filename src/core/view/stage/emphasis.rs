@@ -29,7 +29,7 @@ impl Emphasis {
             Kind::Ack if is_leading(flight.to) => return Self::Strong,
             // A nak shuts its receiver down, so it must not be overlooked.
             Kind::Nak => true,
-            // There is no election that these messages could distract from.
+            // Dim nothing while no election is in progress.
             _ if phase.is_steady() || phase == PhaseKind::Detect => true,
             Kind::Propose | Kind::Ack | Kind::Ping => false,
             Kind::Probe | Kind::ProbeReply | Kind::Sync | Kind::Join => {
@@ -53,12 +53,14 @@ impl Emphasis {
     }
 }
 
-/// The player's scene with its focus. This derives the phases, so it is too slow to call for every frame.
+/// Returns the player's scene, including the focus of the current phase. Computing the phases makes this too slow to
+/// call for every frame.
 pub fn focused_scene(player: &Player) -> Scene {
     Scene { focus: Phases::new(player).focus(player), ..gather(player) }
 }
 
-/// An image of the current instant. The phase bar is its axis, unless `still` selects a part of another scale.
+/// Renders an image of the current instant. Its time axis is the phase bar, unless `still.window` selects a different
+/// scale or range.
 pub fn phased_picture(player: &Player, phases: &Phases, still: &Still) -> Picture {
     let bar = (still.window == Window::default()).then(|| PhaseBar::new(player, phases));
     picture_of_scene(player, &Scene { focus: phases.focus(player), ..gather(player) }, bar.as_ref(), still)

@@ -10,7 +10,7 @@ use crate::text::Strings;
 use crate::view::draw::{Pen, Point, Shape};
 use crate::view::wording::{Lang, Line, Phrase, Role, Tone};
 
-/// The maximum number of findings in a label. The last line counts those that do not fit.
+/// The maximum number of findings listed in a label. The last line also shows how many were omitted.
 const MAX_LINES: usize = 2;
 
 const CLOCK_HANDS: &str = "M0-4.8V0L3.4 2";
@@ -46,7 +46,7 @@ fn line(mark: &FindingMark, omitted: usize, lang: Lang) -> Line {
     line
 }
 
-/// Makes room for every line that the monitor gets at any time.
+/// Enlarges `extent` to fit the monitor's finding lines, including those that are not currently active.
 pub(super) fn reserve_space(extent: &mut Extent, id: MonId, detail: Detail, context: Around<'_>, scale: f32) {
     let marks = distinct(marks(context.scene, id).filter(|_| detail <= Detail::Name));
     let mut label = Label::default();
@@ -72,12 +72,13 @@ pub(super) fn mark_monitor(disc: &mut Disc, scene: &Scene, layout: &Layout, lang
     let Some(mark) = marks.iter().find(|mark| !matches!(mark.symbol, MarkSymbol::Link(_) | MarkSymbol::Note)) else {
         return;
     };
-    // The right side is for the badge of the monitor's state.
+    // Use the upper left, because the state badge occupies the upper right.
     let center = (disc.at.0 - disc.r * 0.78, disc.at.1 - disc.r * 0.78);
     disc.shapes.extend(icon(mark, center, (disc.r * 0.36).clamp(7.5, 14.0)));
 }
 
-/// The scene cuts every link that a finding names. If the finding is only possible, this replaces the cut.
+/// Redraws a link as dotted, with a question mark, if its finding is unconfirmed. By default, every link named in a
+/// finding is drawn as cut.
 pub(super) fn mark_link(link: &mut Link, scene: &Scene, lang: Lang) {
     let mark = marks(scene, link.a).find(|mark| mark.is_active && mark.symbol == MarkSymbol::Link(link.b.0));
     let Some(mark) = mark.filter(|mark| mark.is_possible) else { return };

@@ -1,4 +1,4 @@
-//! The small pictures below the overlay lines of a label: a lease as a bar, and Paxos versions as a row of blocks.
+//! Draws the gauges in a monitor's label: a bar for the lease, and a row of blocks for Paxos versions.
 
 use super::layout::Place;
 use super::overlay::{LeaseStatus, PaxosVersions};
@@ -6,13 +6,13 @@ use crate::mon::{Span, Time};
 use crate::view::draw::{Anchor, Form, Pen, Shape, Type};
 use crate::view::wording::Line;
 
-/// Sizes in pixels. No gauge is wider than the text above it.
+/// The width of the lease bar in pixels, chosen to be no wider than the text above it.
 const BAR_WIDTH: f32 = 60.0;
 const BLOCK_PITCH: f32 = 19.0;
 const MAX_BLOCKS: u64 = 4;
-/// A block has room for two digits.
+/// The highest version that is printed inside a block, which has room for two digits.
 const MAX_NUMBERED_VERSION: u64 = 99;
-/// The default of `mon_lease`.
+/// The lease time that fills the bar: the default of `mon_lease`.
 const FULL_LEASE_DURATION: Span = Span::from_secs(5);
 
 #[derive(Clone, Copy)]
@@ -45,7 +45,7 @@ impl Gauge {
     }
 }
 
-/// The latest versions. A block is solid once its version is committed.
+/// Draws the latest Paxos versions as blocks, which are solid if committed and dashed otherwise.
 fn blocks(PaxosVersions { committed, accepted }: PaxosVersions, place: Place) -> Vec<Shape> {
     let last = accepted.unwrap_or(committed);
     let count = last.min(MAX_BLOCKS);

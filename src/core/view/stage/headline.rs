@@ -7,7 +7,8 @@ use crate::text::Strings;
 use crate::view::verdict::{Verdict, lacks_majority, verdict};
 use crate::view::wording::{Lang, Line, Tone};
 
-/// The [`verdict`], except that during an election the outage moves to the second line.
+/// Returns the [`verdict`] for the cluster view. During an election, the headline names the election, and the outage is
+/// reported on the second line.
 pub(in crate::view) fn stage_verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
     let verdict = verdict(scene, now, lang);
     let Some(headline) = election_headline(scene, lang) else { return verdict };

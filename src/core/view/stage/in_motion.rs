@@ -29,7 +29,7 @@ pub struct FlyingMessage {
     pub id: u32,
     /// Whether a cut or a pause is holding the message.
     pub(in crate::view) held: bool,
-    /// The queue of held messages that this message represents.
+    /// The size of the queue of held messages that this message represents.
     pub(in crate::view) queue: Queue,
 }
 
@@ -57,7 +57,7 @@ impl MessageLabel {
         Rect { left: x - dx, top: y - dy, right: x + dx, bottom: y + dy }.translated(self.offset.0, self.offset.1)
     }
 
-    /// The label of a message at this point.
+    /// Draws the label for a message located at `(x, y)`.
     pub(in crate::view) fn shape(self, (x, y): Point) -> Shape {
         let color = match self.kind {
             Some(Kind::Propose) => "electing-ink",
@@ -79,7 +79,7 @@ pub(in crate::view) struct Queue {
 }
 
 impl Queue {
-    /// The count beside a message at this point. A single message has none.
+    /// Draws the queue length beside a message at `(x, y)`. Returns `None` unless several messages are queued.
     pub(in crate::view) fn label(self, (x, y): Point, scale: f32) -> Option<Shape> {
         let text = || Line::plain(format!("×{}{}", self.length, if self.has_more { "+" } else { "" }));
         let pen = Pen::fill("ink").edged("bg", 4.0).round();
@@ -115,12 +115,12 @@ pub struct Moving {
 /// the monitor and of a cut's icon.
 const QUEUE_POSITION: f32 = 0.26;
 
-/// With more monitors, dimmed messages are only counted, in the legend.
+/// The largest cluster in which dimmed messages are drawn. In larger ones, they appear only in the legend's totals.
 const MAX_MONITORS_WITH_DIMMED: usize = 15;
-/// With more monitors, one emphasized message of each kind is labeled.
+/// The largest cluster in which all emphasized messages are labeled. Larger ones get one label per message kind.
 const MAX_MONITORS_WITH_ALL_LABELS: usize = 5;
 
-/// The messages that are drawn. Those queued at a wall are counted there instead.
+/// Returns the messages to draw. Messages held at a partition wall are excluded, because the wall shows their total.
 fn visible_flights<'a>(scene: &'a Scene, layout: &'a Layout) -> impl Iterator<Item = (&'a FlightScene, Emphasis)> {
     let flights =
         scene.flights.iter().filter(|flight| flight.due.is_some() || !layout.separates(flight.from, flight.to));
@@ -263,7 +263,8 @@ impl Moving {
             && (self.arc_radius, self.scale) == (other.arc_radius, other.scale)
     }
 
-    /// Timers, trails, and over them the messages, with the emphasized ones on top.
+    /// Returns the shapes in drawing order: timer arcs, then messages with their trails, with emphasized messages on
+    /// top.
     pub fn shapes(&self) -> Vec<Shape> {
         let arc = |timer: &TimerArc, fraction| [timer.center.0, timer.center.1, self.arc_radius, fraction];
         let tracks = self.timer_arcs.iter().map(|timer| arc(timer, 1.0)).collect();
@@ -314,7 +315,7 @@ impl Moving {
             }
         }
         if trails.is_some() {
-            // Trails and links must not show through the shapes.
+            // Draw a background halo, so that trails and links do not show through the message glyphs.
             let halos = messages.iter().map(|m| [m.x, m.y, 10.5 * scale, 1.0]).collect();
             out.push(Shape::new(Form::Circles, Pen::fill("bg"), halos));
         }
@@ -353,7 +354,7 @@ fn place_message(
         emphasis == Emphasis::Normal && show_epochs && shows_epoch(flight.kind) && (0.03..0.93).contains(&progress);
     let label = flight.epoch.filter(|_| is_strong || has_epoch).map(|epoch| {
         let (ux, uy) = (dx / distance, dy / distance);
-        // To the right of the path, unless that is outside the ring and near the monitors' labels.
+        // Put the label to the right of the path, unless that side is outside the ring, near the monitors' labels.
         let (center, _) = layout.ring_of(flight.from);
         let is_outward = -uy * (x - center.0) + ux * (y - center.1) > lane + 1.0;
         let is_flipped = is_outward && (is_strong && uy.abs() > 0.3 || layout.detail != Detail::Full);

@@ -10,7 +10,8 @@ use crate::scenario::StateName;
 use crate::view::draw::text_width::text_width;
 use crate::view::wording::{Lang, Line, Phrase, Role, Tone, thousandths};
 
-/// If the monitors' names are longer than this in total, the leader's label counts its quorum instead of listing it.
+/// The maximum total length of all monitor names for which the leader's label lists its quorum. Above this, the label
+/// shows the quorum size.
 const MAX_QUORUM_CHARS: usize = 20;
 
 /// The gap between a name and its epoch badge, in pixels.
@@ -36,7 +37,7 @@ pub enum Detail {
 pub struct LabelLine {
     /// The distance from the top of the label to the baseline, in pixels.
     pub baseline: u16,
-    /// Whether this is the name (the first line) or the epoch badge (a later line).
+    /// Whether the line is a heading: the monitor's name if it is the first line, and the epoch badge otherwise.
     pub name: bool,
     pub line: Line,
 }
@@ -48,7 +49,7 @@ impl LabelLine {
     }
 }
 
-/// There is always room for two digits, so that the name does not move when the epoch reaches 10.
+/// Returns the width of the epoch badge. It always fits two digits, so that the name does not move at epoch 10.
 pub(super) fn badge_width(text: &Line, detail: Detail, scale: f32) -> f32 {
     let width = |text: &str| text_width(text, 12.0, true, scale);
     width(&text.text()).max(width("epoch 88")) + if detail == Detail::Full { 10.0 } else { 6.0 }
@@ -170,7 +171,7 @@ pub fn label(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
     with_overlays(base_label(mon, detail, context), mon, detail, context)
 }
 
-/// The name, the state, the epoch, the votes and the overlays. Timers and hints would give away an answer.
+/// Builds the label shown while a question is open. It omits timers and hints, which would reveal the answer.
 pub(super) fn label_for_question(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
     if mon.state == Some(StateName::Electing) {
         return label(&MonScene { timer: None, ..mon.clone() }, detail, context);
@@ -259,8 +260,8 @@ fn votes(mon: &MonScene) -> Option<&[Rank]> {
     (mon.state == Some(StateName::Electing) && mon.electing_me && mon.participating).then_some(&mon.acked_me)
 }
 
-/// The votes of a candidate, unless it can reach a rival that has more votes, or as many and a lower rank.
-/// A paused candidate is behind all others.
+/// Returns a candidate's votes, unless it can reach a rival with more votes, or with as many and a lower rank. An
+/// unpaused candidate always beats a paused one.
 pub(super) fn leading_votes<'a>(mon: &'a MonScene, context: Around<'_>) -> Option<&'a [Rank]> {
     let standing = |mon: &MonScene| Some((!mon.paused, votes(mon)?.len(), std::cmp::Reverse(mon.rank)));
     let is_ahead =
@@ -296,7 +297,7 @@ fn tone(mon: &MonScene) -> Tone {
     mon.state.map_or(Tone::Down, Tone::of)
 }
 
-/// The color changes with the epoch: violet during an election, and gold in a quorum.
+/// Returns the text of the epoch badge, which is violet during an election and gold in a quorum.
 fn epoch_badge(mon: &MonScene, lang: Lang) -> Line {
     let role = match mon.state {
         Some(StateName::Electing) => Role::Tone(Tone::Electing),
@@ -326,7 +327,7 @@ fn status_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line {
     let choose_phrase = |with_timer: Phrase, without_timer: Phrase| {
         if is_full && time_left.is_some() { with_timer } else { without_timer }
     };
-    // Decided for the whole monmap, so that the widest label is known in advance.
+    // Measure all names rather than only the quorum's, so that the widest label is known in advance.
     let lists_names = context.scene.monitors.iter().map(|m| m.name.len() + 1).sum::<usize>() <= MAX_QUORUM_CHARS;
     let quorum = if mon.state == Some(StateName::Leader) { context.scene.names_of(mon.quorum) } else { String::new() };
     let acked = mon.leader_acked.map(|rank| context.name_of(rank));

@@ -7,7 +7,7 @@ use crate::mon::Rank;
 use crate::view::draw::{Anchor, Form, Pen, Shape, Type, unit_vector};
 use crate::view::wording::{Line, Role, Tone};
 
-/// If there is an epoch badge, its background is the first shape.
+/// Draws a label at `place`. If the label has an epoch badge, the badge's background is the first shape returned.
 pub(super) fn label_shapes(label: &Label, place: Place, layout: &Layout, scene: &Scene) -> Vec<Shape> {
     // Whole pixels keep the text sharp and exported files small.
     let place = Place { x: place.x.round(), y: place.y.round(), ..place };

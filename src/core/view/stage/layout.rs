@@ -173,7 +173,7 @@ impl Layout {
         self.index_by_id = ids.map(position).collect();
     }
 
-    /// Whether there is a wall between two monitors.
+    /// Whether two monitors are drawn on different sides of a partition.
     pub(super) fn separates(&self, a: MonId, b: MonId) -> bool {
         self.sides.iter().any(|side| side.members.contains(&a) && !side.members.contains(&b))
     }
@@ -189,7 +189,7 @@ impl Layout {
         if centered.detail <= Detail::Tiny || viewport.clear.is_empty() || centered.spots.len() > 9 {
             return centered;
         }
-        // A low stage may have more room between the texts in its corners than below them.
+        // In a short viewport, the ring may fit better between the text blocks in the corners than below them.
         let (left_obstacles, right_obstacles): (Vec<Rect>, _) =
             viewport.clear.iter().partition(|rect| rect.left < viewport.width / 2.0);
         let left = left_obstacles.iter().map(|rect| rect.right).fold(0.0, f32::max);

@@ -8,17 +8,17 @@ use crate::view::draw::{Pen, Point, Shape, glyph};
 use crate::view::wording::Phrase;
 
 pub(super) const INTACT_LINK: Pen = Pen::line("link", 1.25);
-/// A link with an end that is down or in an unknown state.
+/// The pen for a link to a monitor that is down or in an unknown state.
 pub(super) const DEAD_LINK: Pen = Pen::line("edge", 1.5).dotted(5.0).opacity(0.6);
 const CUT_LINK: Pen = Pen::line("fault", 1.5).dashed(6.0, 5.0);
-/// A link that drops some kinds of messages.
+/// The pen for a link that drops some kinds of messages.
 const FILTERED_LINK: Pen = Pen::line("fault", 1.25);
-/// The icon on a filtered link.
+/// The pen for the icon on a filtered link.
 const FILTER_ICON: Pen = Pen::line("fault", 1.75).round();
 const FILTER_ICON_BACKGROUND: Pen = Pen::fill("bg").edged("fault", 1.5);
-/// The bar across a cut link.
+/// The pen for the bar across a cut link.
 const CUT_BAR: Pen = Pen::line("fault", 3.5).round();
-/// The direction that still works when a link is cut one way.
+/// The pen for the direction that still works when a link is cut one way.
 const OPEN_DIRECTION: Pen = Pen::line("edge", 1.5);
 
 impl Painter<'_> {
@@ -88,7 +88,8 @@ impl Painter<'_> {
         Some(Link { a: first, b: second, from, to, name, shapes })
     }
 
-    /// Two lanes: a dashed arrow that ends at a bar, and a complete arrow in the other direction.
+    /// Draws a one-way cut as two parallel arrows: a dashed one that stops at a bar, and a solid one in the working
+    /// direction.
     fn one_way_cut(&self, sender: MonId, receiver: MonId) -> Option<[Shape; 5]> {
         let (from, to) = self.layout.way(sender, receiver, 7.0, 4.0)?;
         let (back_from, back_to) = self.layout.way(receiver, sender, 7.0, 4.0)?;

@@ -10,7 +10,8 @@ use crate::view::inspect::ten_thousandths;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ClusterOverlay {
     pub monmap: Option<MonmapSummary>,
-    /// The lower of the scores that the two ends of a link give each other, in ten-thousandths. A dead link counts 0.
+    /// Each link's connection score in ten-thousandths: the lower of the scores that its ends give each other, or 0 if
+    /// the link is dead.
     pub link_scores: Vec<(MonId, MonId, u32)>,
     /// The monitors that `MON_CLOCK_SKEW` names. `Some` if the script sets any clock.
     pub clock_warning: Option<Vec<MonId>>,
@@ -23,7 +24,8 @@ pub struct MonmapSummary {
     pub majority: usize,
 }
 
-/// A field is `Some` whenever its overlay is on, even if the monitor is down, so that the layout stays still.
+/// One monitor's overlay data. An enabled overlay's field stays `Some` while the monitor is down, so that the layout
+/// does not shift.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct MonitorOverlay {
     pub paxos: Option<PaxosVersions>,
@@ -52,7 +54,7 @@ pub enum LeaseStatus {
 }
 
 impl LeaseStatus {
-    /// A scene is reused between events, so a valid lease may have expired by `now`.
+    /// Returns the status at `now`. Scenes are reused between events, so a lease may expire after its scene was built.
     pub(super) fn at(self, now: Time) -> Self {
         match self {
             Self::Valid(Some(until)) if until <= now => Self::Expired,
@@ -77,7 +79,7 @@ impl MonitorOverlay {
         }
     }
 
-    /// The same overlays with values that need the most room.
+    /// Returns a copy with the values that need the most space, for measuring labels.
     #[must_use]
     pub fn widest(self) -> Self {
         Self {
@@ -88,7 +90,7 @@ impl MonitorOverlay {
         }
     }
 
-    /// The same state at `now`, without the countdown.
+    /// Returns the overlay's state at `now`, with the lease countdown removed.
     #[must_use]
     pub(in crate::view) fn frozen(self, now: Time) -> Self {
         let freeze = |lease: LeaseStatus| match lease.at(now) {
@@ -118,7 +120,8 @@ impl ClusterOverlay {
     }
 }
 
-/// A monitor's total connection score as it knows it, in ten-thousandths. `None` in Luminous.
+/// Returns a monitor's own view of its total connection score, in ten-thousandths. Returns `None` for Luminous, which
+/// has no scores.
 pub(in crate::view) fn total_score(monitor: &Monitor) -> Option<u32> {
     Some(ten_thousandths(monitor.elector.modern()?.logic.peer_tracker.total(monitor.rank).0.billionths()))
 }

@@ -16,7 +16,7 @@ use crate::view::wording::{Lang, Line, Phrase, Tone};
 pub(super) const FOOTER_ROW_HEIGHT: f32 = 28.0;
 const BOX_PEN: Pen = Pen::fill("panel").edged("edge", 1.0);
 const FONT_SIZE: f32 = 12.0;
-/// The padding at each side, and half the height.
+/// The horizontal padding and the half-height of a footer box, in pixels.
 const FOOTER_PADDING: Point = (8.0, 11.0);
 
 /// Whether the ring leaves room for full overlay texts even on a phone.
@@ -72,7 +72,7 @@ pub(super) fn label_lines(mon: &MonScene, detail: Detail, context: Around<'_>) -
     lines
 }
 
-/// Draws the gauges of a label, which ends with the monitor's [`label_lines`].
+/// Draws a label's gauges. The last lines of `label` must be those returned by [`overlay_lines`].
 pub(super) fn gauges(mon: &MonScene, label: &Label, place: Place, detail: Detail, context: Around<'_>) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for ((_, gauge), line) in label_lines(mon, detail, context).iter().rev().zip(label.lines.iter().rev()) {
@@ -84,7 +84,7 @@ pub(super) fn gauges(mon: &MonScene, label: &Label, place: Place, detail: Detail
     shapes
 }
 
-/// Trailing zeros are dropped: scores differ in the fourth decimal, but most are exactly 1.
+/// Formats a score with up to four decimals. Trailing zeros are dropped, because most scores are exactly 1.
 pub(in crate::view) fn score_text(ten_thousandths: u32) -> String {
     let mut text = String::new();
     push_fixed(&mut text, ten_thousandths.into(), 4);

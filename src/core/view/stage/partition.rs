@@ -1,4 +1,4 @@
-//! Draws a partition whose sides are apart: the walls, a caption for each side, and the count of queued messages.
+//! Draws a partition as separate rings: the walls between them, each side's caption, and the number of queued messages.
 
 use super::layout::{Layout, Rect, Room};
 use super::partition_layout::{Side, walls};
@@ -15,7 +15,7 @@ const HATCH_SPACING: f32 = 10.0;
 /// Where the page puts the buttons of a partition.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PartitionControls {
-    /// The center of the first wall.
+    /// The position of the Heal button: the center of the first wall.
     pub heal: Point,
     pub sides: Vec<SideControl>,
 }
@@ -26,12 +26,12 @@ pub struct SideControl {
     /// The accessible name: the members and the caption.
     pub name: String,
     pub caption: Rect,
-    /// Whether the phases describe this side.
+    /// Whether the phase bar follows the election on this side.
     pub is_followed: bool,
 }
 
 impl PartitionControls {
-    /// Returns `None` unless the sides are drawn apart.
+    /// Positions the controls. Returns `None` unless the layout draws the partition as separate rings.
     pub fn new(scene: &Scene, layout: &Layout, lang: Lang) -> Option<Self> {
         let wall = walls(layout).next()?;
         let control = |side: &Side| {
@@ -89,7 +89,7 @@ fn caption(side: &Side, scene: &Scene, lang: Lang) -> [Line; 2] {
     [count_line(running, total, lang), line]
 }
 
-/// While a question is open, the captions do not say which side has a majority.
+/// Draws the walls, captions and queue count. While a question is open, the captions hide each side's quorum status.
 pub(super) fn partition_shapes(scene: &Scene, layout: &Layout, is_question: bool, lang: Lang) -> Vec<Shape> {
     let mut shapes: Vec<Shape> = walls(layout).flat_map(wall_shapes).collect();
     let size = font_size(layout.width);
@@ -126,7 +126,7 @@ fn wall_shapes(Rect { left, top, right, bottom }: Rect) -> [Shape; 2] {
     ]
 }
 
-/// The number of messages that wait for the partition to heal.
+/// Draws the number of messages that are held until the partition heals.
 pub(in crate::view) fn queue_label(scene: &Scene, layout: &Layout, lang: Lang) -> Option<Shape> {
     let wall = walls(layout).next()?;
     let (mut count, mut is_exact) = (0, true);

@@ -13,7 +13,7 @@ use crate::view::wording::Lang;
 const WALL_GAP: f32 = 40.0;
 /// The space below the wall, for the count of queued messages.
 const FOOTER_HEIGHT: f32 = 16.0;
-/// The radii to try, as multiples of the smallest one that keeps the monitors of a side apart.
+/// The ring radii to try, as multiples of the minimum radius for a side.
 const SPREADS: [f32; 7] = [2.0, 1.8, 1.6, 1.45, 1.3, 1.2, 1.1];
 
 #[derive(Clone, Debug, PartialEq)]
@@ -47,7 +47,8 @@ pub fn separated_sides(scene: &Scene) -> Vec<Vec<MonId>> {
     if sides.len() < 2 || cuts < crossings { Vec::new() } else { sides }
 }
 
-/// Returns `None` if there is no partition, or if its sides do not fit side by side.
+/// Lays out each side of a partition as its own ring. Returns `None` if there is no partition or the rings do not fit
+/// in a row.
 pub(super) fn layout_sides(viewport: &Room, scene: &Scene, lang: Lang) -> Option<Layout> {
     let sides = separated_sides(scene);
     if sides.is_empty() {
@@ -137,14 +138,14 @@ impl Row<'_> {
         }
         let extra_gap = (spare.0 / (count + 1) as f32).min(48.0);
         let left = MARGIN + (spare.0 - extra_gap * (count - 1) as f32) / 2.0;
-        // Centered if possible, or else further down, below the headline and the legend.
+        // Center the row vertically if possible. Otherwise, move it down until it clears the headline and the legend.
         (4..=8_u8).find_map(|eighths| {
             let top = MARGIN + spare.1 * f32::from(eighths) / 8.0;
             let mut layout = Layout { spots: Vec::new(), ..parts[0].layout.clone() };
             let mut left = left;
             for (index, part) in parts.iter().enumerate() {
                 let column = Rect { left, top, right: left + width_of(part), bottom: top + height };
-                // Two sides and their captions are aligned with their wall.
+                // With two sides, align each ring and caption toward the wall. With more, center them in their columns.
                 let align = if count == 2 { 1.0 - index as f32 } else { 0.5 };
                 let aligned = |width: f32| left + (column.right - left - width) * align;
                 let x = aligned(part.bounds.right - part.bounds.left) - part.bounds.left;

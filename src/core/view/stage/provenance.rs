@@ -12,7 +12,8 @@ use crate::view::wording::{Lang, Line, Phrase, Role};
 use crate::view::{Known, Provenance};
 
 impl StagePicture {
-    /// Like [`Self::new`]. `provenance` has an entry for each monitor of a recording, and none for a simulation.
+    /// Like [`Self::new`], but also shows findings and how each state is known. `provenance` has one entry per monitor
+    /// for a recording, and is empty for a simulation.
     pub fn with_provenance(scene: &Scene, provenance: &[Provenance], layout: &Layout, lang: Lang) -> Self {
         let mut picture = Self::new(scene, layout, lang);
         if provenance.is_empty() {
@@ -71,7 +72,7 @@ fn mark_provenance(disc: &mut Disc, mon: &MonScene, provenance: Provenance, layo
     if mon.state.is_some() {
         disc.name = Phrase::RecordedKnownAs.with("what", &disc.name).with("known", source_label).text(lang);
     }
-    // The last line of a simulated label has timers and counts that no log reports.
+    // Rebuild the label without its status line, whose timers and counts are not available from logs.
     let has_votes = disc.label.ballot.is_some() || mon.leader_acked.is_some();
     if has_votes || disc.label.lines.len() < 2 {
         return;

@@ -1,4 +1,4 @@
-//! Draws regions around monitors: the filled quorum, and the outlines of groups that are not drawn apart.
+//! Draws regions around monitors: a fill for each quorum, and outlines for partition groups that share one ring.
 
 use super::layout::{Layout, Spot};
 use super::ring_layout::OUTLINE_PADDING;
@@ -15,7 +15,7 @@ pub(super) fn quorum_regions(scene: &Scene, layout: &Layout) -> Vec<Shape> {
     let padding = layout.arc() + if layout.small() { 3.0 } else { 7.0 };
     let quorums: Vec<_> = scene.monitors.iter().filter_map(|leader| accepted_quorum(leader, scene, layout)).collect();
     let mut shapes: Vec<_> = quorums.iter().filter_map(|members| hull(members, layout, padding, QUORUM_FILL)).collect();
-    // On a crowded ring, the hull also covers monitors that are out of quorum.
+    // On a crowded ring, the hull also covers monitors that are out of quorum, so mask it around each of them.
     let outsiders = layout.spots.iter().filter(|spot| !quorums.iter().any(|members| members.contains(&spot.id)));
     let holes: Vec<_> = outsiders.map(|spot| [spot.x, spot.y, layout.arc(), 1.0]).collect();
     if !shapes.is_empty() && !holes.is_empty() && layout.spots.len() > 5 {
@@ -41,7 +41,7 @@ pub(super) fn group_outlines(scene: &Scene, layout: &Layout) -> Vec<Shape> {
     groups.filter_map(|group| hull(group, layout, layout.disc + OUTLINE_PADDING, GROUP_OUTLINE)).collect()
 }
 
-/// The rounded hull of monitors on one ring, where rank order is already convex and clockwise.
+/// Draws the rounded convex hull of monitors on one ring. No sorting is needed, because rank order is clockwise.
 fn hull(members: &[MonId], layout: &Layout, padding: f32, pen: Pen) -> Option<Shape> {
     let spots: Vec<&Spot> = layout.spots.iter().filter(|spot| members.contains(&spot.id)).collect();
     let (count, first) = (spots.len(), spots.first()?);

@@ -5,7 +5,7 @@ use super::layout::{Layout, Place, Rect, Room, Spot};
 use crate::mon::MonId;
 use crate::view::draw::{Anchor, Point, unit_vector};
 
-/// Returns the label details and node radii to try for `n` monitors, best first.
+/// Returns the combinations of label detail and monitor radius to try, best first.
 pub(super) fn layout_candidates(n: usize) -> impl Iterator<Item = (Detail, f32)> {
     use Detail::{Bare, Full, Name, Radial, Short, Tiny};
     let (max_detail, base_radius) = match n {
@@ -31,7 +31,7 @@ pub(super) fn layout_candidates(n: usize) -> impl Iterator<Item = (Detail, f32)>
     table.into_iter().filter(is_allowed).flat_map(with_radii)
 }
 
-/// Monitors with a smaller radius have thinner strokes and tighter timer arcs.
+/// The radius below which monitors are drawn with thinner strokes and tighter timer arcs.
 pub(super) const SMALL_NODE_RADIUS: f32 = 18.0;
 /// The space kept free at the edges of the viewport.
 pub(super) const MARGIN: f32 = 6.0;

@@ -58,11 +58,11 @@ pub struct MonScene {
     pub id: MonId,
     /// The monitor's name, without `mon.`.
     pub name: String,
-    /// `None` if the monitor is not in the monmap.
+    /// The monitor's rank, or `None` if it is not in the monmap.
     pub rank: Option<Rank>,
-    /// `None` if the state is unknown.
+    /// The monitor's state, if known.
     pub state: Option<StateName>,
-    /// `None` if the epoch is unknown.
+    /// The monitor's election epoch, if known.
     pub epoch: Option<u32>,
     /// Whether the monitor is a candidate in the current election.
     pub electing_me: bool,
@@ -73,7 +73,7 @@ pub struct MonScene {
     pub leader: Option<Rank>,
     /// The monitor's quorum; empty unless it is the leader or a peon.
     pub quorum: RankSet,
-    /// False after `quorum exit`.
+    /// Whether the monitor takes part in elections. False after `quorum exit`.
     pub participating: bool,
     pub paused: bool,
     /// Whether Paxos is active, so that the monitor holds or may grant a lease.
@@ -88,7 +88,7 @@ pub struct MonScene {
 }
 
 impl MonScene {
-    /// False for a monitor that the script creates later: it is not in the monmap and has never run.
+    /// Whether the monitor has been created: it is in the monmap or has run before.
     pub fn exists(&self) -> bool {
         self.rank.is_some() || self.down != Some(DownScene { since: Time::ZERO, killed: false })
     }

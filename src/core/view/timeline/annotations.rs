@@ -7,7 +7,7 @@ use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Shape, Type};
 use crate::view::wording::Line;
 
-/// Distances in pixels.
+/// The distance between hatch lines, in pixels.
 const HATCH_STEP: f32 = 5.0;
 const MIN_PERIOD_WIDTH: f32 = 6.0;
 const MIN_TICK_STEP: f32 = 110.0;
@@ -23,7 +23,7 @@ pub(in crate::view) struct Annotations {
 
 #[derive(Clone, Debug)]
 pub(in crate::view) struct LaneAnnotations {
-    /// The periods whose state is inferred, or unknown (`None`).
+    /// The start, end and inferred state of each period that was not observed. The state is `None` if it is unknown.
     pub uncertain: Vec<(Time, Time, Option<State>)>,
     pub starts: Vec<Time>,
     pub stops: Vec<Time>,
@@ -46,7 +46,8 @@ impl Strip<'_> {
             out.push(Shape::new(Form::Lines, Pen::line("fault", 2.0), stops));
             out.push(Shape::new(Form::Circles, Pen::fill("ink").edged("panel", 1.0), starts));
         }
-        // Beside a simulation, the axis is in seconds.
+        // Omit the time of day when the recording is compared with a simulation, because their shared axis is in
+        // seconds.
         if !matches!(self.style, Style::Aligned { .. }) {
             self.draw_time_of_day(draw_annotations.clock, out);
         }
@@ -57,7 +58,8 @@ impl Strip<'_> {
         (self.time(-MIN_PERIOD_WIDTH), self.time(self.viewport.width + MIN_PERIOD_WIDTH))
     }
 
-    /// The index and position of the visible times, leaving out those within `step` pixels of the previous one.
+    /// Returns the index and x coordinate of each visible time, skipping any within `min_spacing` pixels of the
+    /// previous result.
     fn spaced_positions(&self, times: &[Time], step: f32) -> impl Iterator<Item = (usize, f32)> {
         let (from, to) = self.visible_range();
         let mut index = times.partition_point(|at| *at < from);

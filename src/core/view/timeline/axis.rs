@@ -46,7 +46,7 @@ impl Strip<'_> {
         }
     }
 
-    /// Whether too many stretches are visible to draw them individually.
+    /// Whether too many periods of activity are visible to give each its own axis segment.
     fn is_crowded(&self) -> bool {
         let (from, to) = (self.time(0.0), self.time(self.viewport.width));
         let count_before = |at| self.facts.stretches().partition_point(|s| s.from < at);

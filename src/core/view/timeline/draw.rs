@@ -63,7 +63,7 @@ impl Strip<'_> {
         picture
     }
 
-    /// Draws only the messages of a causal [`Family`].
+    /// Draws only the messages in `family`, which holds the causes and effects of a selected event.
     pub fn family(&self, family: &Family, from: f32, to: f32) -> Picture {
         let mut picture = Picture::default();
         let (start, end) = (self.time(from), self.time(to));

@@ -10,8 +10,8 @@ use super::waits::Wait;
 use crate::mon::{Kind, MonId, State, Time};
 use crate::sim::EventId;
 
-/// The number of flights per entry of `latest_end`. Range queries skip blocks that ended earlier, and still find a
-/// message that was sent long before the range and arrives in it.
+/// The number of messages per entry of `latest_end_by_block`. A range query skips each block whose messages all ended
+/// before the range.
 const FLIGHTS_PER_BLOCK: usize = 256;
 
 /// A change of a monitor's state or epoch.
@@ -108,7 +108,7 @@ pub struct Facts {
     layout_revision: u32,
     /// The limit on `history_len`, above which the facts are cleared and read again.
     pub(super) max_history_len: usize,
-    /// Until this time, the first election is not shown as an outage.
+    /// The time until which the first election is treated as startup rather than as an outage.
     pub(super) startup_limit: Time,
     pub(super) annotations: Option<Annotations>,
     /// The monitors that do not exist until they first boot.
@@ -138,7 +138,7 @@ impl Facts {
         self.annotations.is_some()
     }
 
-    /// When the messages of an undisturbed first election had all arrived.
+    /// Returns the time by which all messages of the first election had arrived, if it finished during normal startup.
     pub fn startup_end(&self) -> Option<Time> {
         let (elected_at, _) = self.writable().get(1).filter(|(at, _)| *at <= self.startup_limit)?;
         Some(self.stretches().iter().take_while(|stretch| stretch.from <= *elected_at).last()?.to)
@@ -242,7 +242,8 @@ impl Facts {
         end.since(flight.sent) > self.folding.held()
     }
 
-    /// Returns the number of entries that outlive the messages: state changes, marks, stretches and waits.
+    /// Returns the number of entries that are kept after old messages are discarded: state changes, marks, stretches
+    /// and waits.
     pub(super) fn history_len(&self) -> usize {
         let steps: usize = self.lanes.iter().map(Vec::len).sum();
         steps + self.marks.len() + self.stretches().len() + self.waits.len()

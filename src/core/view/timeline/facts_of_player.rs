@@ -38,7 +38,8 @@ impl Facts {
         self.set_lane_count(lane_count(player));
     }
 
-    /// Outages, waits and the current time need the player, which callers of release `432a30c` do not pass.
+    /// Reads new events and marks. Without `player`, which the API of release `432a30c` does not supply, outages and
+    /// waits are omitted and the current time is that of the last event.
     pub(crate) fn read_events(&mut self, events: &[Event], marks: &[Event], player: Option<&Player>) {
         if self.history_len() > self.max_history_len {
             // Start over, to drop the history that the trace itself no longer retains.
@@ -161,7 +162,7 @@ impl Facts {
     }
 }
 
-/// If a quorum's names are longer than this in total, the label shows its size instead.
+/// The maximum length of the list of names in a victory label. A longer list is replaced by the quorum size.
 const MAX_QUORUM_CHARS: usize = 24;
 
 /// Returns the names of an event's quorum, or `None` if ranks may have changed before the event.

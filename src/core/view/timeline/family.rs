@@ -22,7 +22,7 @@ impl Family {
         let mut next = Some(id);
         while let Some(event) = next.and_then(event_by_id) {
             members.push(event.id);
-            // A cause comes before what it causes.
+            // Follow only earlier events, which guarantees that the loop ends.
             next = event.cause.filter(|cause| *cause < event.id);
         }
         members.reverse();

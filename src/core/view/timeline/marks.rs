@@ -11,7 +11,7 @@ use crate::view::draw::text_width::text_width;
 /// The maximum distance that a label extends from its mark, in pixels.
 const MAX_LABEL_WIDTH: f32 = 260.0;
 
-/// Only one mark is drawn in each column of this width, in pixels.
+/// The width in pixels of the columns used to thin out marks. Only the first mark in each column is drawn.
 const MARK_COLUMN_WIDTH: i64 = 8;
 
 impl Strip<'_> {

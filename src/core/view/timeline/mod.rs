@@ -84,8 +84,9 @@ const MIN_HEIGHT_FOR_WAIT_ROW: f32 = 112.0;
 /// The total space above and below the lanes, in pixels.
 pub(super) const VERTICAL_MARGINS: f32 = HEADER_HEIGHT + FOOTER_HEIGHT + WAIT_ROW_HEIGHT;
 
-/// The space above the lanes in the compact styles, and below them for one or two lines of text.
+/// The space above the lanes in the compact styles.
 const COMPACT_HEADER_HEIGHT: f32 = 6.0;
+/// The space below the lanes in the compact styles, for one and for two lines of text.
 const COMPACT_FOOTER_HEIGHTS: (f32, f32) = (24.0, 39.0);
 const MIN_HEIGHT_FOR_TWO_LINES: f32 = 72.0;
 /// The space above and below the lanes when the phase bar is the axis.
@@ -183,7 +184,7 @@ impl<'a> Strip<'a> {
         Self { style, heights: Heights::new(self.viewport, style, self.facts, &self.scale), ..self }
     }
 
-    /// Leaves out the waits that have not ended, whose labels would answer an open question.
+    /// Sets whether unfinished waits are hidden, because their labels would reveal the answer to an open question.
     #[must_use]
     pub const fn hiding_forecast(self, hides_forecast: bool) -> Self {
         Self { hides_forecast, ..self }

@@ -15,13 +15,13 @@ use crate::view::wording::{Lang, Line};
 /// The height of the bar in an image, in pixels.
 pub(in crate::view) const BAR_HEIGHT: f32 = 28.0;
 
-/// Times outside the bar are placed this many pixels beyond its ends, so that their shapes are not visible.
+/// The distance in pixels beyond the bar's ends at which out-of-range times are placed, to hide their shapes.
 const OFF_SCREEN_OFFSET: i64 = 1_000;
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct PhaseAxis<'a> {
     bar: &'a PhaseBar,
-    /// In 256ths of a pixel.
+    /// The width of the axis, in 256ths of a pixel.
     width: i64,
 }
 
@@ -88,7 +88,7 @@ impl<'a> PhaseAxis<'a> {
     /// Whether a message is drawn. Only victories and the leading candidate's proposals and acks are.
     pub fn shows(self, flight: &Flight) -> bool {
         let is_in_view = (0..=self.width).contains(&self.x(flight.sent));
-        // Messages to the other side of a partition would only cross the lanes without arriving.
+        // Omit messages to another side of a partition, because they do not arrive.
         is_in_view
             && (self.bar.side.is_empty() || self.bar.side.contains(&flight.to))
             && match flight.kind {

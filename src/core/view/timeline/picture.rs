@@ -257,7 +257,7 @@ impl Strip<'_> {
         self.with_names(out, background)
     }
 
-    /// Moves `out` to the right of the monitors' names, and covers anything that overflows the lanes.
+    /// Adds the column of monitor names to the left of `shapes`, and masks anything that overflows the lanes.
     pub(crate) fn with_names(&self, mut out: Vec<Shape>, background: &'static str) -> Vec<Shape> {
         let (viewport, heights) = (self.viewport, self.heights);
         for left in [-GUTTER, viewport.width] {

@@ -16,8 +16,9 @@ const PX_PER_FLIGHT: u64 = 36;
 /// The width of a second on the real-time scale at zoom 1, in pixels.
 const PX_PER_SECOND: u64 = 36;
 
-/// A fold's minimum width, and the width it gains each time its duration doubles beyond a second.
+/// The minimum width of a fold, in pixels.
 const MIN_FOLD_PX: u64 = 30;
+/// The width that a fold gains each time its duration doubles beyond a second, in pixels.
 const FOLD_PX_PER_DOUBLING: u64 = 11;
 
 /// The width of a second of a wait at zoom 1, in pixels. It applies up to `MAX_LINEAR_WAIT`.
@@ -243,7 +244,7 @@ impl<'a> Scale<'a> {
     /// The highest zoom at which everything fits into `width` pixels.
     pub fn filling(folding: &'a Folding, is_compressed: bool, width: f32, end: Time) -> u64 {
         let fits = |zoom| Self::new(folding, is_compressed, zoom, end).x(end) <= (width * SUB as f32) as i64;
-        // Above the natural zoom folds stop growing, so the width is not proportional to the zoom.
+        // Use binary search: folds stop growing above zoom 1, so the width is not proportional to the zoom.
         let (mut low, mut high) = (1, ZOOM_MAX);
         while high - low > low / 1_000 + 1 {
             let middle = u64::midpoint(low, high);
@@ -252,7 +253,7 @@ impl<'a> Scale<'a> {
         low
     }
 
-    /// A shortened scale that does not enlarge bursts of messages, and so leaves most of the width to the waits.
+    /// Creates a compressed scale that does not enlarge bursts of messages, leaving most of the width to the waits.
     pub fn of_waits(folding: &'a Folding, zoom: u64, end: Time) -> Self {
         Self::with_second_width(folding, true, WAIT_PX_PER_SECOND * 256, zoom, end)
     }
@@ -317,7 +318,7 @@ impl<'a> Scale<'a> {
         let (part, x, end) = self.part_at(at);
         let (elapsed, length) = (at.since(part.from), part.to.since(part.from));
         if part.folded {
-            // Folds are a few hundred pixels wide at most.
+            // The product cannot overflow, because folds are at most a few hundred pixels wide.
             x + (elapsed.0 * (end - x).unsigned_abs() / length.0.max(1)) as i64
         } else {
             x + self.expanded_width(elapsed)

@@ -12,7 +12,7 @@ use crate::view::draw::Anchor;
 use crate::view::draw::text_width::text_width;
 use crate::view::wording::Phrase;
 
-/// Shorter waits need no explanation.
+/// The minimum duration of a wait that is shown on the timeline.
 const MIN_SHOWN_WAIT: Span = Span::from_secs(1);
 
 /// The maximum number of causes followed for one outage.

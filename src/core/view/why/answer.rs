@@ -19,7 +19,7 @@ pub struct InShort {
     pub more: String,
 }
 
-/// Shorter waits are not mentioned.
+/// The minimum duration of a wait that is mentioned in an explanation.
 pub(super) const MIN_NOTABLE_WAIT: Span = Span::from_secs(1);
 
 /// Summarizes the cluster's state at the player's current time.

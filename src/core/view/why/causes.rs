@@ -49,7 +49,8 @@ pub(super) fn causes(names: Names<'_>, event: &Event) -> Vec<Cause> {
         }
         (previous, effect) = (Some(cause), cause);
     }
-    // The chain says why the winner had to wait. The acks say why it won.
+    // For a victory by timeout, the chain of causes explains only the wait, so also list the acks that formed the
+    // majority.
     for ack in counted_acks(names.player, event) {
         let index = causes.partition_point(|cause| cause.event > ack.id);
         if causes.get(index).is_none_or(|cause| cause.event != ack.id) {

@@ -12,7 +12,7 @@ use super::answer::{Explainer, MIN_NOTABLE_WAIT};
 /// How far ahead to simulate: enough for a lease timeout and two failed elections.
 const HORIZON: Span = Span::from_secs(40);
 
-/// An action older than this gets no forecast.
+/// The maximum age of an action for which a forecast is made.
 const MAX_ACTION_AGE: Span = Span::from_ms(500);
 
 /// How long to show a forecast that predicts no new leader.
@@ -95,8 +95,8 @@ impl Ahead {
         })
     }
 
-    /// The part of the forecast that is still to come. It names clock times, not durations, because playback skips
-    /// waits and slows down elections.
+    /// Describes the part of the forecast after `now`. The text gives clock times rather than durations, because
+    /// playback skips waits and slows down elections.
     pub fn say(&self, now: Time, lang: Lang) -> Option<String> {
         let detection = self.detection.filter(|(at, _)| *at > now);
         let (at, phrase) = detection.unwrap_or((self.end, self.phrase));

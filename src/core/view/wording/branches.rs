@@ -63,7 +63,7 @@ mod tests {
         }
     }
 
-    /// Timeouts are options that a scenario can change.
+    /// Branch texts must not state durations, because a scenario can change the timeouts.
     #[test]
     fn texts_do_not_hard_code_durations() {
         let units = ["s", "ms", "second", "seconds", "minute", "minutes"];

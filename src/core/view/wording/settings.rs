@@ -25,7 +25,7 @@ impl Lang {
             (Setting::Shortest | Setting::Longest, _) => self.say(Phrase::SetMillis),
             (Setting::Loss | Setting::Duplicate, _) => "%",
             (_, Some(Unit::Seconds)) => self.say(Phrase::SetSeconds),
-            // Only the `_factor` options multiply another setting, the lease.
+            // Show `×` only for the `_factor` options, which are multiples of `mon_lease`.
             (_, Some(Unit::Factor)) if self.setting(setting).ends_with("_factor") => "×",
             _ => "",
         }

@@ -61,7 +61,7 @@ pub fn items(run: &RunHandle, ui: &UiHandle) -> Html {
         });
         html! { <button type="button" role="menuitem" class={item_class} tabindex="-1" {onclick}>{ label }</button> }
     };
-    // The other formats replay a scenario, which a recording does not have.
+    // A recording can be exported only as SVG or PNG. The other formats need a scenario to replay.
     let is_available = |(action, _): &&(ExportAction, Phrase)| {
         !run.is_recorded() || matches!(action, ExportAction::Svg | ExportAction::Png)
     };

@@ -8,13 +8,13 @@ use super::file::{save_blob, sleep};
 use crate::page::browser::{now_ms, write_to_clipboard};
 use crate::page::state::RunHandle;
 
-/// An export that takes longer than this continues in the background.
+/// How long an export may block the page before it continues in the background.
 const MAX_BLOCKING_MS: f64 = 100.0;
 
 /// How long a background export works before it yields to the event loop.
 const SLICE_MS: f64 = 10.0;
 
-/// Browsers allow clipboard writes for only a limited time after a click.
+/// The time limit for copying a trace. Browsers allow clipboard writes only shortly after a click.
 const CLIPBOARD_TIMEOUT_MS: f64 = 4_000.0;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -30,7 +30,7 @@ pub(super) async fn save(run: &RunHandle, name: &str) -> ExportOutcome {
     let options = BlobPropertyBag::new();
     options.set_type("application/jsonl");
     let parts = Array::new();
-    // Blobs are stored outside the limited wasm memory.
+    // Move each chunk into a blob, which is stored outside the limited wasm memory.
     let write_chunk = |text: String| {
         let blob = Blob::new_with_str_sequence(&Array::of1(&text.into()));
         blob.map(|blob| parts.push(&blob)).is_ok()

@@ -28,7 +28,7 @@ pub(super) fn element_options(page: &PageHandle) -> PageOptions {
         autoplay: page.run.is_playing().then_some(true),
         // The host page has its own text, so default to a minimal layout.
         show: options.show.or_else(|| Some(vec![Panel::Stage, Panel::Transport])),
-        // An author embeds the whole draft, wherever the playhead is.
+        // Omit the start time while editing, so that the whole draft is embedded regardless of the playhead.
         at: options.at.filter(|_| !page.is_editing()),
         panel: None,
         mon: None,
@@ -38,8 +38,8 @@ pub(super) fn element_options(page: &PageHandle) -> PageOptions {
     }
 }
 
-/// Returns the options for a figure. A figure cannot rewind past its start, so after the election it gets the whole
-/// run.
+/// Returns the options for a figure. Once the election is over, the start time is omitted, because a figure cannot
+/// rewind past its start.
 fn figure_options(page: &PageHandle) -> PageOptions {
     let is_over = page
         .run

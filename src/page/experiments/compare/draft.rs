@@ -169,7 +169,7 @@ fn is_unchanged(change: &Change, scenario: &Scenario) -> bool {
 
 /// The actions that the form offers to replace.
 pub fn replaceable_actions(scenario: &Scenario) -> Vec<Scripted> {
-    /// A longer list would be of no use in a drop-down menu.
+    /// The maximum number of actions in the drop-down menu, beyond which it would be unusable.
     const MAX_ACTIONS: usize = 200;
     let actions = scenario.timeline().into_iter().filter(|it| it.action != Action::Boot(Vec::new()));
     actions.take(MAX_ACTIONS).collect()
