@@ -1,4 +1,5 @@
-//! How many monitors a quorum can lose. A new quorum needs a majority, and a leader that can reach it.
+//! Computes how many monitors a quorum can lose. A new quorum needs a majority, and a leader that can reach that
+//! majority.
 
 use super::cluster::Cluster;
 use super::quorum::Claim;
@@ -10,22 +11,23 @@ use crate::text::{Phrase, Said, Strings};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Tolerance {
-    /// The quorum tolerates the loss of any this many monitors, if the links between peons work. Status output does not
-    /// show those links.
+    /// The quorum tolerates the loss of this many monitors, whichever they are, if the links between peons work. Status
+    /// output does not show those links.
     Any(usize),
     /// The quorum is a bare majority, but a monitor outside it may be able to replace a member.
     NoSpareInQuorum,
     /// The number of members beyond a majority. The input does not show which monitors may lead.
     Counted(usize),
-    /// The leader is not the lowest rank, and the input does not show why.
+    /// The leader does not have the lowest rank in the quorum, and the input does not show why.
     UnknownRules,
     /// Only this member may lead.
     OneLeader(String),
     /// Only this member may lead, but a monitor outside the quorum may be able to take over.
     OneLeaderInQuorum(String),
-    /// Without any one of the `critical` monitors, no leader reaches a majority.
+    /// Because `link` is broken, losing any one of the `critical` monitors leaves no leader that can reach a majority.
     Critical { critical: Vec<String>, link: [String; 2] },
-    /// A link is broken. Even if a possible leader would reach a majority, the election may not settle on it.
+    /// The tolerance is uncertain because a link is broken: an election may not choose a leader that can reach a
+    /// majority.
     Doubtful,
 }
 
@@ -38,7 +40,8 @@ impl Tolerance {
         if failures.flat_map(|(_, it)| &it.monitors).any(|name| quorum.contains(name)) {
             return None;
         }
-        // A monitor that is cut off only from the leader rejoins when the leader stops.
+        // The quorum may still grow unless all absent monitors are stopped: a monitor that is cut off only from the
+        // leader rejoins when the leader stops.
         let absent = cluster.monitors.iter().filter(|it| !quorum.contains(it.name));
         let stopped = absent.filter(|it| it.is_stopped() && cluster.is_member(it.name) == Some(true)).count();
         let may_grow = quorum.members.len() + stopped < size;

@@ -5,7 +5,7 @@ use crate::shell::Method;
 use crate::text::{Lang, Strings};
 
 impl Report {
-    /// Adds the note for this report's commands.
+    /// Adds a warning if the report suggests commands for an installation method that is not tested.
     pub(super) fn note_untested_commands(&mut self, lang: Lang) {
         let plan = self.shown_restart_plan().into_iter().flat_map(|plan| &plan.steps);
         let mut steps = self.findings.iter().flat_map(|finding| &finding.next).chain(&self.next).chain(plan);

@@ -47,7 +47,7 @@ impl Analysis {
         analysis
     }
 
-    /// Returns the line that took effect most recently.
+    /// Returns the index of the latest action, note or question line that the player has reached.
     pub fn current_line(&self, player: &Player) -> Option<usize> {
         let pending = player.script().get(player.actions_done()).map(|entry| entry.at);
         let count = self.effects.partition_point(|(at, _)| *at <= player.now() && Some(*at) != pending);

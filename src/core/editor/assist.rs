@@ -7,7 +7,7 @@ use crate::mon::Time;
 use crate::scenario::Scenario;
 use crate::scenario::format::text::outline::{TokenRole, next_words, tokens};
 
-/// Longer lines get no highlighting or completion.
+/// Maximum length of a line that gets highlighting and completion.
 const MAX_LINE_BYTES: usize = 8_000;
 
 /// An edit that replaces a byte range.
@@ -15,7 +15,7 @@ const MAX_LINE_BYTES: usize = 8_000;
 pub struct TextEdit {
     pub range: Range<usize>,
     pub text: String,
-    /// The bytes to select in the result.
+    /// The byte range to select after the edit is applied.
     pub selection: Range<usize>,
 }
 

@@ -1,4 +1,4 @@
-//! Checks the expectations of a draft, independently of the time that is shown.
+//! Checks the expectations of a draft in a separate run, independently of the playback position.
 
 use super::Draft;
 use crate::mon::Time;
@@ -37,7 +37,8 @@ impl ExpectationCheck {
         self.steps >= MAX_STEPS || self.player.score().rows().iter().all(|(_, met)| *met != Met::Open)
     }
 
-    /// The line and the result of each expectation. `draft` must still have the same run, but its lines may have moved.
+    /// Returns the line index and result of each expectation. `draft` must still describe the scenario that was
+    /// checked, but its lines may have moved.
     pub fn results(&self, draft: &Draft) -> Vec<(usize, Met)> {
         draft.analysis.expectations.iter().copied().zip(self.player.score().rows().iter().map(|row| row.1)).collect()
     }

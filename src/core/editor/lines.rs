@@ -10,7 +10,7 @@ use crate::scenario::format::text::outline::{TokenRole, tokens};
 use crate::scenario::format::text::{is_continuation, is_setting};
 use crate::scenario::syntax::parse_time;
 
-/// Each line with its byte offset.
+/// Iterates over the lines, each with its starting byte offset.
 pub(super) fn with_offsets(text: &str) -> impl Iterator<Item = (usize, &str)> {
     text.split('\n').scan(0, |next, line| Some((std::mem::replace(next, *next + line.len() + 1), line)))
 }
@@ -20,7 +20,7 @@ pub(super) fn keyword(line: &str) -> Option<&str> {
     line.split_whitespace().next().filter(|word| !word.starts_with('#'))
 }
 
-/// The time of an action, a note, a question or an expectation.
+/// Parses the time from an action, note, question or expectation line.
 pub(super) fn time_of(line: &str) -> Option<Time> {
     let position = match keyword(line)? {
         "at" | "note" | "ask" => 1,
@@ -43,7 +43,7 @@ pub(super) fn insert(text: &str, at: Time, new_line: &str) -> TextEdit {
     let earlier = statements.iter().rposition(|(_, line)| time_of(line).is_some_and(|time| time <= at));
     let first_timed = || statements.iter().position(|(_, line)| time_of(line).is_some());
     let start = earlier.map(|index| index + 1).or_else(first_timed).unwrap_or(statements.len());
-    // A translation must stay directly below its text.
+    // Insert after any continuation lines, such as a translation, which must directly follow their statement.
     let attached = statements[start..].iter().take_while(|(_, line)| keyword(line).is_some_and(is_continuation));
     match statements[..start + attached.count()].last().map(|(offset, line)| offset + line.len()) {
         Some(end) => TextEdit::new(end..end, format!("\n{new_line}")),

@@ -30,12 +30,13 @@ pub struct Draft {
 
 struct Insertion {
     action: Scripted,
-    /// Each inserted line, and its number of occurrences right after insertion. Fewer means that the author removed it.
+    /// Each inserted line, and how often it occurred in the text right after insertion. A lower count later means that
+    /// the author has edited or removed the line.
     lines: Vec<(String, usize)>,
 }
 
 impl Draft {
-    /// Creates a draft. `fallback` is played until the text can run.
+    /// Creates a draft. `fallback` is played until the text describes a runnable scenario.
     pub fn new(text: &str, fallback: &Scenario) -> Self {
         let mut draft = Self {
             text: String::new(),
@@ -95,7 +96,7 @@ impl Draft {
         [text.trim_start_matches('\n').trim_end(), "\n"].concat()
     }
 
-    /// Writes the changes that were made in a player of [`Self::run`] into the text: actions and overlays.
+    /// Writes the user's actions and overlay changes into the text. `player` must be playing [`Self::run`].
     pub fn record_changes(&mut self, player: &Player) {
         if self.analysis.scenario.is_none() {
             return;
@@ -103,7 +104,7 @@ impl Draft {
         let mut text = lines::with_settings(&self.text, &self.run, player.scenario());
         for entry in player.script().iter().filter(|entry| entry.by == By::User) {
             let mut added = vec![(entry.at, entry.action.clone())];
-            // Any `boot` line turns off the implicit boot of all monitors.
+            // Any `boot` line turns off the implicit boot of all monitors, so write that boot out explicitly first.
             let boot = Scripted { at: Time::ZERO, action: Action::Boot(Vec::new()), by: By::Author };
             let is_boot_implicit = player.script().first() == Some(&boot) && !self.run.script.contains(&boot);
             if matches!(entry.action, Action::Boot(_)) && is_boot_implicit {
@@ -142,7 +143,7 @@ impl Draft {
         self.insertions.iter().rposition(|insertion| insertion.lines.iter().all(is_intact))
     }
 
-    /// Inserts a note, and selects its `placeholder` text.
+    /// Returns an edit that inserts a note and selects its `placeholder` text.
     pub fn add_note(&self, at: Time, placeholder: &str) -> TextEdit {
         let mut edit = lines::insert(&self.text, at, &format!("note {} \"{placeholder}\"", format_duration(at.0)));
         let end = edit.range.start + edit.text.rfind('"').unwrap_or_default();

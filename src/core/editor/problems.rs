@@ -20,8 +20,8 @@ pub struct EditorProblem {
     pub fix: Option<TextEdit>,
 }
 
-/// Converts parse errors to problems. `masked` is the text with its secret keys removed, if it has any, and is used to
-/// keep keys out of the messages.
+/// Converts parse errors to problems. If the text has secret keys, `redacted_text` is a copy without them, which is
+/// used to keep the keys out of the messages.
 pub(super) fn collect(text: &str, recovered: &Recovered, masked: Option<&str>) -> Vec<EditorProblem> {
     if let Some(scenario) = recovered.scenario.as_ref().filter(|_| recovered.tree.is_none()) {
         return vec![document_problem(
@@ -64,7 +64,7 @@ fn describe(error: &DocError, text: &str, lines: &[(usize, &str)]) -> EditorProb
     EditorProblem { line: index, range: to_absolute(word), message, fix }
 }
 
-/// The word at a column, or the last word if the line ends too early.
+/// Returns the byte range of the word at a one-based column, or of the last word if the column is past the end.
 fn word_at(line: &str, column: u32) -> Range<usize> {
     let start = line.char_indices().nth(column.saturating_sub(1) as usize).map_or(line.len(), |(offset, _)| offset);
     let word = tokens(line).into_iter().rfind(|(range, role)| range.start <= start && *role != TokenRole::Comment);
@@ -82,7 +82,7 @@ fn replacement(message: &Said, line: &str, word: Range<usize>) -> Option<(Range<
         let start = word.start + line[word].rfind(&typo)?;
         return Some((start..start + typo.len(), suggestion));
     }
-    // In a note, `#1` is more likely text than a comment.
+    // Treat `#` as a comment only if a space follows: in an unquoted note, `#1` is more likely part of the text.
     let end = if line[code.end..].trim_start().starts_with("# ") { code.end } else { line.trim_end().len() };
     let (token, rest) = (&line[word.clone()], word.start..end);
     let correction = if token.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') {
@@ -96,7 +96,7 @@ fn replacement(message: &Said, line: &str, word: Range<usize>) -> Option<(Range<
     (!has_valid_syntax(line) && has_valid_syntax(&corrected)).then_some(correction)
 }
 
-/// Replaces the line with the same keyword, or adds the line below the title.
+/// Returns an edit that replaces the line with the same keyword as `new_line`, or else adds `new_line` below the title.
 fn add_setting(text: &str, new_line: &str) -> TextEdit {
     if let Some((offset, line)) = with_offsets(text).find(|(_, line)| keyword(line) == keyword(new_line)) {
         let code = code_range(line);

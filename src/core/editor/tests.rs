@@ -199,7 +199,7 @@ fn check_action(draft: &mut Draft, now: Time, action: Action) {
     draft.record_changes(&direct);
     let mut lines = draft.text.lines();
     assert!(before.lines().all(|line| lines.any(|kept| kept == line)), "the author's lines stay, in order");
-    // The page does not offer the actions that the edition lacks.
+    // Skip actions that need the modern edition: the page would not have offered them for this scenario.
     if draft.analysis.problems.iter().any(|problem| problem.message == crate::text::Phrase::DocNeedsModern.into()) {
         return;
     }
@@ -256,7 +256,7 @@ proptest! {
         for step in steps {
             perform(step, &mut draft, &mut now);
             prop_assert_eq!(parse(&draft.text).is_ok(), draft.analysis.problems.is_empty(), "{}", draft.text);
-            // The strict parser is the one that the CLI and the elements use.
+            // The shared text must pass the strict parser, which the CLI and the custom elements use.
             let shared = parse(&draft.valid_text()).expect("the shared text is valid");
             prop_assert_eq!(&playable_scenario(&shared), draft.run());
             prop_assert!(player_at(&shared, now).events() == player_at(draft.run(), now).events(), "{}", draft.text);

@@ -1,11 +1,11 @@
-//! Tries actions on copies of a settled cluster.
+//! Simulates actions on copies of a cluster that has finished starting up.
 
 use super::settle::{RECOVERY_TIMEOUT, STARTUP_TIMEOUT, SettlingRun, without_script};
 use super::simulation::Simulation;
 use crate::mon::{MonId, Span, Time};
 use crate::scenario::{Action, By, Led, Origin, Scenario, Scripted};
 
-/// The baseline time for a cluster that cannot elect a leader. It allows for several rounds of probes.
+/// The time at which actions start if the cluster cannot elect a leader. It allows for several rounds of probes.
 pub const NO_LEADER_AT: Time = Time::from_ms(10_000);
 
 /// A cluster in the state that it reaches without faults.
@@ -79,8 +79,9 @@ impl Baseline {
     }
 }
 
-/// Returns when an imported cluster reaches the state that Ceph printed, and its leader. The cluster has to hold an
-/// election first, so its stored epochs are lowered to make that election end in the printed epoch.
+/// Returns the time at which an imported cluster reaches the state in Ceph's status output, and its leader. The
+/// simulation has to hold an election first, so this lowers the stored epochs to make that election end in the reported
+/// epoch.
 ///
 /// Returns `None` if the cluster has no quorum, was not imported, or is from a saved run, which is already adjusted.
 pub fn as_printed(scenario: &mut Scenario) -> Option<(Time, MonId)> {
@@ -90,7 +91,7 @@ pub fn as_printed(scenario: &mut Scenario) -> Option<(Time, MonId)> {
     let settled = SettlingRun::new(Simulation::from_scenario(scenario), STARTUP_TIMEOUT).finish();
     let quorum = settled.stable_quorum()?;
     for mon in &mut scenario.monitors {
-        // A monitor with an epoch below 2 starts differently.
+        // Do not lower an epoch below 2, which would change the monitor's startup behavior.
         let stored_epoch = mon.epoch.map(|printed_epoch| (2 * printed_epoch).saturating_sub(quorum.epoch));
         mon.epoch = stored_epoch.filter(|stored_epoch| *stored_epoch >= 2).or(mon.epoch);
     }

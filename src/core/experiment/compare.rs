@@ -1,4 +1,4 @@
-//! Two runs that differ in the `compare` lines of a scenario.
+//! Compares a scenario with a second run that has the changes in its `compare` lines.
 
 use super::real_run::RealRun;
 use super::simulation::Simulation;
@@ -8,13 +8,14 @@ use crate::player::Player;
 use crate::scenario::{Action, By, Change, Scenario, Scripted};
 use crate::text::{Phrase, Said, Strings};
 
-/// Shorter differences are ignored. Random latencies alone make two elections end at slightly different times.
+/// Minimum time for which two runs must differ before that is reported. Random latencies alone make two elections end
+/// at slightly different times.
 const MIN_DIFFERENCE: Span = Span::from_secs(1);
 
-/// Bounds the search for the first difference, which runs on the page's main thread.
+/// Maximum events per run when searching for the first difference. The search blocks the page's main thread.
 const MAX_EVENTS: u32 = 300_000;
 
-/// The second run of a player's comparison, and what is known about the pair.
+/// A player's run paired with a second run, with the time of their first difference and any warnings.
 #[derive(Clone, Debug)]
 pub struct Comparison {
     /// The player's scenario, with all its actions so far.
@@ -139,13 +140,13 @@ fn read_real_run(scenario: &Scenario) -> Option<Result<RealRun, Said>> {
     })
 }
 
-/// The first time, up to `until`, from which the runs differ for a second: one is blocked and the other is not, or both
-/// have a quorum, but with different leaders or after a different number of elections.
+/// Returns the first time, up to `until`, from which the runs differ for at least one second. They differ if map
+/// updates are blocked in only one, or if both have a quorum but their leaders or election counts differ.
 pub fn first_difference(first: &Scenario, second: &Scenario, until: Time) -> Option<Time> {
     let mut runs = [first, second].map(|scenario| Simulation::from_scenario(scenario).with_event_limit(MAX_EVENTS));
     let state = |run: &Simulation, scenario: &'_ Scenario| {
         let Outcome { leader, elections, .. } = Outcome::of(&run.world);
-        // Ids can differ between the runs if the number of monitors does.
+        // Compare leaders by name, because ids can differ between runs with different numbers of monitors.
         leader.map(|mon| (scenario.monitors[mon.index()].name.clone(), elections))
     };
     let mut differs_since = None;

@@ -6,10 +6,11 @@ use crate::player::lead_in::LeadIn;
 use crate::scenario::Scenario;
 
 const SECOND_US: u64 = 1_000_000;
-/// How long before its first action a run opens.
+/// How long before a run's first action playback starts.
 const LEAD_IN: Span = Span::from_secs(1);
 
-/// Skips the election at startup, unless the scenario is a lesson or a story about starting up.
+/// Returns the time at which playback starts: after the initial election, unless the scenario is a lesson or a story
+/// about starting up.
 pub fn opening_time(scenario: &Scenario) -> Time {
     if !scenario.asks.is_empty() {
         return Time::ZERO;

@@ -6,7 +6,7 @@ use crate::sim::World;
 /// The result of a run so far. Startup is left out, unless the cluster has never had a quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Outcome {
-    /// The leader under which maps can be updated now. `None`: map updates are blocked.
+    /// The leader of the working quorum, or `None` if map updates are blocked.
     pub leader: Option<MonId>,
     /// The number of elections that were won.
     pub elections: u32,

@@ -5,7 +5,7 @@ use crate::mon::{Time, named};
 use crate::scenario::{Scenario, parse};
 use crate::text::{Lang, Phrase};
 
-/// A peon stalls for 6 s, and later the leader dies.
+/// A scenario in which a peon is paused for 6 s, and the leader crashes later.
 const STALL_THEN_CRASH: &str = "\
 monitors 5
 at 10s pause 4
@@ -13,7 +13,8 @@ at 16s resume 4
 at 30s kill 0
 ";
 
-/// A sweep that shows both sides of a shorter lease: faster failover, and needless elections when a monitor stalls.
+/// Returns a sweep that shows the trade-off of a shorter lease: faster failover, but needless elections when a monitor
+/// stalls.
 pub fn shorter_lease(lang: Lang) -> (Scenario, SweepSpec) {
     let Ok(scenario) = parse(STALL_THEN_CRASH) else { unreachable!("a test runs the preset") };
     let scenario = Scenario { title: lang.say(Phrase::SweepPresetTitle).to_owned(), ..scenario };
@@ -34,9 +35,10 @@ impl GoalPreset {
     pub fn spec(self) -> SearchSpec {
         match self {
             Self::TwoLeaders => SearchSpec::new("two_leaders"),
-            // More elections than three restarts can cause.
+            // Seven elections are more than the default of three faults can cause by restarts alone.
             Self::RepeatedElections => SearchSpec::new("all_up elections >= 7 from 60s to 120s"),
-            // Other faults reach this goal trivially: a restarted or isolated monitor is not in the quorum.
+            // Allow only one cut link. Other faults reach this goal trivially: a restarted or isolated monitor is not
+            // in the quorum.
             Self::LeftOut => SearchSpec { faults: vec![FaultKind::Cut], max_faults: 1, ..SearchSpec::new("left_out") },
         }
     }

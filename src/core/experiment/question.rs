@@ -1,4 +1,4 @@
-//! The faults that Compare and Sweep offer for a run that has none, and so nothing to measure.
+//! Suggests faults for Compare and Sweep to add when a scenario has none, and thus no recovery to measure.
 
 use super::settle::{STARTUP_TIMEOUT, SettlingRun, live_monitors};
 use super::simulation::Simulation;
@@ -17,7 +17,7 @@ pub enum FaultTopic {
     LostMajority,
 }
 
-/// A question about a cluster, and the fault that answers it.
+/// A question about how a cluster handles a failure, and the fault to simulate for the answer.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FaultQuestion {
     pub topic: FaultTopic,

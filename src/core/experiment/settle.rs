@@ -1,14 +1,15 @@
-//! Runs a cluster until it has a lasting quorum, or until it is clear that it will not get one.
+//! Runs a cluster until it has a stable quorum, or until a timeout.
 
 use super::simulation::Simulation;
 use crate::mon::{MonId, RankSet, Span, State, Time};
 use crate::scenario::Scenario;
 use crate::sim::World;
 
-/// How long a quorum of all running monitors must last.
+/// How long a quorum of all running monitors must last to be considered stable.
 const FULL_QUORUM_SETTLE_TIME: Span = Span::from_secs(6);
 
-/// How long a smaller quorum must last, to show that the other monitors cannot join it.
+/// How long a quorum that lacks a running monitor must last to be considered stable. The longer wait gives that monitor
+/// time to join.
 const PARTIAL_QUORUM_SETTLE_TIME: Span = Span::from_secs(20);
 
 /// How long to wait for the first lasting quorum.
@@ -17,7 +18,7 @@ pub(super) const STARTUP_TIMEOUT: Span = Span::from_secs(120);
 /// How long to wait for a lasting quorum after a fault.
 pub(super) const RECOVERY_TIMEOUT: Span = Span::from_secs(90);
 
-/// A quorum that no fault has broken, not even one that the monitors have yet to detect.
+/// A working quorum. A fault ends it immediately, even before the monitors detect the fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Quorum {
     pub leader: MonId,

@@ -11,7 +11,7 @@ pub struct Simulation {
     pub world: World,
     /// The remaining actions, in reverse order.
     pending: Vec<Scripted>,
-    /// The run is stopped once it has reached this event.
+    /// The event number at which the run is stopped.
     event_limit: u32,
     trace: Trace,
 }
@@ -25,7 +25,7 @@ impl Simulation {
         Self::new(&scenario.cluster(), scenario.timeline())
     }
 
-    /// Continues from the player's current state, with those of its actions that precede index `end`.
+    /// Copies the player's current state, and its remaining actions before the script index `script_end`.
     pub fn fork(player: &Player, end: usize) -> Self {
         Self::resume(player.world().clone(), player.script()[player.actions_done()..end].to_vec())
     }
@@ -66,7 +66,7 @@ impl Simulation {
         next.filter(|_| !self.has_reached_limit())
     }
 
-    /// Takes one step, unless the next one is later than `until`. Returns whether it did.
+    /// Runs the next event or action, unless it is later than `until`. Returns whether one was run.
     pub fn step_if_due(&mut self, until: Time) -> bool {
         let Some(at) = self.next_at().filter(|at| *at <= until) else {
             return false;
@@ -76,7 +76,7 @@ impl Simulation {
             self.world.step(&mut self.trace);
         } else if let Some(scripted) = self.pending.pop() {
             self.world.wait_until(at);
-            // A script is validated when it is parsed or generated.
+            // The error can be ignored: a script is validated when it is parsed or generated.
             let _ = self.apply(&scripted.action);
         }
         true

@@ -27,7 +27,7 @@ pub(super) fn check_changes(base: &Scenario, changes: &[Change], variants: &[&Sc
     warnings
 }
 
-/// For each changed setting, the first action that replaces its value in the whole cluster.
+/// Returns a warning for each changed setting that a scripted action later overrides for the whole cluster.
 fn overrides(scenario: &Scenario, changes: &[Change]) -> Vec<Said> {
     let timeline = scenario.timeline();
     let first_override = |change: &Change| {

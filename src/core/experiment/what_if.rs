@@ -12,7 +12,7 @@ use crate::scenario::{Action, By, Scenario, Scripted};
 /// The number of runs for each case.
 pub const RUNS: usize = 3;
 
-/// How much later each run loses the monitors than the previous one. Leases are renewed every 3 s.
+/// The offset between the failure times of consecutive runs. It spreads the runs over the 3 s lease renewal interval.
 const RUN_STAGGER: Span = Span::from_ms(1_100);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,7 +47,7 @@ pub struct Answer {
 }
 
 impl Case {
-    /// Returns `None` until the case is done, and for a case without runs.
+    /// Summarizes the case's runs. Returns `None` until the case is done, and for a case without runs.
     pub fn answer(&self) -> Option<Answer> {
         let mut runs = self.runs.clone();
         runs.sort_by_cached_key(|run| run.outage.0);
@@ -64,7 +64,7 @@ impl Case {
     }
 }
 
-/// A state from which runs continue.
+/// A settled cluster, which is copied to simulate each case.
 #[derive(Clone, Debug)]
 struct Base {
     seed: u64,
@@ -81,7 +81,8 @@ pub struct WhatIf {
     /// The settled cluster, once for each run of a case.
     bases: Vec<Base>,
     cases: Vec<Case>,
-    /// The run in progress. It is for the next base or, once all bases exist, for the first unfinished case.
+    /// The run in progress. It produces the next entry of `baselines` or, once those are complete, a result for the
+    /// first unfinished case.
     current: Option<Box<SettlingRun>>,
     failed_to_settle: bool,
 }
@@ -92,7 +93,7 @@ impl WhatIf {
         Self { scenario: without_script(scenario), ..Self::default() }
     }
 
-    /// Examines a run at its current moment. Past actions count; later scripted ones do not.
+    /// Examines the cluster at the player's current time. Scripted actions after that time are ignored.
     pub fn at(player: &Player) -> Self {
         // Actions at 0 s set the cluster up, even if the run has not been played yet.
         let setup = player.script().partition_point(|entry| entry.at == Time::ZERO);
@@ -101,7 +102,8 @@ impl WhatIf {
         Self { scenario, start: Some(Simulation::fork(player, end)), ..Self::default() }
     }
 
-    /// Changes when the answers of [`Self::at`] go out of date as a run plays: with each action and each victory.
+    /// Returns a key that changes with each action and each election victory, which make the results of [`Self::at`]
+    /// outdated.
     pub const fn revision(player: &Player) -> (usize, u32) {
         (player.actions_done(), player.world().victories())
     }
@@ -118,7 +120,7 @@ impl WhatIf {
             && current.fsid == scenario.fsid
     }
 
-    /// The cases: each monitor, then each pair, in the order of the document. Empty until the cluster has settled.
+    /// Returns the cases: each monitor, then each pair, in the scenario's order. Empty until the cluster has settled.
     pub fn cases(&self) -> &[Case] {
         &self.cases
     }
@@ -145,7 +147,8 @@ impl WhatIf {
         monmap.map_or(self.scenario.seats(), |monmap| monmap.len())
     }
 
-    /// How many more monitors can be lost. With broken links, the runs may show fewer than a count of the quorum does.
+    /// Returns how many more monitors can be lost. With broken links, this can be fewer than the members beyond a
+    /// majority.
     pub fn spare(&self) -> usize {
         let fatal_cases = self.cases.iter().filter(|case| case.survives() == Some(false));
         fatal_cases.map(|case| case.lost.len() - 1).fold(self.alive().saturating_sub(self.needed()), usize::min)
@@ -155,7 +158,8 @@ impl WhatIf {
         self.cases.iter().filter(|case| case.done).count()
     }
 
-    /// A run to show for a case that leaves no majority. Returns `None` until the cluster has settled.
+    /// Returns a placeholder run for a case that leaves no majority and is therefore not simulated. Returns `None`
+    /// until the cluster has settled.
     pub fn bare_run(&self) -> Option<Run> {
         self.bases.first().map(|base| Run { seed: base.seed, at: base.run.now(), leads: None, outage: Span::ZERO })
     }
@@ -235,7 +239,7 @@ impl WhatIf {
     fn list_cases(&mut self) {
         let (members, majority) = (&self.members, self.needed());
         let pairs = members.iter().enumerate().flat_map(|(i, a)| members[i + 1..].iter().map(|b| vec![*a, *b]));
-        // A running monitor outside the quorum may join the next one.
+        // Count all running monitors, because one that is out of quorum may join the next quorum.
         let running = live_monitors(&self.bases[0].run.world).count();
         let case = |lost: Vec<MonId>| {
             let left = members.len() - lost.len();

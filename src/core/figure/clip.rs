@@ -13,28 +13,31 @@ const TAIL_DURATION: Span = Span::from_secs(1);
 /// The length of a clip in which nothing happens. It includes two lease renewals.
 const IDLE_CLIP_DURATION: Span = Span::from_secs(6);
 
-/// If the cluster has not settled after `MAX_ROUNDS`, the clip ends after `REPEATED_ROUNDS`.
+/// Maximum election rounds to wait for the cluster to settle.
 const MAX_ROUNDS: usize = 10;
+/// The number of election rounds that a clip keeps if the cluster does not settle.
 const REPEATED_ROUNDS: usize = 3;
 
-/// The limits for reading phases. The rest of a longer clip is one segment.
+/// Maximum number of phases that get their own segment. The rest of a longer clip is one segment.
 const MAX_SEGMENTS: usize = 96;
+/// Maximum number of events to simulate while dividing a clip into phases.
 const MAX_EVENTS: u32 = 200_000;
 
-/// How far to skip in a phase whose end is not yet known.
+/// How far to advance the simulation at a time during a phase whose end is not yet known.
 const SKIP_INTERVAL: Span = Span::from_secs(60);
 
-/// A segment's width follows its screen time in microseconds, within these limits, so that every name fits.
+/// Minimum relative width of a segment, in microseconds of playback time. It leaves room for the phase's label.
 const MIN_WEIGHT: u64 = 1_400_000;
+/// Maximum relative width of a segment, in microseconds of playback time.
 const MAX_WEIGHT: u64 = 2_000_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ClipSegment {
-    /// `None` for the rest of a clip that has too many phases.
+    /// The segment's phase, or `None` for the remainder of a clip that has too many phases.
     pub kind: Option<PhaseKind>,
     pub start: Time,
     pub end: Time,
-    /// Earlier than `start` if the clip begins in the middle of the phase.
+    /// When the phase began, which is before `start` if the clip begins in the middle of the phase.
     phase_start: Time,
     round: usize,
 }
@@ -46,12 +49,13 @@ impl ClipSegment {
     }
 }
 
-/// Consecutive segments. There is at least one.
+/// The time range that a figure plays, as one or more consecutive segments.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Clip(Vec<ClipSegment>);
 
 impl Clip {
-    /// The author's range or, once the reader has acted, the consequences of the reader's last action.
+    /// Creates a clip of the author's time range or, once the reader has acted, of the consequences of the reader's
+    /// last action.
     pub fn new(spec: &FigureSpec, player: &Player) -> Self {
         if let Some(entry) = player.script().iter().rfind(|entry| entry.by == By::User) {
             return Self::from_range(player, entry.at, entry.at, true);
@@ -78,7 +82,8 @@ impl Clip {
             phases.update(&player);
             let index = phases.current(&player);
             let (phase, now) = (phases.all()[index], player.now());
-            // In a large cluster, the next action can be beyond the lookahead.
+            // A phase without a known end stops at the next action, which in a large cluster can be beyond the
+            // lookahead of `Phases`.
             let actions = player.script().iter().map(|entry| entry.at).filter(|at| *at > now);
             let end = phase.end.unwrap_or_else(|| actions.fold(now + SKIP_INTERVAL, Time::min));
             let starts_round = phases.round_at(index).start == index;
@@ -156,7 +161,8 @@ impl Clip {
     }
 
     /// Returns the time at which to stop after playing one phase: usually just before its end, while its messages are
-    /// still visible. A timeout and a full count of votes appear only at the very end.
+    /// still visible. A phase whose result appears only at its end, such as a timeout or the last vote, is played in
+    /// full.
     pub fn final_frame(&self, segment: ClipSegment) -> Time {
         match (segment.kind, self.0[self.index_at(segment.end)].kind) {
             (Some(PhaseKind::Detect | PhaseKind::Commit), _) | (Some(PhaseKind::Vote), Some(PhaseKind::Wait)) => {
@@ -193,11 +199,12 @@ impl Clip {
         self.0.iter().map(ClipSegment::weight).sum::<u64>() as f64
     }
 
-    /// The note to show now. It describes one moment of the author's run, so it ends with its phase.
+    /// Returns the author's note to show now. A note is hidden once its phase ends or the reader acts.
     pub fn note<'a>(&self, player: &'a Player, lang: Lang) -> Option<&'a str> {
         let index = player.step_told().filter(|_| player.by_hand() == 0)?;
         let (at, segment) = (player.scenario().notes[index].at, self.index_at(player.now()));
-        // An introduction is often timed during the startup, which the figure skips.
+        // Also show the first note in the opening segment: an introduction is often timed during startup, which the
+        // figure skips.
         let is_before_first_action =
             || player.script().iter().all(|entry| entry.at == Time::ZERO || entry.at > player.now());
         let is_current = at >= self.0[segment].phase_start || index == 0 && segment == 0 && is_before_first_action();

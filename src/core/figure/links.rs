@@ -29,7 +29,7 @@ pub enum PlayTarget {
     Time(Time),
 }
 
-/// The parsed attributes of one link. If there are several, the actions are applied first.
+/// The parsed attributes of one link. Its actions are applied before its other attributes take effect.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ProseLink {
     pub actions: Vec<Action>,
@@ -58,8 +58,8 @@ impl ProseLink {
         })
     }
 
-    /// Readers skip and repeat links. If this link makes no sense in the current run, returns the run that the text
-    /// assumes: the author's, followed by the actions of the `earlier` links.
+    /// Returns a replacement run if this link does not apply to the current one, because the reader skipped or repeated
+    /// links. The replacement is the author's run, followed by the actions of `earlier_links`.
     pub fn assumed_run(
         &self,
         earlier: &[Self],

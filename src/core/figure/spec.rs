@@ -11,7 +11,7 @@ use crate::scenario::syntax::quoted;
 use crate::scenario::{Action, By, Change, DocError, Place, Scenario, gallery, read_change};
 use crate::text::{Phrase, Strings};
 
-/// A figure seeks synchronously, so this bounds how long it can block its page.
+/// Maximum simulation steps in one seek. A figure seeks synchronously, which blocks its page.
 const MAX_SEEK_STEPS: usize = 500_000;
 
 /// By default, a figure opens this long before the first action.
@@ -36,8 +36,8 @@ pub struct FigureSpec {
 }
 
 impl FigureSpec {
-    /// Parses a figure. `text` is the element's content or the file at its `src`, and `attribute` looks up an attribute
-    /// by name.
+    /// Parses a figure. `text` is the element's content or the file at its `src`, and `get_attribute` looks up an
+    /// attribute by name.
     pub fn parse(text: &str, attribute: &dyn Fn(&str) -> Option<String>) -> Result<Self, DocError> {
         let mut options = PageOptions::default();
         for name in ["scenario", "seed", "autoplay", "theme"] {
@@ -104,7 +104,8 @@ fn load_scenario(text: &str, options: &PageOptions) -> Result<Scenario, DocError
     Ok(scenario)
 }
 
-/// Guesses whether the text is Ceph output, to choose an error message. The real parsers are too large for a figure.
+/// Guesses whether the text is Ceph output, to choose an error message. The full parsers would make the figure's wasm
+/// too large.
 fn is_ceph_output(text: &str) -> bool {
     const MARKERS: [&str; 9] =
         ["\"mons\"", "\"quorum", "HEALTH_", " mons at ", "daemons, quorum", ":6789", ":3300", "log_channel", "[INF]"];

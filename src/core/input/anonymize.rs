@@ -1,6 +1,7 @@
 //! Removes everything that identifies a cluster, so that a report can go into a public ticket.
 //!
-//! Free text cannot be cleaned reliably, so each quoted line is replaced by the fixed words that it matched.
+//! Free text cannot be cleaned reliably, so each quoted line is replaced by the text of the known message pattern that
+//! it matched.
 
 use std::net::{IpAddr, SocketAddr};
 
@@ -45,7 +46,7 @@ impl Evidence {
     /// Returns the original names, in the order of their placeholders: `MON_1`, `MON_2` and so on.
     pub fn anonymize(&mut self) -> Vec<String> {
         let [mut names, mut hosts, mut fsids] = [(); 3].map(|()| Numbering::default());
-        // Name the monitors in order of rank.
+        // Register the monmap's members first, so that placeholders are numbered in rank order.
         let monmap = self.observations.iter().filter_map(|it| it.monmap()).max_by_key(|monmap| monmap.members.len());
         monmap.into_iter().flat_map(|monmap| &monmap.members).for_each(|member| _ = names.index_of(&member.name));
         let is_name = |name: &str| unnamed_rank(name).is_none() && !name.is_empty();
@@ -94,8 +95,8 @@ impl Evidence {
         names.0
     }
 
-    /// Returns an example network that no monitor uses. A test cluster may be in one of them, where a placeholder could
-    /// be another monitor's address.
+    /// Returns a documentation network that no monitor uses, so that a placeholder cannot equal a real address. Test
+    /// clusters sometimes use these networks.
     fn unused_network(&self) -> [u8; 3] {
         let members = || self.observations.iter().filter_map(|it| it.monmap()).flat_map(|monmap| &monmap.members);
         let is_unused = |[a, b, c]: &[u8; 3]| {

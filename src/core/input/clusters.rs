@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::observation::{Evidence, Fact, Message, Observation};
 use crate::shell::is_uuid;
 
-/// Bounds the work on damaged input, which can name any number of monitors.
+/// Maximum number of fsid claims to compare. Damaged input can name any number of monitors.
 const MAX_CLAIMS: usize = 256;
 
 /// A monitor's fsid, according to one file.
@@ -21,8 +21,8 @@ pub(super) fn find_mixed(evidence: &Evidence) -> Option<[usize; 2]> {
     find_mixed_folders(evidence).or_else(|| find_mixed_fsids(evidence))
 }
 
-/// cephadm keeps each cluster's logs in `/var/log/ceph/FSID`. Elsewhere, a UUID can name a pod or an attachment, so two
-/// such folders count only if both have the same monitor.
+/// Finds two files in folders named after different fsids, as in cephadm's `/var/log/ceph/FSID`. Elsewhere, a UUID can
+/// name a pod or an attachment, so the folders must also mention the same monitor.
 fn find_mixed_folders(evidence: &Evidence) -> Option<[usize; 2]> {
     let mut first_seen: BTreeMap<&[String], (&str, usize)> = BTreeMap::new();
     evidence.observations.iter().find_map(|observation| {
@@ -48,7 +48,7 @@ fn find_mixed_fsids(evidence: &Evidence) -> Option<[usize; 2]> {
 }
 
 fn claims(evidence: &Evidence) -> Vec<Claim<'_>> {
-    // A monitor that was recreated has its former fsid in its older logs, so only the last in each folder counts.
+    // Use only a monitor's latest fsid in each folder: a recreated monitor has its former fsid in its older logs.
     let mut logged: BTreeMap<(&str, &[String]), &Observation> = BTreeMap::new();
     for start in evidence.observations.iter().filter(|it| it.is(Message::Fsid)) {
         let folder = evidence.files[start.source.file].rsplit_once(['/', '\\']).map_or("", |(folder, _)| folder);
@@ -61,7 +61,7 @@ fn claims(evidence: &Evidence) -> Vec<Claim<'_>> {
     let mut claims = BTreeMap::new();
     for observation in from_status.chain(logged.into_values()) {
         let fsid = observation.value().or_else(|| observation.monmap()?.fsid.as_deref());
-        // A redacted or placeholder fsid differs from every other.
+        // Skip redacted and placeholder fsids, which would appear to conflict with the real one.
         let Some(fsid) = fsid.filter(|fsid| is_uuid(fsid) && !fsid.starts_with("00000000-")) else { continue };
         let (file, is_logged) = (observation.source.file, observation.is(Message::Fsid));
         for monitor in observation.monitors.iter().filter(|name| !name.is_empty()) {
@@ -71,8 +71,8 @@ fn claims(evidence: &Evidence) -> Vec<Claim<'_>> {
     claims.into_values().take(MAX_CLAIMS).collect()
 }
 
-/// Whether each monitor has peers, but never the other. A monitor created with the wrong fsid shares a monmap with
-/// its intended cluster, or has no peers.
+/// Whether both monitors have peers, but never appear in the same monmap or election. This excludes a monitor created
+/// with the wrong fsid, which shares a monmap with its intended cluster or has no peers.
 fn are_unrelated(evidence: &Evidence, monitors: [&str; 2]) -> bool {
     let memberships = evidence.observations.iter().filter_map(|it| match it.monmap() {
         Some(monmap) if monmap.members.len() > 1 => Some(monitors.map(|name| monmap.member(name).is_some())),

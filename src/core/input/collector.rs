@@ -20,9 +20,10 @@ use crate::scenario::{DocError, Place, Scenario};
 use crate::shell::Method;
 use crate::text::{Arg, Phrase, Strings};
 
-/// The start of a file is enough to tell how Ceph was installed, and holds all of a quoted mail.
+/// How many lines at the start of a file are checked for the installation method and for `@` characters that a mail
+/// archive replaced.
 const HEAD_LINES: u64 = 1_000;
-/// Longer lines are compact JSON.
+/// Maximum length of a log line. Longer lines are assumed to be compact JSON.
 const MAX_LOG_LINE_BYTES: usize = 8_192;
 
 #[derive(Default)]
@@ -31,7 +32,7 @@ pub(super) struct Collector {
     outputs: Outputs,
     /// The first file that is a scenario.
     scenario: Option<Scenario>,
-    /// Why the first file with text describes no cluster.
+    /// The error from the first text file that could not be parsed as a cluster.
     refusal: Option<DocError>,
     window: Window,
     file: OpenFile,
@@ -39,14 +40,16 @@ pub(super) struct Collector {
     ranks: BTreeMap<String, u8>,
     /// Observations whose monitor is guessed from a file or host name. Kept only if that monitor is otherwise known.
     tentative: Vec<Observation>,
-    /// Output of suggested next steps. It is not evidence by itself, and introduces no monitor.
+    /// Observations from the output of commands that a report suggested. They are kept only if other evidence mentions
+    /// their monitors.
     step_results: Vec<Observation>,
-    /// The files whose monitor is known only from their name, in order, each with that name.
+    /// The file index and guessed monitor name for each file whose monitor is known only from the file name.
     guesses: Vec<(usize, String)>,
-    /// Empty files that are named after a `ceph` command. `timeout` leaves one if there is no quorum.
+    /// The indexes of empty files that are named after a `ceph` command. Without a quorum, `timeout ceph ...` writes
+    /// nothing.
     empty_outputs: Vec<usize>,
     problems: Vec<(usize, DocError)>,
-    /// Why a file is of no use, unless it turns out to have observations.
+    /// Errors by file index, reported only if the file yields no observations and has no other problem.
     unusable: Vec<(usize, DocError)>,
     has_container_log: bool,
     has_entry_in_window: bool,
@@ -313,7 +316,8 @@ impl Collector {
     }
 }
 
-/// The logs of two clusters have already been merged, so nothing that was read can be used.
+/// Returns an empty result with an error that names two files from different clusters. Their logs are already merged,
+/// so none of the input can be used.
 fn refuse_mixed(files: Vec<String>, [first, second]: [usize; 2]) -> Reading {
     let error = DocError::new(Place::NOWHERE, Strings::InputTwoClusters.with("other", &files[first]));
     let mut run = LogReader::default().finish();

@@ -40,7 +40,7 @@ pub fn read(document: &str) -> Result<Scenario, DocError> {
     })
 }
 
-/// Parses a scenario only. An error may quote the text, so keys are masked in it.
+/// Parses a scenario, but not Ceph output. Secret keys are masked in any error message that quotes the text.
 pub(crate) fn parse_own_format(document: &str) -> Result<Scenario, DocError> {
     scenario::parse(document)
         .map_err(|error| without_keys(document).and_then(|masked| scenario::parse(&masked).err()).unwrap_or(error))
@@ -66,7 +66,7 @@ fn is_scenario(document: &str) -> bool {
         };
     }
     let word = first.split_whitespace().next().unwrap_or_default();
-    // Ceph's output has lines that begin with these two words too.
+    // Exclude `fsid` and `cluster`, which also start lines in Ceph's output.
     format::text::statements().contains(&word) && !matches!(word, "fsid" | "cluster")
 }
 
@@ -98,7 +98,7 @@ pub(crate) fn parse_document(text: &str) -> Result<Document, DocError> {
 
 pub(super) enum FoundScenario {
     Written(Scenario),
-    /// From status output.
+    /// A scenario derived from status output.
     Derived(Scenario),
 }
 
@@ -112,7 +112,7 @@ pub(super) fn find(document: &str) -> (Result<FoundScenario, DocError>, Outputs)
         Ok(scenario) => return (Ok(FoundScenario::Written(scenario)), Outputs::default()),
         Err(error) => error,
     };
-    // A file of this size is the output of one command, with nothing around it to remove.
+    // JSON this large is probably one command's raw output, so first try it without stripping any formatting.
     if document.len() > limits::DOCUMENT_MAX && document.starts_with('{') {
         let outputs = Outputs::from_text(document);
         if let Ok(scenario) = outputs.merge() {
@@ -157,7 +157,8 @@ fn find_scenario(
     if is_json && has_scenario_fields(stripped) {
         return Err(scenario_error);
     }
-    // In truncated JSON, the start of each line can be mistaken for a log prefix and stripped.
+    // Explain truncated JSON from the original text, because stripping can mistake the start of each line for a log
+    // prefix.
     let evidence = if status_error.is_none() && hint::is_truncated(text) { text } else { stripped };
     Err(refusal::explain(evidence, status_error, values.first().map(|(value, _)| value)))
 }

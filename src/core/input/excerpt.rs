@@ -10,7 +10,7 @@ pub(super) fn excerpt_at(text: &str, offset: usize) -> String {
     if offset - start <= MAX_LEADING_BYTES {
         return excerpt(&text[start..]);
     }
-    // A build path can be longer than the excerpt, so its components count as words.
+    // Start the excerpt at a word boundary. `/` is one too, because a build path can be longer than the excerpt.
     let separator = (offset - MAX_LEADING_BYTES..offset).find(|index| b" /,".contains(&text.as_bytes()[*index]));
     format!("... {}", excerpt(&text[separator.map_or(offset, |index| index + 1)..]))
 }

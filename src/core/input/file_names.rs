@@ -7,7 +7,7 @@ use super::observation::{Fact, Observation};
 
 const SEPARATORS: [char; 3] = ['.', '-', '_'];
 
-/// Whether this is one of the logs beside a monitor's in `/var/log/ceph`. They may quote old status output.
+/// Whether `path` is the log of another Ceph daemon or tool. Such logs may quote outdated status output.
 pub(super) fn is_other_daemon_log(path: &str) -> bool {
     const PREFIXES: [&str; 6] = ["ceph-osd.", "ceph-mgr.", "ceph-mds.", "ceph-client.", "ceph-volume", "cephadm.log"];
     let name = base_name(path);
@@ -18,7 +18,8 @@ pub(super) fn is_other_daemon_log(path: &str) -> bool {
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct FileName<'a> {
     pub monitor: &'a str,
-    /// `false` if the name is just a word, which counts only if the input has a monitor of that name.
+    /// Whether the file name marks `monitor` as a monitor, as `mon.a.txt` does. If not, other input must confirm the
+    /// name.
     pub is_certain: bool,
     pub is_log: bool,
 }
@@ -52,15 +53,16 @@ pub(super) fn parse(path: &str) -> Option<FileName<'_>> {
     })
 }
 
-/// The names that the contents of the input confirm.
+/// The monitor names that appear in the files' contents, as opposed to their paths.
 pub(super) struct KnownNames {
     members: BTreeSet<String>,
-    /// Monitors that a line names. One that was removed or has not joined is in no monmap.
+    /// Monitors that any line mentions. This includes removed and not yet joined monitors, which are in no monmap.
     mentioned: BTreeSet<String>,
 }
 
 impl KnownNames {
-    /// `guesses` are the files whose monitor is known only from their name, each with that name.
+    /// Collects the names in `observations`, except those taken from file names. `guesses` lists these, sorted by file
+    /// index.
     pub fn new(observations: &[Observation], guesses: &[(usize, String)]) -> Self {
         let members = observations.iter().filter_map(Observation::monmap).flat_map(|monmap| &monmap.members);
         let is_guess = |observation: &Observation, name: &String| {
@@ -124,7 +126,8 @@ fn base_name(path: &str) -> &str {
     path.rsplit(['/', '\\']).next().unwrap_or(path)
 }
 
-/// Whether `text` is `word`, possibly with more parts before or after it. `node-1` is not a part of `node-1-2`.
+/// Whether `text` is the monitor name `word`, possibly with affixes such as a date or domain. A short numeric suffix
+/// makes a different name: `node-1-2` does not match `node-1`.
 fn has_word(text: &str, word: &str) -> bool {
     let is_extra = |part: &str, separator: &str| {
         let is_index = part.len() < 4 && part.parse::<u16>().is_ok();
@@ -139,7 +142,7 @@ fn has_word(text: &str, word: &str) -> bool {
     })
 }
 
-/// Removes a date or the extension of a copy, with everything after it.
+/// Removes a date or a suffix such as `.bak`, and everything after it.
 fn without_suffixes(name: &str) -> &str {
     let is_suffix = |(offset, separator): &(usize, &str)| {
         let rest = &name[offset + 1..];

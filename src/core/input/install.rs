@@ -2,7 +2,8 @@
 
 use crate::shell::{Install, Method};
 
-/// In order of precedence: a Rook toolbox, for example, also shows paths that look like cephadm's.
+/// Strings that indicate each installation method. The first match wins: a Rook toolbox, for example, also shows paths
+/// that look like cephadm's.
 const MARKERS: &[(Method, &[&str])] = &[
     (Method::Rook, &["rook-ceph", "/var/lib/rook", "op-mon:", "openshift-storage", "kubectl"]),
     (Method::MicroCeph, &["microceph", "MicroCeph"]),
@@ -10,7 +11,7 @@ const MARKERS: &[(Method, &[&str])] = &[
     (Method::Proxmox, &["pveceph", "pvesh ", "/etc/pve", "root@pve", "pvestatd", "pvedaemon"]),
 ];
 
-/// Refines `install` with whatever `text` reveals.
+/// Updates the installation method and Kubernetes namespace from the markers in `text`.
 pub(crate) fn detect(text: &str, install: &mut Install) {
     let is_match = |(method, words): &&(Method, &[&str])| {
         *method == install.method || words.iter().any(|word| text.contains(word))
@@ -21,8 +22,8 @@ pub(crate) fn detect(text: &str, install: &mut Install) {
     }
 }
 
-/// `kubectl logs` prints a monitor's lines with the prefix `debug`, after its own timestamp if asked to. cephadm's
-/// monitors use the prefix too, usually after the journal's.
+/// Whether the line has the `debug` prefix of a containerized monitor (Rook or cephadm), optionally after a timestamp
+/// from `kubectl logs`.
 pub(super) fn is_container_line(line: &str) -> bool {
     let line = line.split_once("Z ").filter(|(time, _)| !time.contains(' ')).map_or(line, |(_, rest)| rest);
     line.strip_prefix("debug ")

@@ -39,12 +39,12 @@ impl fmt::Display for RealRun {
 }
 
 impl RealRun {
-    /// Reads only the version, without the events.
+    /// Parses only the Ceph version from a recording's header.
     pub(crate) fn parse_version(text: &str) -> Option<String> {
         parse_header(&entries(text).next()?).map(|run| run.version)
     }
 
-    /// Reads the recording of a cluster with this many monitors.
+    /// Parses the recording of a cluster that has `monitor_count` monitors.
     pub fn parse(text: &str, monitors: usize) -> Result<Self, Said> {
         let mut entries = entries(text);
         let mut run = entries.next().and_then(|words| parse_header(&words)).ok_or(Strings::RealUnknownFormat)?;

@@ -65,7 +65,7 @@ impl RealRun {
         self.replay(at, |_, _, _| {})
     }
 
-    /// The start and end of each period in which `holds` is true. The last one may have no end.
+    /// Returns the start and end of each period in which `predicate` is true. The last period may have no end.
     pub fn periods(&self, holds: impl Fn(Time, &RealState) -> bool) -> Vec<(Time, Option<Time>)> {
         let mut periods = Vec::new();
         let mut check = |at: Time, state: &RealState| match (periods.last_mut(), holds(at, state)) {
@@ -78,8 +78,8 @@ impl RealRun {
         periods
     }
 
-    /// Computes the same metrics as [`Outcome::of`]. Startup lasts until a fault follows the first quorum, or a quorum
-    /// shrinks.
+    /// Computes the same metrics as [`Outcome::of`], also excluding startup. Startup ends with the last quorum before a
+    /// fault is applied or a member is lost.
     pub fn outcome(&self, now: Time) -> Outcome {
         let (mut startup, mut is_final) = (None::<(Time, u32, Vec<MonId>)>, false);
         let state = self.replay(now, |at, event, state| {
@@ -103,7 +103,7 @@ impl RealRun {
     }
 }
 
-/// FNV-1a, for hashes that are stored. The standard library's may change between releases.
+/// Returns the FNV-1a hash of `text`. Unlike the standard library's hash, it never changes and so can be stored.
 pub fn stable_hash(text: &str) -> u32 {
     text.bytes().fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193))
 }

@@ -1,4 +1,4 @@
-//! The state of a real cluster at one instant. Its terms are defined as in the simulator's `World`.
+//! The state of a real cluster at one instant. "Leader" and "serving" mean the same as in the simulator's `World`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,7 +7,7 @@ use crate::mon::{MonId, State};
 
 #[derive(Clone, Copy, Debug)]
 pub struct RealMonitor {
-    /// A new process counts as down until it has logged a state.
+    /// The last logged state. A newly started process is `Down` until it logs one.
     pub state: State,
     pub epoch: u32,
     pub leader: Option<MonId>,

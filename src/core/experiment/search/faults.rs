@@ -33,14 +33,14 @@ const CLOCK_OFFSETS_MS: [i32; 6] = [100, 1_000, 3_000, 6_000, 12_000, 60_000];
 
 #[derive(Clone, Debug)]
 pub(super) struct Generator {
-    /// The kinds that are possible in this cluster.
+    /// The requested fault kinds that are applicable to this cluster.
     kinds: Vec<FaultKind>,
     monitors: Vec<MonId>,
     has_cuts: bool,
     max_faults: u32,
     start: Time,
     until: Time,
-    /// The time between two faults is drawn from zero up to one of these spans.
+    /// Upper bounds for the random delay between two faults. One bound is picked for each fault.
     gaps: [Span; 5],
 }
 
@@ -53,7 +53,7 @@ impl Generator {
         let is_possible = |kind: &FaultKind| {
             monitors.len() > 1 || !matches!(kind, FaultKind::Cut | FaultKind::Partition | FaultKind::Heal)
         };
-        // The order in which the kinds were listed must not change the result.
+        // Use the order of `FaultKind::ALL`, so that the order in `spec.faults` does not affect the result.
         let kinds: Vec<FaultKind> =
             FaultKind::ALL.into_iter().filter(|kind| spec.faults.contains(kind)).filter(is_possible).collect();
         if !kinds.iter().any(|kind| *kind != FaultKind::Heal || has_cuts) {
@@ -62,7 +62,8 @@ impl Generator {
         let options = &scenario.options;
         let lease_timeout = options.mon_lease.times_milli(options.mon_lease_ack_timeout_factor);
         let gaps = [
-            // During the messages of an election, during its timer, during a failover, just after one, at any time.
+            // In order, these bounds let the next fault occur during an election's message exchange, before its
+            // timeout, during a failover, just after a failover, or at any time.
             scenario.network.latency.1.times_milli(10_000),
             options.mon_election_timeout,
             lease_timeout + options.mon_election_timeout,
@@ -96,7 +97,7 @@ impl Generator {
         let can_heal = self.has_cuts || earlier.iter().any(is_link_fault);
         let kinds: Vec<FaultKind> =
             self.kinds.iter().copied().filter(|kind| *kind != FaultKind::Heal || can_heal).collect();
-        // Half of the faults return to a monitor that an earlier one has affected, for example to restart it.
+        // Half of the faults target a monitor that an earlier fault has affected, for example to restart it.
         let affected: Vec<MonId> = earlier.iter().filter_map(|fault| fault.action.about().0).collect();
         let is_follow_up = !affected.is_empty() && rng.below(2) == 0;
         let mon = pick(rng, if is_follow_up { &affected } else { &self.monitors });

@@ -30,7 +30,7 @@ impl Goal {
         if period_end > spec.until {
             return Err(Phrase::FindPeriodTooLate.into());
         }
-        // A bound such as `unwritable <= 60s` holds early in every run. It is reached only if it holds to the end.
+        // A bound such as `unwritable <= 60s` holds early in every run, so check such a goal only at the end.
         let from = if !is_negated && needs_full_period(&conditions) { spec.until } else { period_end };
         let depends_on_time = conditions.iter().any(|condition| {
             matches!(condition, Condition::Outage(_) | Condition::Unwritable(_) | Condition::Lease(..))
@@ -38,7 +38,7 @@ impl Goal {
         Ok(Self { conditions, is_negated, from, until: spec.until, depends_on_time })
     }
 
-    /// Makes a new world track what the goal refers to.
+    /// Enables the event counters and invariant checks that the goal's conditions need.
     pub fn prepare(&self, world: &mut World) {
         self.conditions.iter().filter_map(event_filter).for_each(|period| world.count(period));
         if self.conditions.iter().any(|condition| matches!(condition, Condition::Violation(_))) {
@@ -50,8 +50,8 @@ impl Goal {
         Expect { when: When::At(at), never: self.is_negated, what: self.conditions.clone() }
     }
 
-    /// Runs until the goal holds, and returns that time. Like an expectation, it is checked only after all events of
-    /// an instant.
+    /// Runs until the goal holds, and returns that time. Like an expectation, the goal is checked only after all
+    /// simultaneous events have run.
     pub fn first_hit(&self, run: &mut Simulation) -> Option<Time> {
         let trace = Trace::off();
         run.advance_to(self.from);
@@ -79,8 +79,8 @@ impl Goal {
     }
 }
 
-/// Reads conditions as in an `expect` line. `unwritable >= 60s` is read as `never unwritable <= 60s`, which is possible
-/// only for a single condition, because `never` applies to the whole line.
+/// Parses conditions as in an `expect` line, and returns whether they are negated. `unwritable >= 60s` becomes
+/// `never unwritable <= 60s`, which works only for a single condition, because `never` applies to the whole line.
 fn read_goal(text: &str, scenario: &Scenario) -> Result<(bool, Vec<Condition>), Said> {
     let read = |text: &str| read_conditions(text, scenario).map_err(|error| error.said.clone());
     let mut bounds = text.char_indices().filter_map(|(offset, _)| Some((offset, as_upper_bound(&text[offset..])?)));

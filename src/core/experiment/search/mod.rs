@@ -32,7 +32,7 @@ pub struct SearchSpec {
     pub max_faults: u32,
     pub until: Time,
     pub runs: u32,
-    /// Selects the fault sequences. Latencies come from the scenario's own seed.
+    /// The seed for generating fault sequences. Latencies come from the scenario's own seed.
     pub seed: u64,
 }
 
@@ -55,10 +55,10 @@ impl SearchSpec {
     }
 }
 
-/// The result of some consecutive runs.
+/// The result of searching a range of consecutive runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Scan {
-    /// The number of runs, up to and including the hit.
+    /// The number of runs tried, up to and including the first that reaches the goal.
     pub runs: u32,
     /// The number of runs that were stopped for having too many events or messages in flight.
     pub incomplete: u32,
@@ -67,7 +67,7 @@ pub struct Scan {
 }
 
 impl Scan {
-    /// Appends the scan of the following runs. Runs after the first hit do not count.
+    /// Combines this scan with the scan of the following runs. `next` is ignored if this scan has reached the goal.
     #[must_use]
     pub const fn then(self, next: Self) -> Self {
         match self.hit {
@@ -92,10 +92,10 @@ pub struct Found {
 pub struct Search {
     spec: SearchSpec,
     goal: Goal,
-    /// The scenario with only the actions that precede `start`.
+    /// The scenario with only the actions up to the first full quorum.
     base: Scenario,
     ignored_actions: usize,
-    /// The cluster when its first full quorum has formed.
+    /// The simulation at its first full quorum. Each run starts from a copy.
     start: Simulation,
     generator: Generator,
 }
@@ -162,7 +162,7 @@ impl Search {
         Some(Found { scenario, faults, at })
     }
 
-    /// Describes a scan without a hit.
+    /// Returns the message for a scan in which no run reached the goal.
     pub fn not_found(&self, scan: Scan, lang: Lang) -> String {
         let kinds: Vec<&str> = self.generator.kinds().iter().map(|kind| kind.name()).collect();
         let summary = Phrase::FindNotFound

@@ -6,7 +6,8 @@ use crate::scenario::Scripted;
 /// The units that times are rounded to, in microseconds, the coarsest first.
 const ROUNDING_UNITS_US: [u64; 6] = [10_000_000, 5_000_000, 1_000_000, 100_000, 10_000, 1_000];
 
-/// Removes faults until each is needed, and rounds their times. All faults remain later than `start`.
+/// Removes the faults that the goal does not need, and rounds the times of the rest. All faults remain later than
+/// `start`.
 pub(super) fn shrink(
     mut faults: Vec<Scripted>,
     start: Time,
@@ -22,7 +23,7 @@ pub(super) fn shrink(
     }
 }
 
-/// Returns whether any fault was removed.
+/// Removes faults one at a time while the goal is still reached. Returns whether any was removed.
 fn remove_faults(faults: &mut Vec<Scripted>, reaches_goal: &dyn Fn(&[Scripted]) -> bool) -> bool {
     let count = faults.len();
     let without = |faults: &[Scripted], index: usize| [&faults[..index], &faults[index + 1..]].concat();
@@ -34,11 +35,11 @@ fn remove_faults(faults: &mut Vec<Scripted>, reaches_goal: &dyn Fn(&[Scripted]) 
     faults.len() < count
 }
 
-/// Moves a fault to the roundest time that works, either alone or together with the faults after it.
+/// Rounds a fault's time as coarsely as possible while still reaching the goal. Later faults may shift with it.
 fn round_fault(faults: &mut Vec<Scripted>, index: usize, start: Time, reaches_goal: &dyn Fn(&[Scripted]) -> bool) {
     let at = faults[index].at.0;
     let previous = index.checked_sub(1).map_or(start, |previous| faults[previous].at).0;
-    // The earliest round time comes first, so that the result is quick to watch.
+    // For each unit, try the earliest time first, so that the resulting scenario is short.
     let times = ROUNDING_UNITS_US
         .iter()
         .flat_map(|unit| [(previous + 1).next_multiple_of(*unit), at - at % unit, at.next_multiple_of(*unit)]);
@@ -54,7 +55,7 @@ fn round_fault(faults: &mut Vec<Scripted>, index: usize, start: Time, reaches_go
     }
 }
 
-/// The roundest time from `hit` on, and at most a second later, at which the goal still holds.
+/// Rounds `reached_at` up, by at most one second, to the coarsest unit at which the goal still holds.
 pub(super) fn round_up(hit: Time, holds_at: &dyn Fn(Time) -> bool) -> Time {
     let units = ROUNDING_UNITS_US.iter().filter(|unit| **unit <= 1_000_000);
     units.map(|unit| Time(hit.0.next_multiple_of(*unit))).find(|at| holds_at(*at)).unwrap_or(hit)

@@ -7,7 +7,7 @@ use crate::scenario::syntax::error::shorten;
 use crate::scenario::{Change, DocError, Edition, Place, Scenario, read_change};
 use crate::text::{Phrase, Said};
 
-/// The settings that are not Ceph options.
+/// The settings that a sweep can vary in addition to Ceph options.
 const SETTINGS: [&str; 5] = ["monitors", "strategy", "edition", "latency", "loss"];
 
 /// Value separators, including the commas that Chinese input methods produce.
@@ -62,7 +62,7 @@ impl Axis {
     }
 }
 
-/// Values are written as in a scenario. A loss rate may also be a percentage.
+/// Parses one value of the setting `name`, in scenario syntax. A loss rate may also be a percentage.
 fn parse_value(name: &str, value: &str, scenario: &Scenario) -> Result<Change, Said> {
     if value.is_empty() || value.contains(|c: char| c == '#' || c.is_whitespace()) {
         return Err(Phrase::SweepValueForm.into());
@@ -76,7 +76,7 @@ fn parse_value(name: &str, value: &str, scenario: &Scenario) -> Result<Change, S
 
 type Combination = (Vec<(String, String)>, Vec<Change>);
 
-/// All combinations of the values, each as it was written and as changes.
+/// Returns every combination of the axes' values, each as `(setting, value)` text pairs and as parsed changes.
 pub(super) fn combinations(axes: &[Axis]) -> Vec<Combination> {
     axes.iter().fold(vec![Combination::default()], |combinations, axis| {
         let extend = |base: &Combination, (text, change): &(String, Change)| {

@@ -8,7 +8,7 @@ pub fn sweep_warnings(sweep: &Sweep) -> &[Said] {
     &sweep.warnings
 }
 
-/// Whether the scenario compares two runs in something that the sweep does not vary.
+/// Whether the scenario's `compare` lines make a change that the sweep does not include.
 pub const fn omits_second_run(sweep: &Sweep) -> bool {
     sweep.omits_second_run
 }
@@ -35,7 +35,8 @@ pub fn result_warnings(sweep: &Sweep, tallies: &[Tally]) -> Vec<Said> {
     warnings
 }
 
-/// Whether there are variants that differ only in this setting, and they have exactly the same results.
+/// Whether the setting at `axis_index` has no effect: some variants differ only in it, and all such pairs have
+/// identical results.
 fn makes_no_difference(axis: usize, variants: &[Variant], tallies: &[Tally]) -> bool {
     let differs_only_on_axis = |left: &Variant, right: &Variant| {
         left.values.iter().zip(&right.values).enumerate().all(|(index, (a, b))| (a != b) == (index == axis))

@@ -16,7 +16,7 @@ pub(super) fn default_end<'a>(scenario: &Scenario, variants: impl Iterator<Item 
     (end + extension).min(MAX_UNTIL).max(end)
 }
 
-/// The interval at which the leader renews its lease. A run delays its actions by less than this.
+/// Returns the interval at which the leader renews its lease, which also bounds the random delay of a run's actions.
 pub(super) fn lease_renewal(scenario: &Scenario) -> Span {
     scenario.options.mon_lease.times_milli(scenario.options.mon_lease_renew_interval_factor)
 }
@@ -29,7 +29,7 @@ fn failover_time(scenario: &Scenario) -> Span {
     let actions = || scenario.script.iter().map(|scripted| &scripted.action);
     let lease_factor = options.mon_lease_ack_timeout_factor.max(options.mon_accept_timeout_factor);
     let detection = options.mon_lease.times_milli(lease_factor).max(options.mon_elector_ping_timeout);
-    // A monitor that has voted waits a second longer than the candidate.
+    // The election timeout of a monitor that has voted is one second longer than the candidate's.
     let election = options.mon_election_timeout + Span::from_secs(1);
     let latencies =
         actions().filter_map(|action| if let Action::Latency { range, .. } = action { Some(range.1) } else { None });

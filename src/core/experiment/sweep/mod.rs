@@ -1,4 +1,4 @@
-//! Many runs of each variant of a scenario.
+//! Parameter sweeps, which simulate many runs of each variant of a scenario.
 
 mod axis;
 mod caveats;
@@ -53,8 +53,8 @@ impl Variant {
         self.scenario.seed.wrapping_add(run.into())
     }
 
-    /// Returns a function that delays an action by this run's fraction of the lease renewal interval. Setup actions at
-    /// time zero are not delayed.
+    /// Returns a function that delays an action by a random fraction of the lease renewal interval, fixed for each run.
+    /// Setup actions at time zero are not delayed.
     fn shift(&self, run: u32) -> impl Fn(&mut Time) + use<> {
         let renewal = end::lease_renewal(&self.scenario);
         let millionths = Chance::for_run(self.scenario.seed, run).below(1_000_000);
@@ -66,7 +66,7 @@ impl Variant {
         }
     }
 
-    /// Whether this run delays an action that is due by `until` past that time.
+    /// Whether this run's random delay moves an action past `until`.
     fn postpones_action(&self, run: u32, until: Time) -> bool {
         let last_due = self.scenario.script.iter().rfind(|scripted| scripted.at <= until);
         last_due.map(|scripted| scripted.at).is_some_and(|mut at| {
@@ -149,7 +149,7 @@ impl Sweep {
         self.variants.iter().any(|variant| variant.ends_early(self.runs, self.until))
     }
 
-    /// Simulates some runs of a variant.
+    /// Simulates the runs whose indexes are in `runs`, for the variant at index `variant`.
     ///
     /// # Errors
     /// Fails if a run has more events or messages in flight than the simulator allows.

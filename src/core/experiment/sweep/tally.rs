@@ -15,7 +15,7 @@ pub struct Tally {
     /// The longest period with map updates blocked in each run, in milliseconds.
     pub unwritable_ms: Distribution,
     pub elections: Distribution,
-    /// The number of runs that each monitor leads at the end, by id.
+    /// For each monitor id, the number of runs that end with that monitor as leader.
     leaders: BTreeMap<u8, u32>,
     /// The number of runs whose first fault came during startup.
     pub(super) early_faults: u32,
@@ -56,7 +56,7 @@ impl Tally {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Entry {
     count: u32,
-    /// The number of runs in which the value is only a lower bound.
+    /// The number of runs that ended too soon, so that the value is only a lower bound.
     cut_off: u32,
     first_run: u32,
 }
@@ -80,7 +80,7 @@ pub struct Bin {
     /// The lowest value that belongs to the bin.
     pub from: u64,
     pub count: u32,
-    /// The first run with a value in the bin.
+    /// The index of the first run with a value in the bin.
     pub run: u32,
 }
 
@@ -96,7 +96,8 @@ impl Distribution {
         self.0.values().map(|entry| entry.cut_off).sum()
     }
 
-    /// The minimum, median, 95th percentile and maximum, each with whether it would rise if the cut-off values did.
+    /// Returns the minimum, median, 95th percentile and maximum, each with a flag that is set if runs that ended too
+    /// soon make it only a lower bound.
     fn percentiles(&self) -> Option<[(u64, bool); 4]> {
         let runs: u64 = self.0.values().map(|entry| u64::from(entry.count)).sum();
         let percentile = |percent: u64| {
@@ -110,7 +111,7 @@ impl Distribution {
         Some([percentile(0)?, percentile(50)?, percentile(95)?, percentile(100)?])
     }
 
-    /// Returns `None` if there are no runs.
+    /// Returns the percentiles, or `None` if there are no runs.
     pub fn quantiles(&self) -> Option<Quantiles> {
         let [min, median, p95, max] = self.percentiles()?.map(|(value, _)| value);
         Some(Quantiles { min, median, p95, max })

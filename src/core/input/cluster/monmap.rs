@@ -1,4 +1,4 @@
-//! Chooses the monmap.
+//! Chooses the cluster's current monmap when the input contains several.
 
 use crate::input::observation::{Fact, Member, Monmap, Observation};
 
@@ -18,8 +18,9 @@ pub(crate) fn is_own_cluster(monmap: &Monmap, observations: &[Observation]) -> b
     })
 }
 
-/// Whether this is the `mon_status` of a monitor in another cluster, rather than of one created with the wrong fsid.
-/// The latter's monmap lists only itself, members of `ours`, or the `noname-` placeholders made from `mon_host`.
+/// Whether this is the `mon_status` of a monitor in an unrelated cluster. A monitor that was merely created with the
+/// wrong fsid is not unrelated: its monmap lists only itself, members of `cluster_monmap`, or `noname-` placeholders
+/// from `mon_host`.
 pub(crate) fn is_unrelated(observation: &Observation, ours: Option<&Monmap>) -> bool {
     let (Fact::Answer(answer), Some(ours)) = (&observation.fact, ours) else { return false };
     let theirs = &answer.monmap;
@@ -31,7 +32,7 @@ pub(crate) fn is_unrelated(observation: &Observation, ours: Option<&Monmap>) -> 
         && !theirs.members.iter().any(|member| is_shared(member) || member.name.starts_with("noname-"))
 }
 
-/// The monmap of the cluster that most outputs belong to: the newest, and of those the most detailed.
+/// Returns the newest monmap of the cluster with the most evidence. Ties go to the most detailed monmap.
 pub(crate) fn choose_monmap(observations: &[Observation]) -> Option<&Monmap> {
     let monmaps =
         || observations.iter().filter_map(|it| Some((it, it.monmap().filter(|monmap| !monmap.members.is_empty())?)));

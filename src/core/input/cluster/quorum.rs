@@ -7,7 +7,7 @@ use crate::input::observation::{Election, Fact, Monmap, Observation, Quorum};
 #[derive(Clone)]
 pub(crate) struct Claim<'a> {
     pub observation: &'a Observation,
-    /// Empty if the output only proves that a quorum exists.
+    /// The quorum's members. Empty if the output only proves that a quorum exists.
     pub members: &'a [String],
     pub leader: Option<&'a str>,
     pub size: Option<usize>,
@@ -76,7 +76,7 @@ impl<'a> StatusClaims<'a> {
         })
     }
 
-    /// Adds what other outputs say about the same quorum.
+    /// Fills in the claim's missing leader, size and age from other outputs that report the same quorum.
     pub fn complete(self, mut claim: Claim<'a>) -> Claim<'a> {
         for other in self.iter() {
             if other.has_same_members(&claim) && (other.epoch.is_none() || other.epoch == claim.epoch) {

@@ -1,4 +1,5 @@
-//! Reads a tar archive that arrives in chunks. `tar::Archive` pulls from a reader, so only its parsers are used.
+//! Reads a tar archive that arrives in chunks. `tar::Archive` needs a blocking reader, so only that crate's header
+//! parsers are used.
 
 use tar::{EntryType, Header, PaxExtensions};
 
@@ -14,10 +15,11 @@ pub(super) struct Archive {
     /// The part of the next header that has arrived.
     header: Vec<u8>,
     body: Body,
-    /// Bytes still to come of the current entry, and of the padding after it.
+    /// The number of unread bytes in the current entry.
     remaining: u64,
+    /// The number of unread padding bytes after the current entry.
     padding: u64,
-    /// Set by an extension for the entry that follows it.
+    /// The next entry's path, if a GNU or pax extension header has overridden it.
     next_path: Option<Vec<u8>>,
     next_size: Option<u64>,
     is_damaged: bool,
@@ -78,7 +80,7 @@ impl Archive {
         }
     }
 
-    /// Returns the problem of the archive as a whole.
+    /// Closes the current entry. Returns `container_problem` if set, or else any damage or truncation of this archive.
     pub(super) fn finish(mut self, outer: Option<Problem>, sink: &mut impl Sink) -> Option<Problem> {
         let is_truncated = self.remaining > 0 || self.header.iter().any(|byte| *byte != 0);
         let own = self.is_damaged.then_some(Problem::Damaged).or(is_truncated.then_some(Problem::Truncated));
@@ -87,7 +89,7 @@ impl Archive {
         problem
     }
 
-    /// Returns `None` if the header is invalid.
+    /// Starts an entry from the buffered header. Returns `None` if the header is invalid.
     fn begin_entry(&mut self) -> Option<()> {
         // Empty blocks end an archive, but `cat` may have appended another.
         if self.header.iter().all(|byte| *byte == 0) {
@@ -128,7 +130,7 @@ impl Archive {
         }
     }
 
-    /// Names are printed in messages, so they must not carry terminal escapes.
+    /// Returns an entry's display name, with control characters replaced so that it is safe to print in a terminal.
     fn entry_name(&self, path: &[u8]) -> String {
         let path = String::from_utf8_lossy(path).replace(char::is_control, "?");
         let path = path.trim_start_matches("./").trim_start_matches('/');

@@ -55,7 +55,7 @@ impl Sink for Text {
     }
 
     fn end(&mut self, problem: Option<Problem>) {
-        // Damage matters more than a binary file in an archive.
+        // Keep the first truncation or damage, which takes precedence over an unsupported file in an archive.
         if problem.is_some() && matches!(self.problem, None | Some(Problem::Unsupported(_))) {
             self.problem = problem;
         }
@@ -75,7 +75,7 @@ pub(in crate::input) fn to_utf8(bytes: &[u8]) -> String {
     if multibyte_chars > invalid_bytes {
         return String::from_utf8_lossy(bytes).into_owned();
     }
-    // ASCII is the same in all candidates, so the sample starts near the first other byte.
+    // Sample from near the first non-ASCII byte, because ASCII is the same in all candidate encodings.
     const SAMPLE_BYTES: usize = 1 << 16;
     let first = bytes.iter().position(|byte| !byte.is_ascii()).unwrap_or_default().saturating_sub(16);
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);

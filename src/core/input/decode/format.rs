@@ -7,7 +7,7 @@ use memchr::memmem;
 use super::archive::is_tar;
 use crate::text::{Phrase, Said};
 
-/// How much of a file is examined. A binary monmap must fit.
+/// The number of leading bytes used to detect a format. It must be enough for a whole binary monmap.
 pub(super) const HEAD_BYTES: usize = 8 << 10;
 
 /// MIME type, name, and the command that unpacks the format.
@@ -22,7 +22,7 @@ const UNSUPPORTED_ARCHIVES: [(&str, &str, &str); 5] = [
 pub(super) enum Format {
     Gzip,
     Tar,
-    /// With the byte order if it is UTF-16; other encodings are compatible with ASCII.
+    /// Text, with its encoding if that is UTF-16. All other supported encodings are compatible with ASCII.
     Text(Option<&'static Encoding>),
     Unsupported(Said),
 }
@@ -47,7 +47,7 @@ pub(super) fn detect(head: &[u8], is_complete: bool) -> Format {
     if let Some(encoding) = utf16_without_bom(head) {
         return Format::Text(Some(encoding));
     }
-    // A power cut or logrotate's `copytruncate` leaves a run of zeros in a log, so a run counts as one byte.
+    // Count consecutive zeros as one byte: a power cut or logrotate's `copytruncate` can leave many in a text log.
     let bytes = || head.chunk_by(|byte, next| *byte == 0 && *next == 0).map(|run| run[0]);
     let is_leading_hole = !is_complete && head.first() == Some(&0) && bytes().count() < 8;
     if !is_leading_hole && bytes().filter(|byte| is_control(*byte)).count() > bytes().count() / 8 {
@@ -56,12 +56,13 @@ pub(super) fn detect(head: &[u8], is_complete: bool) -> Format {
     Format::Text(None)
 }
 
-/// Says what the file is, and what to provide instead.
+/// Builds the error for an unsupported file: what the file is, and what to provide instead.
 pub(super) fn refusal(description: Phrase) -> Said {
     Phrase::GivenThen.with("what", description).with("instead", Phrase::GivenInstead)
 }
 
-/// Excludes the control characters that terminals and printers write into text.
+/// Whether `byte` is a control character that suggests binary data. Whitespace, escape, bell and backspace also occur
+/// in text.
 const fn is_control(byte: u8) -> bool {
     byte < b' ' && !matches!(byte, b'\t'..=b'\r' | 0x1b | 0x07 | 0x08)
 }
@@ -85,18 +86,19 @@ fn known_binary(head: &[u8]) -> Option<Said> {
         },
         _ => refusal(Phrase::GivenBinary),
     };
-    // Some signatures are just two letters, with which text can start too.
+    // Also require a control character, because some signatures are just two letters that could start a text.
     head.iter().any(|byte| is_control(*byte)).then_some(message)
 }
 
-/// `ceph mon getmap` writes the encoding version, the oldest compatible version, and the length of the rest.
+/// Whether `bytes` is a binary monmap from `ceph mon getmap`. Its header has the encoding version, the oldest
+/// compatible version, and the length of the rest.
 fn is_monmap(bytes: &[u8]) -> bool {
     let [version @ 3..=30, compat, length @ ..] = bytes else { return false };
     let Some((length, rest)) = length.split_first_chunk() else { return false };
     compat <= version && *compat > 0 && u32::from_le_bytes(*length) as usize == rest.len() && rest.len() > 16
 }
 
-/// In UTF-16, every other byte of ASCII text is zero.
+/// Detects UTF-16 without a byte order mark: every other byte of ASCII text is then zero.
 fn utf16_without_bom(head: &[u8]) -> Option<&'static Encoding> {
     let (pairs, _) = head.as_chunks::<2>();
     let is_mostly_ascii = |high: usize| {

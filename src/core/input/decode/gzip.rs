@@ -6,10 +6,11 @@ use flate2::write::GzDecoder;
 
 use super::Problem;
 
-/// Decodes member by member, because `MultiGzDecoder` rejects the zeros with which tapes and `dd` pad a file.
+/// A streaming gzip decoder. It handles each member (concatenated stream) separately, because `MultiGzDecoder` rejects
+/// the zero padding that tapes and `dd` add.
 #[derive(Default)]
 pub(super) struct Gzip {
-    /// `None` between members.
+    /// The decoder of the current gzip member, or `None` between members.
     member: Option<GzDecoder<Vec<u8>>>,
     is_damaged: bool,
 }
@@ -41,7 +42,8 @@ impl Gzip {
         while member.write(&[]).is_ok() && !member.get_ref().is_empty() {
             drain(&mut member, output);
         }
-        // flate2 has one error for a wrong and for a missing checksum. Only a complete member refuses more input.
+        // flate2 reports the same error for a wrong and a missing checksum. To tell them apart, offer one more byte:
+        // only a truncated member accepts it.
         if !matches!(member.write(&[0]), Ok(0)) {
             return Some(Problem::Truncated);
         }

@@ -32,7 +32,7 @@ fn convert_records(line: &[u8], sink: &mut impl Sink) -> bool {
         [b'[', b'{', ..] => cluster_records(line),
         _ => None,
     };
-    // A record can spell a key as escapes or as a list of bytes.
+    // Mask secret keys again after decoding, because JSON can encode them as escapes or as an array of bytes.
     for line in text.iter().flat_map(|text| text.lines()) {
         let line = super::lines::mask(line.as_bytes(), sink);
         sink.line(&line);
@@ -40,7 +40,7 @@ fn convert_records(line: &[u8], sink: &mut impl Sink) -> bool {
     text.is_some()
 }
 
-/// From `journalctl -o json` to `journalctl -o short-iso-precise --utc`.
+/// Converts a `journalctl -o json` record to the format of `journalctl -o short-iso-precise --utc`.
 fn journal_record(line: &[u8]) -> Option<String> {
     memmem::find(line, b"\"__REALTIME_TIMESTAMP\"")?;
     let record: Value = serde_json::from_slice(line).ok()?;
@@ -54,7 +54,8 @@ fn journal_record(line: &[u8]) -> Option<String> {
     Some(format!("{time} {host} {program}{pid}: {}", message.trim_end().replace('\n', "\n    ")))
 }
 
-/// The journal writes an array of bytes for a value with unprintable characters, and of values for a repeated field.
+/// Returns a journal field as text. An array holds either the bytes of an unprintable value, or the values of a
+/// repeated field.
 fn field_text(value: &Value) -> Option<String> {
     match value {
         Value::String(text) => Some(text.clone()),

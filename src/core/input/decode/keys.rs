@@ -19,7 +19,7 @@ const LABELS: [(&str, &str, &[u8]); 5] = [
 ];
 /// The length of a key's header. The secret follows it.
 const HEADER_CHARS: usize = 16;
-/// More than the length of any key.
+/// Maximum number of characters to scan for one key. Every real key is shorter.
 const MAX_CHARS: usize = 128;
 
 pub(in crate::input) fn contains_key(text: &[u8]) -> bool {
@@ -54,12 +54,14 @@ fn match_prefix(text: &[u8], start: usize) -> Option<Range<usize>> {
     let letters = rest[..length].iter().take_while(|byte| byte.is_ascii_alphanumeric()).count();
     let mut words = before[start.saturating_sub(16)..].split(|byte| !byte.is_ascii_alphabetic());
     let is_labeled = words.any(|word| word.eq_ignore_ascii_case(b"key") || word.eq_ignore_ascii_case(b"secret"));
-    // Host names and paths can begin like a key, so a short match needs a label. It is too short to leak the secret.
+    // Host names and paths can begin like a key, so mask a short match only after "key" or "secret". A match that short
+    // cannot include the secret.
     let is_long = if is_exact { length } else { letters } >= HEADER_CHARS || length >= 2 * HEADER_CHARS;
     (is_long || is_labeled && length > 3).then(|| start..end_of_key(text, start))
 }
 
-/// The header ends with the length of the secret, 16 or 32, which is there even if the start is damaged.
+/// Finds a key by the last field of its header, the secret's length (16 or 32). This works even if the key's start is
+/// damaged.
 fn match_length_field(text: &[u8], offset: usize) -> Option<Range<usize>> {
     if !text[offset..].starts_with(b"AA") || !b"BRhxCSiy".contains(text[..offset].last()?) {
         return None;

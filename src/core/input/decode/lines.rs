@@ -1,4 +1,4 @@
-//! Splits text into lines. A plain line that lies within one chunk is passed on without a copy.
+//! Splits text into lines. A line is not copied if it lies within one chunk and needs no cleanup or masking.
 
 use std::borrow::Cow;
 
@@ -15,7 +15,7 @@ pub(super) struct Lines {
     partial: Vec<u8>,
     /// Carriage returns since the last line ended. Before a line feed, any number of them is one line break.
     carriage_returns: usize,
-    /// The length of the text so far, as long as all its bytes are zero.
+    /// The number of bytes read if all were zero, or `None` after the first nonzero byte.
     leading_zeros: Option<usize>,
 }
 
@@ -96,7 +96,7 @@ impl Lines {
         }
     }
 
-    /// Keeps one byte more than the limit, so that a sink can tell that a line was too long.
+    /// Appends to the unfinished line, up to one byte more than `FILE_MAX`, so that a sink can detect an overlong line.
     fn append(&mut self, bytes: &[u8]) {
         self.partial.extend(&bytes[..bytes.len().min(FILE_MAX + 1 - self.partial.len())]);
     }
@@ -125,7 +125,7 @@ fn clean(line: &[u8]) -> Cow<'_, [u8]> {
     let line = line.strip_prefix("\u{feff}".as_bytes()).unwrap_or(line);
     let line = if memchr(ESCAPE, line).is_some() { colors::strip(line).into() } else { Cow::Borrowed(line) };
     match str::from_utf8(&line) {
-        // In a legacy encoding, the same two bytes can be a letter.
+        // Replace only in valid UTF-8: in a legacy encoding, the bytes of a non-breaking space can be a letter.
         Ok(text) if text.contains('\u{a0}') => text.replace('\u{a0}', " ").into_bytes().into(),
         _ => line,
     }

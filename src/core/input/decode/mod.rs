@@ -22,15 +22,16 @@ use lines::Lines;
 
 use crate::text::{Phrase, Said, Strings};
 
-/// Enough for a `.gz` in a `.tar.gz` in a `.tar.gz`. It also stops an archive that contains itself.
+/// Maximum layers of compression and archiving. This allows a `.gz` in a `.tar.gz` in a `.tar.gz`, and stops an archive
+/// that contains itself.
 const MAX_NESTING: u8 = 6;
 
 /// Receives the text files in an input. An archive has several.
 pub(super) trait Sink {
     fn begin(&mut self, name: &str);
-    /// A line without its line break, in UTF-8 or another encoding that is compatible with ASCII.
+    /// Receives a line without its line break, in UTF-8 or another encoding that is compatible with ASCII.
     fn line(&mut self, line: &[u8]);
-    /// The last line of a file that does not end with a line break.
+    /// Receives the last line of a file that does not end with a line break.
     fn unterminated_line(&mut self, line: &[u8]) {
         self.line(line);
     }
@@ -67,7 +68,8 @@ enum Stage {
 }
 
 impl Decoder {
-    /// The sink's `begin` is called later, once the format is known: an archive has no lines of its own.
+    /// Creates a decoder. `Sink::begin` is not called until the format is known, because an archive has no lines of its
+    /// own.
     pub(super) fn new(name: &str, _sink: &mut impl Sink) -> Self {
         Self::nested(name.to_owned(), 0)
     }
@@ -128,7 +130,8 @@ impl Decoder {
         self.feed(&head, sink);
     }
 
-    /// `outer` is the problem of the container that this file is in.
+    /// Flushes the remaining input and ends the file. `container_problem` is any error in the enclosing archive or gzip
+    /// stream.
     fn close(mut self, outer: Option<Problem>, sink: &mut impl Sink) {
         self.detect(true, sink);
         let problem = match self.stage {
@@ -142,7 +145,7 @@ impl Decoder {
             }
             Stage::Gzip(gzip, mut inner) => {
                 let problem = gzip.finish(&mut |data| inner.feed(data, sink));
-                // The rest of a refused file was not read.
+                // A refused file is not read to its end, so do not report it as truncated.
                 let problem = problem.filter(|problem| *problem != Problem::Truncated || !inner.is_refused());
                 return inner.close(outer.or(problem), sink);
             }

@@ -66,7 +66,7 @@ fn tar(files: &[(&str, &[u8])]) -> Vec<u8> {
     builder.into_inner().expect("memory")
 }
 
-/// Longer than the part that format detection buffers, and not very compressible.
+/// Returns text that compresses poorly and is longer than the format detection buffer.
 fn long_text() -> String {
     (0..20_000_u64).map(|number| format!("{}\n", number * number * 7_919)).collect()
 }

@@ -10,7 +10,7 @@ const SIGNALS: [(&str, &str); 5] = [
     ("Bus error", "SIGBUS"),
     ("Floating point exception", "SIGFPE"),
 ];
-/// Frames in these namespaces only report a failure.
+/// Prefixes of library and error-reporting functions, whose stack frames do not identify a crash's cause.
 const RUNTIME_PREFIXES: [&str; 8] =
     ["ceph::__", "ceph::BackTrace", "ceph::ClibBackTrace", "ceph::buffer", "std::", "boost::", "tcmalloc::", "__"];
 
@@ -24,7 +24,7 @@ pub(crate) enum Crash {
     Exception(String),
     ExceptionMessage(String),
     Signal(&'static str),
-    /// A meaningful stack frame. Depth 0 is the function that an assertion names.
+    /// A stack frame that may identify the cause. Depth 0 is the function that an assertion names.
     Frame {
         depth: u8,
         function: String,
@@ -54,7 +54,7 @@ impl Crash {
         SIGNALS.iter().find(is_named).map(|(_, short)| Self::Signal(short)).or_else(|| Self::parse_context(line))
     }
 
-    /// A line that describes a crash which another line reports.
+    /// Parses an exception message or a stack frame, which adds detail to a crash that another line reports.
     pub(super) fn parse_context(line: &str) -> Option<Self> {
         if let Some(text) = after(line, "what():") {
             return Some(Self::ExceptionMessage(sanitize(text)));

@@ -31,7 +31,8 @@ const MONITOR_CHECKS: [&str; 10] = [
     "CRUSH location",
     "slow ops",
 ];
-/// The first row with a word of the check gives its topic. `None` is for checks that the message table reads.
+/// Keywords for each topic. The first matching row applies. `None` marks monitor checks, which are parsed as known log
+/// messages instead.
 const KEYWORDS: [(Option<Topic>, &[&str]); 7] = [
     (Some(Topic::Authentication), &["insecure", "auth"]),
     (None, &["mon", "monitor", "skew", "partition"]),
@@ -55,7 +56,7 @@ pub(crate) struct Check {
 }
 
 impl Check {
-    /// `None` for a check about monitors, and for text without a code that may be no check at all.
+    /// Classifies a health check. Returns `None` if it is about monitors, or has neither a code nor a known keyword.
     pub fn new(code: Option<&str>, summary: &str) -> Option<Self> {
         let text = format!("{summary} {}", code.unwrap_or_default()).to_ascii_lowercase();
         let words: Vec<&str> = text.split(|c: char| !c.is_ascii_alphanumeric()).collect();
@@ -82,20 +83,21 @@ impl Check {
         Some(Self { code: code.map(str::to_owned), topic, count: leading_number(summary), slow_osds, host: None })
     }
 
-    /// Parses a summary that is known to be a health check. Returns `None` only if the message table handles it.
+    /// Parses a summary that is known to be a health check. Returns `None` only for the monitor checks that are parsed
+    /// as known log messages.
     pub fn from_summary(summary: &str) -> Option<Self> {
         let unknown = Self { code: None, topic: Topic::Unknown, count: None, slow_osds: Vec::new(), host: None };
         Self::new(None, summary).or((!MONITOR_CHECKS.iter().any(|words| summary.contains(words))).then_some(unknown))
     }
 
-    /// `Health check failed: 1 osds down (OSD_DOWN)`
+    /// Parses a log line such as `Health check failed: 1 osds down (OSD_DOWN)`.
     pub fn from_log(line: &str) -> Option<Self> {
         let (summary, code) = after(after(line, "Health check ")?, ": ")?.rsplit_once(" (")?;
         Self::new(Some(code.split_once(')').map(|(code, _)| code).filter(|code| Self::is_code(code))?), summary)
     }
 
-    /// `host n3 (root=default) (3 osds) is down`, cephadm's `host n3 (10.0.0.3) failed check: Can't communicate`, or
-    /// an offline host in `ceph orch host ls`.
+    /// Parses a line that reports a host as down: `host n3 (root=default) (3 osds) is down`, cephadm's
+    /// `host n3 (10.0.0.3) failed check: Can't communicate`, or an offline host in `ceph orch host ls`.
     pub fn from_host_detail(line: &str) -> Option<Self> {
         let (host, rest) = line.strip_prefix("host ").or(line.strip_suffix("  Offline"))?.split_once(' ')?;
         let is_unreachable =

@@ -6,7 +6,7 @@ use crate::input::observation::{Fact, Message, Observation, Source};
 
 /// Section headings that end the list of checks in `ceph status`.
 const SECTIONS: [&str; 8] = ["services:", "data:", "mon:", "mgr:", "osd:", "monmap ", "osdmap ", "pgmap "];
-/// Bounds memory for damaged input, which can have any number of checks.
+/// Maximum number of health checks to keep. This bounds memory use on damaged input.
 const MAX_CHECKS: usize = 500;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -29,7 +29,8 @@ pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
         let mut checks: Vec<(&str, Check)> = Vec::new();
         let status = line.trim_start_matches("health").trim_start_matches([':', ' ']).strip_prefix("HEALTH_");
         if status.is_some() || line.contains("\"checks\"") {
-            // This output replaces any earlier one, but may only count the hosts that an earlier one named.
+            // New health output replaces the earlier checks. Keep the names of failed hosts unless it is `HEALTH_OK`,
+            // because it may give only their number.
             found.retain(|(_, check)| check.host.is_some() && !line.contains("HEALTH_OK"));
         }
         if let Some(rest) = status {
@@ -79,12 +80,13 @@ fn parse_failed_host(text: &str) -> Option<(&str, Check)> {
     Some((text, Check::from_host_detail(text)?))
 }
 
-/// Output that is cut off can be followed by a prompt or by JSON.
+/// Whether the line ends the list of checks: a blank line, a section heading, or a prompt or JSON after truncated
+/// output.
 fn ends_list(line: &str) -> bool {
     line.is_empty() || line.contains(['$', '#', '{', '"']) || SECTIONS.iter().any(|start| line.starts_with(start))
 }
 
-/// A check's summary and each of its details are objects with a `message`.
+/// Parses the checks in a line of JSON, where each summary and each detail is an object with a `message` field.
 fn json_messages<'a>(line: &'a str, previous: &'a str) -> impl Iterator<Item = (&'a str, Check)> {
     line.match_indices("\"message\"").filter_map(move |(start, key)| {
         let message = line[start + key.len()..].split_once('"')?.1.split_once('"')?.0;

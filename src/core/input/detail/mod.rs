@@ -1,4 +1,4 @@
-//! Reads the values in Ceph's general error forms, so that a finding can state them.
+//! Extracts details that a finding can quote, such as signals, paths and counts, from Ceph's errors and health checks.
 
 mod crash;
 mod health;
@@ -21,14 +21,14 @@ pub(crate) enum Detail {
     System(SystemError),
     SlowOps(SlowOps),
     Check(Check),
-    /// The process exited with an error, and with this status if the line gives it.
+    /// The process exited with an error. Holds the exit status, if the line gives it.
     Exit(Option<u8>),
     /// The two sides of a network split between whole sites.
     Sites([String; 2]),
 }
 
 impl Detail {
-    /// The values in a line that has been recognized as `fact`.
+    /// Extracts the details from a line that has been recognized as `fact`.
     pub fn parse(fact: &Fact, line: &str) -> Option<Box<Self>> {
         use Message::{ClusterCheck, CrashDetail, Crashed, Exited, Netsplit, StoreForbidden, StoreUnreadable};
         let detail = match fact {
@@ -61,8 +61,8 @@ impl Detail {
         }
     }
 
-    /// Removes free text. Numbers and the identifiers in Ceph's source code identify no cluster.
-    /// `placeholder` gives the new name of a monitor, which is often that of its host.
+    /// Removes free text, but keeps numbers and identifiers from Ceph's source code. `placeholder` maps a monitor's
+    /// name to its replacement, and is also applied to hosts, which often have the same name.
     pub fn anonymize(&mut self, placeholder: impl Fn(&str) -> Option<String>) {
         match self {
             Self::Check(Check { host: Some(host), .. }) => {
@@ -76,24 +76,24 @@ impl Detail {
     }
 }
 
-/// The health checks and the results of next steps in command output.
+/// Returns observations for the health checks in `text`, and for the output of commands that a report suggests.
 pub(super) fn observe_output(text: &str, file: usize) -> Vec<Observation> {
     [health_output::observe(text, file), step_results::observe(text, file)].concat()
 }
 
-/// A line that has a general error form.
+/// An error line that is recognized by its format, such as a stack frame, rather than as a known message.
 pub(super) struct GeneralForm {
     pub message: Message,
-    /// Whether only a monitor can have written it.
+    /// Whether only a monitor can have written the line.
     pub is_from_monitor: bool,
 }
 
-/// Recognizes a line that no row of the table matches. `is_error` is true at log level -1.
+/// Classifies a line that matches no known message. `is_error` is true at log level -1.
 pub(super) fn classify(line: &str, is_error: bool) -> Option<GeneralForm> {
     let form = |message, is_from_monitor| Some(GeneralForm { message, is_from_monitor });
     // Ceph logs some failures at an ordinary level: `unable to write to 'PATH': (13) Permission denied`.
     let is_error = is_error || line.contains("': (");
-    // Most lines of a log are routine, and end here.
+    // Reject routine lines early, because they make up most of a log.
     if !is_error && ["mon.", "log_channel(", "paxos.", "rocksdb: ["].iter().any(|start| line.starts_with(start)) {
         return None;
     }
@@ -116,7 +116,8 @@ pub(super) fn classify(line: &str, is_error: bool) -> Option<GeneralForm> {
     }
 }
 
-/// The status in `code=exited, status=1/FAILURE`. A container that was told to stop exits with 143.
+/// Parses the status in `code=exited, status=1/FAILURE`. Returns `None` for 0 and for 143, a container's normal exit on
+/// SIGTERM.
 fn failure_status(line: &str) -> Option<u8> {
     leading_number(after(line, "code=exited, status=")?).filter(|status| ![0, 143].contains(status))
 }
@@ -130,7 +131,7 @@ fn leading_number<T: std::str::FromStr>(text: &str) -> Option<T> {
     text.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
 }
 
-/// Makes text from the input fit into a code span of a one-line title.
+/// Collapses whitespace, replaces backticks and truncates the text, so that it fits a code span in a one-line title.
 fn sanitize(text: &str) -> String {
     let text = text.split_whitespace().collect::<Vec<_>>().join(" ").replace('`', "'");
     match text.char_indices().nth(MAX_VALUE_CHARS) {

@@ -28,7 +28,7 @@ impl SlowOps {
         let (before, rest) = line.split_once(" slow ops")?;
         let oldest = after(rest, "oldest is ").and_then(|oldest| oldest.split_once('('));
         let is_identifier = |name: &&str| name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
-        // Only the ISO form has a zone, without which the time cannot be compared with the line's.
+        // Only an ISO timestamp is used below, because comparing it with the line's timestamp requires a time zone.
         let created = oldest.filter(|(name, _)| *name == "log").and_then(|(_, it)| after(it, " at ")?.split_once(')'));
         Some(Self {
             count: before.rsplit(|c: char| !c.is_ascii_digit()).next()?.parse().ok()?,

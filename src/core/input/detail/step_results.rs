@@ -7,7 +7,7 @@ use crate::input::excerpt::excerpt;
 use crate::input::logs::parse::origin::monitor_in_heading;
 use crate::input::observation::{Fact, Message, Observation, Source, StepResult};
 
-/// `df` rounds up, so this is certainly within `mon_data_avail_crit`.
+/// The lowest disk usage reported by `df` that is treated as critical. `mon_data_avail_crit` defaults to 5% free.
 const MIN_CRITICAL_PERCENT: u32 = 95;
 
 pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
@@ -24,7 +24,7 @@ pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
     found.extend(clean_line.map(|line| result(StepResult::CleanPlacementGroups, Vec::new(), line)));
     for (name, (used, source)) in disk_usage(text, file) {
         found.push(result(StepResult::DiskSpace, vec![name.clone()], source.line));
-        // Without a quorum, Ceph cannot report a full disk.
+        // Infer the critical disk warning here, because Ceph cannot report it without a quorum.
         if used >= MIN_CRITICAL_PERCENT {
             found.push(Observation::new(Fact::Message(Message::DiskCritical, None), vec![name], source));
         }
@@ -38,7 +38,8 @@ fn journal_monitor(line: &str) -> Option<&str> {
     monitor_in_heading(line)
 }
 
-/// `ceph pg stat` ends its list of states with a semicolon. `ceph status` prints each further state on the next line.
+/// Whether all placement groups are `active+clean`. `ceph pg stat` ends its list of states with a semicolon, while
+/// `ceph status` continues it on the next line.
 fn are_all_clean(states: &str, next_line: &str) -> bool {
     let is_clean = |list: &str| list.split(',').all(|state| state.trim_end().ends_with(" active+clean"));
     match states.split_once(';') {

@@ -3,7 +3,7 @@
 use super::sanitize;
 use crate::input::observation::Message;
 
-/// Errors that have the same next step.
+/// The category of a system error, which determines the troubleshooting step to suggest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ErrorClass {
     Permission,
@@ -16,7 +16,7 @@ pub(crate) enum ErrorClass {
     Other,
 }
 
-/// The texts of `strerror`. Ceph, RocksDB and the C++ library all print them, but only Ceph adds the number.
+/// The category of each `strerror` text. Errors are matched by text because RocksDB and the C++ library omit the errno.
 const ERRORS: [(&str, ErrorClass); 22] = [
     ("Permission denied", ErrorClass::Permission),
     ("Operation not permitted", ErrorClass::Permission),
@@ -76,7 +76,7 @@ impl SystemError {
     /// Returns the store fault that this error indicates, if it concerns a monitor's data directory.
     pub(super) fn store_fault(&self) -> Option<Message> {
         let path = self.path.as_ref()?;
-        // A user who is not root gets the same error from `ls` and `du`.
+        // Ignore errors from `ls` and `du`, which may only mean that the user is not root.
         let is_listing =
             |it: &&String| ["cannot access", "cannot open directory", "cannot read directory"].contains(&it.as_str());
         self.operation.as_ref().filter(|it| !is_listing(it))?;

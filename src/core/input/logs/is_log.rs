@@ -28,7 +28,7 @@ pub fn is_log(bytes: &[u8]) -> bool {
     decoder.feed(&bytes[..bytes.len().min(SAMPLE_BYTES)], &mut sample);
     decoder.finish(&mut sample);
     let Sample { logs, lines, entries, has_dump, has_status } = sample;
-    // Email clients wrap each line into two or three.
+    // Allow many lines without timestamps, because email clients wrap each entry into two or three lines.
     let min_entries = if has_status { lines / 2 } else { lines / 4 };
     let min_entries =
         if logs.event_count() == 0 { (lines * 9 / 10).max(MIN_ENTRIES_WITHOUT_EVENTS) } else { min_entries };
@@ -38,8 +38,9 @@ pub fn is_log(bytes: &[u8]) -> bool {
 #[derive(Default)]
 struct Sample {
     logs: LogReader,
-    /// The number of nonblank lines. `entries` counts those with a timestamp.
+    /// The number of nonblank lines.
     lines: u64,
+    /// The number of lines with a timestamp.
     entries: u64,
     has_dump: bool,
     has_status: bool,

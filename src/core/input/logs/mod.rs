@@ -5,7 +5,7 @@
 //! events --times, merge, clocks--> one sequence --> victories --> elections, incidents --> outages, states, findings
 //! ```
 //!
-//! `parse` implements the first line, and `analysis` the second.
+//! `parse` implements the first row of the diagram, and `analysis` the second.
 
 mod analysis;
 mod is_log;

@@ -8,7 +8,7 @@ use crate::scenario::format::read::check_name;
 use crate::scenario::{Led, MonSpec, Origin, Scenario, Starts, addr_key, default_addr, limits};
 use crate::text::{Phrase, Said};
 
-/// Applies the answers to `scenario`. `monmap` is the scenario's monmap, without placeholder addresses.
+/// Applies each `mon_status` answer to `scenario`. `monmap` is the scenario's monmap, without placeholder addresses.
 pub(super) fn apply(model: &Model<'_>, monmap: &Monmap, scenario: &mut Scenario) {
     if model.answers.len() > 1 {
         add_remarks(model, scenario);
@@ -84,7 +84,7 @@ fn find_or_add(scenario: &mut Scenario, name: &str, monmap: &Monmap) -> Option<M
     Some(MonId(index as u8))
 }
 
-/// Lists the answers, and how each differs from the cluster's monmap.
+/// Adds import remarks that list the `mon_status` answers, and how each differs from the cluster's monmap.
 fn add_remarks(model: &Model<'_>, scenario: &mut Scenario) {
     let states: Vec<_> = model.answers.iter().map(|(_, name, it)| format!("mon.{name} {}", it.state.name())).collect();
     let summary = Phrase::GivenAnswers.with("count", states.len() as u64).with("states", states.join(", "));

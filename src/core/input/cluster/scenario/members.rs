@@ -1,4 +1,4 @@
-//! Turns a listing into a scenario in which every monitor is running.
+//! Converts the monitors that a command listed into a scenario in which all are running.
 
 use crate::input::status::Listing;
 use crate::mon::{MonId, Release};
@@ -66,7 +66,7 @@ pub(super) fn resolve(scenario: &mut Scenario, names: &str) -> Vec<MonId> {
     ids
 }
 
-/// A release that is newer than monscope is simulated as the newest known one.
+/// Sets the monmap's minimum release. A release that monscope does not know yet is simulated as the newest known one.
 fn set_min_release(scenario: &mut Scenario, number: u64) {
     scenario.min_release = Release::find(&number.to_string());
     let remark = match scenario.min_release {

@@ -1,4 +1,5 @@
-//! Derives the scenario from the chosen monmap and quorum. Listings only supply details that the observations lack.
+//! Derives a scenario from the chosen monmap and quorum. Each command's monitor list (`Listing`) only supplies details
+//! that the observations lack.
 
 mod answers;
 mod members;
@@ -14,7 +15,7 @@ use crate::mon::Release;
 use crate::scenario::{Edition, Scenario, Strategy, limits};
 use crate::text::{Phrase, Said, Strings};
 
-/// Bounds the work on damaged input, which can name any number of monitors.
+/// Maximum number of `mon_status` answers to use. Damaged input can name any number of monitors.
 const MAX_ANSWERS: usize = 64;
 
 /// The monitors that one command listed, with the observations from the same output.
@@ -22,7 +23,7 @@ type Output<'a> = (&'a Listing, &'a [Observation]);
 
 struct Model<'a> {
     observations: &'a [Observation],
-    /// `None` if there are only lists of processes or hosts.
+    /// The chosen monmap, or `None` if the input has only lists of processes or hosts.
     monmap: Option<&'a Monmap>,
     /// The outputs of the chosen cluster.
     outputs: Vec<Output<'a>>,
@@ -30,7 +31,8 @@ struct Model<'a> {
     answers: Vec<(&'a Observation, &'a str, &'a Answer)>,
 }
 
-/// Returns `None` if no listing describes the chosen monmap well enough to simulate it.
+/// Builds a scenario for the observed cluster. Returns `None` if no listing describes the chosen monmap well enough to
+/// simulate it.
 pub(in crate::input) fn derive_scenario(observations: &[Observation], outputs: Vec<Output<'_>>) -> Option<Scenario> {
     let model = Model::new(observations, outputs);
     let mut listing = model.best_listing()?.clone();
@@ -110,7 +112,7 @@ impl<'a> Model<'a> {
         )
     }
 
-    /// Fills in the details that the listing omits from the other outputs.
+    /// Fills in the listing's missing details, using the other outputs.
     fn complete(&self, listing: &mut Listing) {
         if listing.is_summary && self.observations.iter().any(|it| it.fact == Fact::StretchMode) {
             (listing.edition, listing.strategy, listing.is_stretch_mode) =
@@ -120,7 +122,8 @@ impl<'a> Model<'a> {
         }
         let Some(ours) = self.monmap else { return };
         listing.fsid = ours.fsid.clone().or_else(|| self.monmaps().find_map(|it| it.fsid.clone()));
-        // Default to an epoch above all answers, or a monitor's outdated monmap would replace the simulated cluster's.
+        // Default to an epoch above that of every `mon_status`. Otherwise an outdated monmap would replace the
+        // simulated cluster's.
         let fallback_epoch = self.answers.iter().filter_map(|(.., answer)| answer.monmap.epoch).max();
         let fallback_epoch = fallback_epoch.map(|epoch| epoch.min(limits::EPOCH_MAX - 1) + 1);
         listing.monmap_epoch = ours.epoch.or(listing.monmap_epoch).or(fallback_epoch);
@@ -146,7 +149,7 @@ impl<'a> Model<'a> {
         let monmaps =
             self.observations.iter().filter_map(Observation::monmap).filter(|it| !differ(&it.fsid, &ours.fsid));
         let epochs: BTreeSet<u64> = monmaps.filter_map(|it| it.epoch).filter(|it| *it <= epoch).collect();
-        // A monitor that answered starts with its own monmap.
+        // An older epoch is still used if a `mon_status` has it, because that monitor starts with its own monmap.
         let is_used = |candidate: &u64| {
             *candidate == epoch || self.answers.iter().any(|(.., own)| own.monmap.epoch == Some(*candidate))
         };

@@ -30,7 +30,8 @@ pub(super) fn apply(model: &Model<'_>, scenario: &mut Scenario) {
         mon.epoch = epoch.map(|epoch| epoch as u32).or(mon.epoch);
         let is_running = match answer {
             Some(_) if led == Led::Nobody => true,
-            // The fault that keeps the monitor out of quorum is not simulated, so it would join immediately.
+            // Start this monitor down: the fault that keeps it out of quorum is not simulated, so it would join
+            // immediately.
             Some(answer) if !answer.state.in_quorum() => false,
             None if led == Led::Nobody && model.answers.len() > 1 => {
                 model.answers.iter().any(|(.., answer)| answer.reached.contains(&mon.name))
@@ -49,7 +50,7 @@ fn from_quorum<'a>(model: &Model<'a>, scenario: &mut Scenario) -> Option<Start<'
     let claims = StatusClaims { observations: model.observations, monmap: model.monmap };
     let newest = claims.newest().filter(|claim| !claim.members.is_empty())?;
     let is_same = |it: &Claim<'_>| it.has_same_members(&newest) && (it.epoch.is_none() || it.epoch == newest.epoch);
-    // A scenario records the leader only if an output names it, and the command with the most detail.
+    // Record the leader only if an output names it. Attribute the quorum to the most detailed output.
     let leader = newest.leader.or_else(|| claims.iter().filter(is_same).find_map(|it| it.leader));
     let observation = claims.iter().filter(is_same).max_by_key(|it| (it.epoch, it.leader.is_some()))?.observation;
     let output =
@@ -70,7 +71,8 @@ fn from_quorum<'a>(model: &Model<'a>, scenario: &mut Scenario) -> Option<Start<'
     Some(start)
 }
 
-/// Uses the status of a monitor that is out of quorum, or else a process list or a log.
+/// Derives the initial state when no quorum is reported: from the status of a monitor that is out of quorum, or else
+/// from a process list or a log.
 fn without_quorum<'a>(model: &Model<'a>, scenario: &Scenario) -> Option<Start<'a>> {
     let is_out = |it: &Observation| matches!(&it.fact, Fact::Answer(answer) if !answer.state.in_quorum());
     let is_complete = |listing: &Listing| listing.mons.len() > 1 || scenario.monitors.len() == 1;

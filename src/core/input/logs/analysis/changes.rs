@@ -14,7 +14,7 @@ use crate::input::logs::run::{Election, Kind, Outage, Sure};
 use crate::input::observation::Period;
 use crate::input::timeline::{Change, ChangeRecord, Setting};
 
-/// An ordinary failover takes a round or two, and is not reported as an outage.
+/// Minimum duration of an election that is reported as an outage. An ordinary failover takes only a round or two.
 const MIN_LONG_ELECTION_US: i64 = 20 * SECOND;
 
 pub(in crate::input) fn find(
@@ -27,7 +27,7 @@ pub(in crate::input) fn find(
     let mut records: Vec<ChangeRecord> = incidents.iter().filter_map(monmap_change).collect();
     records.extend(elections.iter().filter_map(|election| past_outage(merged, election, stalls)));
     if let Some(outage) = outages.last().filter(|outage| outage.to.is_none()) {
-        // An outage also includes quorums that ended before they could commit anything.
+        // Start after the last victory, because an outage can include quorums that ended before committing anything.
         let last_victory = elections.iter().rfind(|it| it.is_decided()).map(|it| it.won_at.unwrap_or(it.tried_at));
         let since = last_victory.map_or(outage.from, |at| at.plus(1).max(outage.from));
         let events = merged.between(since, Instant(i64::MAX));
@@ -79,7 +79,8 @@ fn past_outage(merged: &MergedLog, election: &Election, stalls: &[Stall]) -> Opt
     Some(ChangeRecord { change: Change::PastOutage, monitors: restarted.into_iter().collect(), period, line })
 }
 
-/// Whether rounds follow each other until `end`. A peon does not log a victory, so a gap may hide a quorum.
+/// Whether election rounds continue without a gap until `end`. A gap may hide a quorum, because peons do not log
+/// victories.
 fn is_continuous(events: &[MergedEvent], end: Instant) -> bool {
     let times = events.iter().filter(|event| is_call(event)).map(|event| event.at).chain([end]);
     times.is_sorted_by(|at, next| next.since(*at) <= MAX_ROUND_US)

@@ -15,12 +15,13 @@ use crate::input::logs::parse::event::{EventKind, Provenance};
 /// Two monitors whose clocks are compared.
 type Pair = (usize, usize);
 
-/// A smaller offset may just be message latency.
+/// Minimum clock offset to correct when measured from messages. A smaller one may just be latency.
 const MIN_MESSAGE_OFFSET_US: i64 = 20_000;
-/// Monitors can start the same round this far apart, so a smaller offset is not significant.
+/// Minimum clock offset to correct when estimated from election rounds. Monitors can start the same round this far
+/// apart.
 const MIN_ROUND_OFFSET_US: i64 = 2_000_000;
 
-/// Skew that Ceph tolerates, and delays in logging, displace a line by less than this.
+/// Maximum timestamp error caused by logging delays and by clock skew that Ceph tolerates.
 const MAX_DISPLACEMENT_US: i64 = 1_000_000;
 
 /// The offset of a monitor's clock from that of the reference monitor.
@@ -54,7 +55,7 @@ pub(in crate::input) fn align(merged: &mut MergedLog) -> Vec<Clock> {
     clocks
 }
 
-/// Moves each call that is close to a victory before or after it, according to its epoch. Returns whether any moved.
+/// Retimes election calls logged near a victory, so that their order matches their epochs. Returns whether any changed.
 pub(in crate::input) fn order_by_epochs(merged: &mut MergedLog, victories: &[Victory]) -> bool {
     let mut moves = Vec::new();
     for victory in victories.iter().filter(|victory| victory.is_timed) {
@@ -181,7 +182,7 @@ fn offsets_from_messages(events: &[MergedEvent]) -> BTreeMap<Pair, i64> {
         .collect()
 }
 
-/// The pairs whose clocks agree, because they started some round together.
+/// Returns a zero offset for each pair of monitors that logged the same round at about the same time.
 fn offsets_from_rounds(events: &[MergedEvent]) -> BTreeMap<Pair, i64> {
     let mut latest: BTreeMap<usize, &MergedEvent> = BTreeMap::new();
     let mut agreeing = BTreeMap::new();

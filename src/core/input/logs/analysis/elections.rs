@@ -8,13 +8,14 @@ use crate::input::logs::run::{Election, Reason, Sure};
 
 const SECOND: i64 = 1_000_000;
 
-/// A call follows its cause within this time, because the monitor probes first.
+/// Maximum delay from a cause, such as a timeout, to the election call. The monitor probes in between.
 const MAX_CAUSE_DELAY_US: i64 = 3 * SECOND;
-/// A call this soon after another is a reaction to it. Calls in consecutive whole seconds do not count.
+/// Maximum delay for an election call to be a reaction to another. Just under one second, to exclude consecutive
+/// whole-second timestamps.
 const MAX_REACTION_US: i64 = SECOND * 99 / 100;
-/// A monitor logs its epoch within this time of its call.
+/// Maximum delay between a monitor's election call and the line with its epoch.
 const MAX_EPOCH_DELAY_US: i64 = SECOND / 20;
-/// A monitor retries an election within this time.
+/// Maximum time before a monitor retries an undecided election.
 pub(super) const MAX_ROUND_US: i64 = 20 * SECOND;
 /// The epoch of the first victory of a cluster.
 const FIRST_EPOCH: u32 = 2;
@@ -105,7 +106,8 @@ impl ElectionEvents<'_> {
         }
     }
 
-    /// A victory without a call: two monitors won with the same votes, or the log begins during the election.
+    /// Builds the election for a victory with no logged call: two monitors won with the same votes, or the log begins
+    /// during the election.
     fn election_without_call(&self, previous: Option<&Election>) -> Election {
         let Some(victory) = self.victory else { return Election::default() };
         let concurrent = previous.filter(|previous| {
@@ -137,7 +139,7 @@ impl ElectionEvents<'_> {
             return calls.find(|event| won_at.since(event.at) < 10 * SECOND).or(calls.next_back());
         };
         let first = calls.find(|event| member.at.since(event.at) <= MAX_REACTION_US)?;
-        // Timestamps are coarse. Of simultaneous calls, the first is one with a cause, or else an outsider's.
+        // Calls can share a timestamp. Prefer one with a logged cause, and then one from outside the quorum.
         let simultaneous = calls.take_while(|event| event.at == first.at).take(100);
         [first]
             .into_iter()
@@ -219,7 +221,8 @@ impl ElectionEvents<'_> {
         {
             return in_log(Reason::Outsider);
         }
-        // The caller's own log would show a timeout if one had fired.
+        // A logged round means that the caller's own log is present. That rules out a timeout, which it would have
+        // shown.
         let following = self
             .events
             .iter()
@@ -256,7 +259,8 @@ impl ElectionEvents<'_> {
         earlier.any(|event| event.mon == first.mon && is_call(event))
     }
 
-    /// Whether the leader won again with `peon` but lost another peon. It sent no leases while waiting for that one.
+    /// Whether the leader won again with `peon` but without another peon. A leader sends no leases while it waits for a
+    /// failed peon.
     fn lost_other_peon(&self, peon: usize) -> bool {
         let (Some(previous), Some(victory)) = (self.previous, self.victory) else { return false };
         previous.winner == victory.winner
@@ -281,7 +285,7 @@ impl ElectionEvents<'_> {
             && count + 1 == victory.quorum.len()
     }
 
-    /// The cluster log gives no reason, so it is inferred from the difference between the quorums.
+    /// Infers the election's reason by comparing the old and new quorums, for logs that state no reason.
     fn reason_from_quorums(&self, first: &MergedEvent) -> (Reason, Sure) {
         let (Some(previous), Some(victory)) = (self.previous, self.victory) else { return Default::default() };
         if previous.quorum.is_empty() || victory.quorum.is_empty() {

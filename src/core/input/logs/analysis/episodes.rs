@@ -11,7 +11,8 @@ use crate::input::logs::run::{Election, Kind, Reason, Run, Sure, When};
 /// The default of `mon_clock_drift_allowed`.
 const MAX_DRIFT_US: i64 = 50_000;
 const MAX_LINES: usize = 50;
-/// A stopped monitor is detected as down within 13 s, and one that starts can take a few elections to get in.
+/// How long after maintenance an election is attributed to it. A stop is detected within 13 s, and a starting monitor
+/// can need several elections to join.
 const MAINTENANCE_EFFECT_US: i64 = 30 * SECOND;
 const MAINTENANCE_KINDS: [Kind; 5] = [Kind::Shutdown, Kind::Restart, Kind::QuorumExit, Kind::QuorumEnter, Kind::Monmap];
 
@@ -20,10 +21,10 @@ const MAINTENANCE_KINDS: [Kind; 5] = [Kind::Shutdown, Kind::Restart, Kind::Quoru
 pub(crate) struct Episode {
     pub kind: Kind,
     pub monitors: Vec<usize>,
-    /// From the first occurrence to the last.
+    /// The period from the first occurrence to the last.
     pub when: When,
     pub certainty: Sure,
-    /// At most [`MAX_LINES`] of the `line_count` lines of evidence.
+    /// At most [`MAX_EVIDENCE_LINES`] of the `line_count` lines of evidence.
     pub lines: Vec<u32>,
     pub line_count: usize,
     pub occurrences: u32,
@@ -42,7 +43,7 @@ pub(crate) enum EpisodeDetail {
     Removed,
     StartedAfterRemoval,
     Command(&'static str),
-    /// Without a `reference`, the offset is relative to all other monitors.
+    /// Clock skew relative to the monitor `reference`, or to all other monitors if that is `None`.
     Skew {
         ahead_us: i64,
         has_direction: bool,
@@ -93,7 +94,7 @@ impl Episode {
         }
     }
 
-    /// `incidents` are in order of time.
+    /// Combines chronologically sorted incidents into one episode. Returns `None` if there are none.
     fn from_group(incidents: &[&Incident]) -> Option<Self> {
         Some(Self {
             when: When { from: incidents.first()?.when.from, to: incidents.iter().map(|it| it.when.to).max()? },
@@ -108,11 +109,11 @@ impl Episode {
 }
 
 impl Run {
-    /// One episode for all elections, and then the others, the most serious kind first.
+    /// Returns an episode that summarizes all elections, followed by the grouped incidents, most serious kind first.
     pub(crate) fn grouped_episodes(&self) -> Vec<Episode> {
         let mut groups: BTreeMap<_, Vec<&Incident>> = BTreeMap::new();
         for incident in &self.episodes {
-            // Changes of the monmap differ by their command and its success.
+            // Group monmap changes separately for each command, and by whether it succeeded.
             let change = (incident.kind == Kind::Monmap).then_some((incident.number, incident.certainty));
             groups.entry((incident.kind, &incident.monitors, change)).or_default().push(incident);
         }
@@ -132,7 +133,8 @@ impl Run {
         When { from: self.from.unwrap_or_default(), to: self.to.unwrap_or_default() }
     }
 
-    /// Only a message that arrived before it was sent proves skew that Ceph did not report.
+    /// Returns an episode for clock skew that Ceph did not report. The only accepted proof is a message logged as
+    /// received before it was sent.
     fn unreported_skew(&self, clock: &Clock) -> Option<Episode> {
         let ahead_us = clock.ahead.filter(|ahead| clock.is_exact && ahead.abs() > MAX_DRIFT_US)?;
         let reference = Some(self.clocks.first()?.monitor);

@@ -16,20 +16,23 @@ use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
 
 pub(in crate::input) const SECOND: i64 = 1_000_000;
 
-/// Values of `Incident::number` for monmap changes without a command.
+/// The `Incident::number` of a monitor joining the monmap without a logged command.
 pub(in crate::input) const JOINED: u32 = u32::MAX;
+/// The `Incident::number` of a removal from the monmap without a logged command.
 pub(in crate::input) const REMOVED: u32 = u32::MAX - 1;
+/// The `Incident::number` of a monitor that starts after it was removed from the monmap.
 pub(in crate::input) const NOT_IN_MAP: u32 = u32::MAX - 2;
 
-/// This many starts, at most `MAX_LOOP_GAP_US` apart, are a crash loop.
+/// Minimum number of starts, at most `MAX_LOOP_GAP_US` apart, that make a crash loop.
 const MIN_LOOP_STARTS: usize = 4;
 const MAX_LOOP_GAP_US: i64 = 600 * SECOND;
 /// Lines about one command are at most this far apart.
 const MAX_COMMAND_SPREAD_US: i64 = 2 * SECOND;
-/// The first log line follows systemd's start within this time.
+/// Maximum delay between systemd starting the unit and the monitor's first log line.
 const MAX_LAUNCH_DELAY_US: i64 = 20 * SECOND;
+/// The `Incident::number` of a start that only systemd has logged.
 const LAUNCHED: u32 = u32::MAX;
-/// A process exits within this time after it logs the reason.
+/// Maximum delay between a process logging why it stops and its exit.
 const MAX_EXIT_DELAY_US: i64 = 120 * SECOND;
 const EXIT_KINDS: [Kind; 6] =
     [Kind::Shutdown, Kind::Crash, Kind::DiskFull, Kind::OutOfMemory, Kind::Stop, Kind::Monmap];
@@ -37,11 +40,11 @@ const EXIT_KINDS: [Kind; 6] =
 const MAX_CONNECT_DELAY_US: i64 = 30 * SECOND;
 /// The smallest burst of write commands that is reported.
 const MIN_WRITE_BURST: u32 = 30;
-/// Signs of one problem that are further apart belong to separate incidents.
+/// Maximum gap between two symptoms that belong to the same incident.
 const MAX_INCIDENT_GAP_US: i64 = 600 * SECOND;
-/// A round times out after 5 s. An election that has not been retried twice may still be in progress.
+/// Minimum duration of an undecided election that is reported as failed: about two retries, with a 5 s round timeout.
 pub(super) const MIN_FAILED_ELECTION_US: i64 = 9 * SECOND;
-/// The new monmap is logged after the election that its change causes.
+/// Maximum delay before a changed monmap is logged, which happens after the resulting election.
 const MAP_CHANGE_DELAY_US: i64 = 30 * SECOND;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -74,7 +77,7 @@ impl<'a> IncidentIndex<'a> {
         &until[until.partition_point(|incident| incident.when.to < from)..]
     }
 
-    /// Returns the latest incidents that end by `at`, newest first. Few can follow one that is still in effect.
+    /// Returns up to 200 incidents that end by `at`, newest first. Older ones are unlikely to be still in effect.
     pub(in crate::input) fn recent(&self, at: Instant) -> impl Iterator<Item = &'a Incident> {
         self.ending_between(Instant(i64::MIN), at).iter().rev().take(200).copied()
     }
@@ -105,7 +108,7 @@ pub(in crate::input) fn find(
 ) -> Vec<Incident> {
     let mut incidents = from_lines(merged);
     incidents.extend(membership_changes(merged, &incidents));
-    // With skew, leases look late although the leader is not slow.
+    // Drop late leases near clock skew, which makes them look late even if the leader is not slow.
     let starts_near = |a: &Incident, b: &Incident| a.when.from <= b.when.to.plus(MAX_INCIDENT_GAP_US);
     incidents.retain(|it| {
         it.kind != Kind::LateLease || !skews.iter().any(|skew| starts_near(it, skew) && starts_near(skew, it))
@@ -118,7 +121,7 @@ pub(in crate::input) fn find(
     let causes = IncidentIndex::new(&incidents, |incident| causes.contains(&incident.kind));
     let mut inferred = from_elections(elections);
     inferred.retain(|incident| {
-        // A monitor is also left out if it is unreachable or has just started.
+        // Drop a `LeftOut` incident if the monitor was unreachable or had just started.
         let explains = |other: &Incident| {
             let is_over = match other.kind {
                 Kind::Restart => incident.when.from.since(other.when.to) > MAX_CONNECT_DELAY_US,
@@ -152,8 +155,8 @@ fn last_monmap(merged: &MergedLog, index: usize) -> Option<&MergedEvent> {
     merged.events[..index].iter().rev().take(1_000).find(|event| event.kind == EventKind::Monmap)
 }
 
-/// Ceph logs a command before it checks it, so only a newer monmap shows that it succeeded. A peon does not log the
-/// monmap, but calls an election at once.
+/// Whether the command at `index` changed the monmap. Ceph logs commands before validating them, so this looks for a
+/// newer monmap or, on a peon, an immediate election call.
 fn changes_monmap(merged: &MergedLog, index: usize) -> bool {
     let after = &merged.events[index..];
     let epoch = last_monmap(merged, index).map(|event| event.number);
@@ -171,7 +174,7 @@ fn changes_monmap(merged: &MergedLog, index: usize) -> bool {
 fn membership_changes(merged: &MergedLog, known: &[Incident]) -> Vec<Incident> {
     let known =
         IncidentIndex::new(known, |incident| incident.kind == Kind::Monmap && incident.certainty != Sure::Unknown);
-    // A new cluster replaces the placeholders from `mon_host` by names.
+    // Skip monmaps with `mon_host` placeholders: replacing those by names is not a membership change.
     let has_names = |event: &&MergedEvent| {
         !merged.list(event).is_empty()
             && merged.list(event).iter().all(|mon| !merged.mons[*mon].name.starts_with("noname-"))
@@ -234,7 +237,8 @@ fn from_lines(merged: &MergedLog) -> Vec<Incident> {
             EventKind::NotInMap => incident.number = NOT_IN_MAP,
             _ => {}
         }
-        // A forwarded command is logged by the peon and the leader, and an exit is logged twice.
+        // Merge lines about the same incident: both peon and leader log a forwarded command, and an exit is logged
+        // twice.
         let is_recurring = matches!(kind, Kind::LateLease | Kind::OtherCluster);
         let max_gap = match event.kind {
             _ if is_recurring => MAX_INCIDENT_GAP_US,
@@ -318,7 +322,7 @@ fn from_elections(elections: &[Election]) -> Vec<Incident> {
     incidents
 }
 
-/// Many starts of one monitor are one finding. `incidents` are in order of time.
+/// Replaces each series of rapid restarts by one crash loop incident. `incidents` must be in chronological order.
 fn crash_loops(incidents: &[Incident]) -> Vec<Incident> {
     const LOOP_KINDS: [Kind; 6] = [Kind::Restart, Kind::Stop, Kind::Crash, Kind::Shutdown, Kind::Lost, Kind::Back];
     let mut starts: BTreeMap<&[usize], Vec<&Incident>> = BTreeMap::new();

@@ -7,11 +7,11 @@ use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
 
-/// Two monitors that alternate as leader do so within this time.
+/// Maximum time between the victories of two monitors that alternate as leader.
 const MAX_LEADER_SWAP_US: i64 = 30 * SECOND;
 /// The longest and shortest time from a link failure to the first lease timeout, on either a peon or the leader.
 const DETECTION_DELAY_US: (i64, i64) = (13_700_000, 6_300_000);
-/// Monitors react to a proposal within this time, skew included.
+/// Maximum time for a monitor to react to a proposal, including clock skew.
 const MAX_REACTION_US: i64 = 100_000;
 
 pub(in crate::input) fn find(merged: &MergedLog, elections: &[Election]) -> Vec<Incident> {
@@ -125,8 +125,8 @@ fn alternating_leaders(merged: &MergedLog, previous: &Election, election: &Elect
     next.is_some_and(|event| event.kind != EventKind::Started).then(|| vec![old_leader, new_leader])
 }
 
-/// An outsider repeatedly starts elections and learns their epochs, so it exchanges messages with the peons. The same
-/// leader wins each time without its vote, so those two do not. Returns both.
+/// Returns the leader and an out-of-quorum monitor that cannot reach it. That monitor keeps starting elections with
+/// current epochs, so it reaches the peons, but the leader always wins without its vote.
 fn outsider_link(merged: &MergedLog, elections: &[&Election]) -> Option<Vec<usize>> {
     let [first, second, third] = elections else { return None };
     let leader = first.won_by.filter(|_| first.won_by == second.won_by && first.won_by == third.won_by)?;

@@ -11,12 +11,14 @@ use crate::input::logs::parse::event::{EventKind, Provenance};
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
 
-/// The longest and shortest time from a failure to its timeout, with a margin for busy hosts. The timeout fires 10 s
-/// after the last lease (on a peon) or after the first unacknowledged lease (on the leader).
+/// The longest and shortest time from a leader's failure to a peon's timeout, which fires 10 s after the last lease.
+/// Includes a margin for busy hosts.
 pub(super) const LEADER_LOSS_DELAY_US: (i64, i64) = (10_700_000, 6_300_000);
+/// The longest and shortest time from a peon's failure to the leader's timeout, which fires 10 s after the first
+/// unacknowledged lease.
 const PEON_LOSS_DELAY_US: (i64, i64) = (13_700_000, 9_300_000);
 const LEASE_INTERVAL_US: i64 = 3 * SECOND;
-/// A monitor that an election merely left out calls the next one within this time.
+/// Maximum time for a healthy monitor that missed an election to call the next one.
 const MAX_REJOIN_DELAY_US: i64 = 12 * SECOND;
 /// The timeouts on both sides of a network fault are at most this far apart.
 const MAX_TIMEOUT_SPREAD_US: i64 = 8 * SECOND;
@@ -27,9 +29,9 @@ const MAX_RECONNECT_DELAY_US: i64 = 75 * SECOND;
 struct Absence {
     mon: usize,
     when: When,
-    /// When the others detected the failure.
+    /// When the remaining quorum members detected the failure.
     detected_at: Instant,
-    /// Whether a failure was detected. Otherwise the election may only have left it out.
+    /// Whether a failure was detected. If not, the monitor may be healthy and have only missed the election.
     is_detected: bool,
     lines: Vec<u32>,
 }
@@ -88,7 +90,7 @@ pub(in crate::input) fn find(
 struct Tracker<'a> {
     merged: &'a MergedLog,
     events_by_mon: Vec<Vec<usize>>,
-    /// Whether the logs have more than calls and victories.
+    /// Whether the logs include election rounds, rather than only calls and victories.
     has_details: bool,
     end: Instant,
     incidents: Vec<Incident>,
@@ -134,14 +136,15 @@ impl Tracker<'_> {
         }
     }
 
-    /// A new monitor gets the highest rank, so a rank that appears only later may not have existed yet.
+    /// Whether `mon` may have joined the monmap after `at`. A new monitor gets the highest rank, so this holds if its
+    /// rank and all higher ones first appear later.
     fn may_be_added_after(&self, mon: usize, at: Instant) -> bool {
         let monitor = &self.merged.mons[mon];
         let mut same_or_higher = self.merged.mons.iter().filter(|other| other.first_rank >= monitor.first_rank);
         same_or_higher.all(|other| other.ranked_at > Some(at))
     }
 
-    /// A leader that fails after the last election, when too few monitors remain to hold another.
+    /// Detects a leader that failed after the last election, when too few monitors remained to hold another.
     fn final_leader_loss(&self, last: &Election, latest: Option<&Election>) -> Option<Absence> {
         let (leader, won_at) = (last.won_by?, last.won_at?);
         if latest.is_some_and(|latest| latest.quorum.is_none()) {
@@ -174,7 +177,7 @@ impl Tracker<'_> {
         let detected_at = timeout.map_or(election.at, |timeout| timeout.at);
         let rank = |mon: usize| self.merged.mons[mon].rank.unwrap_or(u8::MAX);
         let may_have_led = is_leader || previous.is_none() && election.won_by.is_some_and(|new| rank(mon) < rank(new));
-        // Without a timeout in the logs, a peon may have been there until the election began.
+        // Without a logged timeout, a peon may have been running until the election began.
         let delay = if timeout.is_some() {
             delay
         } else {
@@ -188,7 +191,7 @@ impl Tracker<'_> {
             When { from, to }
         };
         let lines = timeout.map(|timeout| timeout.line).into_iter().chain(election.lines.iter().copied()).collect();
-        // The cluster log has no timeouts.
+        // The cluster log never records timeouts, so their absence from it proves nothing.
         let is_cluster_log_only = || !self.merged.mons.iter().any(|mon| mon.log.is_some());
         let is_implied = is_leader || election.reason == Reason::PeonLost || is_cluster_log_only();
         // Two victories within a second are a race: no failure is detected that fast.
@@ -339,7 +342,7 @@ impl Tracker<'_> {
         }
     }
 
-    /// A start implies an earlier stop, even if no election shows it.
+    /// Records a stop before each restart for which no stop was logged or inferred from an election.
     fn record_implied_stops(&mut self, elections: &[Election]) {
         let stops = self.incidents.iter().filter(|incident| incident.kind == Kind::Stop);
         let stops = stops.flat_map(|stop| stop.monitors.iter().map(|mon| (*mon, stop.until)));
@@ -363,8 +366,9 @@ impl Tracker<'_> {
                     |election: &&Election| election.quorum.as_ref().is_some_and(|quorum| quorum.contains(&mon));
                 let logged = self.last_logged(mon, start.plus(-1)).filter(|last| *last >= previous_start);
                 let log_start = self.merged.mons[mon].log.map_or(start, |(from, _)| from);
-                // Lines without a rank may be from `--mkfs`, and those after an earlier start from a failed attempt.
-                // A journal can date the lines of this start up to a second early.
+                // A line with a rank shows that the monitor ran before its first logged start. Lines without one may
+                // come from `--mkfs`, and lines between starts from a failed attempt. Ignore the last second, because
+                // journal timestamps can be that early.
                 let ranked_at = self.merged.mons[mon]
                     .ranked_at
                     .filter(|at| previous_start == Instant(i64::MIN) && (log_start..start.plus(-SECOND)).contains(at));

@@ -9,11 +9,12 @@ use crate::scenario::addr_key;
 
 /// The largest difference between the timestamps of two lines about the same event.
 const DUPLICATE_TOLERANCE_US: i64 = 60_000;
-/// A journal timestamp can be this much later than the daemon's, or this much earlier if it has whole seconds.
+/// Maximum difference between the journal's and the daemon's timestamp for one line. The journal's can be later, or
+/// earlier if truncated to seconds.
 const RELAY_TOLERANCE_US: i64 = 1_100_000;
 /// The longest time that an entry takes to reach the cluster log.
 const MAX_CLUSTER_LOG_DELAY_US: i64 = 60_000_000;
-/// A new leader logs the monmap within this time.
+/// Maximum delay between a victory and the new leader logging the monmap.
 const MAX_MONMAP_DELAY_US: i64 = 2_000_000;
 
 /// An upper bound on the number of monitors in a cluster.
@@ -47,7 +48,7 @@ pub struct Mon {
     pub rank: Option<u8>,
     /// The first known rank. Ranks can change with the monmap.
     pub(in crate::input) first_rank: Option<u8>,
-    /// When a line first shows the monitor with a rank, and so in the monmap.
+    /// When a line first shows the monitor with a rank, which proves that it is in the monmap.
     pub(in crate::input) ranked_at: Option<Instant>,
     pub address: Option<String>,
     /// The period that the monitor's own log covers, if that log was read.
@@ -66,7 +67,7 @@ pub(in crate::input) struct MergedLog {
     pub(in crate::input) mons: Vec<Mon>,
     pub(in crate::input) events: Vec<MergedEvent>,
     pub(in crate::input) lists: Vec<Vec<usize>>,
-    /// Starts, ends and `quorum exit` commands that could be any monitor's, in order of time.
+    /// The sorted times of process starts, exits and `quorum exit` commands whose monitor is unknown.
     anonymous_events: Vec<Instant>,
 }
 
@@ -234,7 +235,7 @@ pub(in crate::input) fn merge(
     merged
 }
 
-/// If one rank and one name are left over, they belong together.
+/// Pairs the only unnamed rank in `list` with the only unranked monitor in `names`, if there is exactly one of each.
 fn match_remaining_rank(list: &[MonitorRef], names: &[MonitorRef], ranks: &mut BTreeMap<u8, MonitorRef>) {
     let is_unnamed = |mon_ref: &&MonitorRef| matches!(mon_ref, MonitorRef::Rank(rank) if !ranks.contains_key(rank));
     let is_unranked = |mon_ref: &&MonitorRef| !ranks.values().any(|known| known == *mon_ref);
@@ -280,7 +281,7 @@ fn guess_ranks(events: &[Event], names: &Names, ranks: &mut BTreeMap<u8, Monitor
 /// Removes duplicates: an event can be in a monitor's own log and in several copies of the cluster log.
 fn remove_duplicates(events: &mut Vec<MergedEvent>) {
     let is_same = |a: &MergedEvent, b: &MergedEvent| {
-        // Quorums by name and by rank are the same lists here.
+        // Comparing list indexes is enough, because names and ranks are already resolved to the same monitors.
         (a.kind, a.mon, a.list) == (b.kind, b.mon, b.list)
             && (a.kind != EventKind::Command || (a.number, a.peer) == (b.number, b.peer))
     };

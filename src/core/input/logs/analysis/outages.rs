@@ -7,7 +7,7 @@ use crate::input::logs::run::{Election, Kind, Outage, Reason};
 
 const ACCEPT_TIMEOUT_US: i64 = 10 * SECOND;
 const LEASE_TIMEOUT_US: i64 = 10 * SECOND;
-/// An election follows the failure of a quorum member within this time.
+/// Maximum delay between a quorum member's failure and the resulting election.
 const MAX_DETECTION_DELAY_US: i64 = 15 * SECOND;
 const EXIT_KINDS: [Kind; 5] = [Kind::Stop, Kind::Shutdown, Kind::Crash, Kind::DiskFull, Kind::OutOfMemory];
 const LOSS_KINDS: [Kind; 7] =
@@ -32,7 +32,8 @@ pub(in crate::input) fn find(elections: &[Election], incidents: &[Incident], sta
             }
             _ => None,
         };
-        // Any other stall may only mean that the monitor was cut off from a quorum whose logs are missing.
+        // Use a stall only if it was cluster-wide or the winner's. Otherwise the monitor may just have been cut off
+        // from a quorum whose logs are missing.
         let stall = stalls::ended_by(stalls, election);
         let stall = stall.filter(|stall| stall.is_cluster_wide || election.won_by == Some(stall.monitor));
         let from = failure.into_iter().chain(stall.map(Stall::outage_start)).min();
@@ -66,7 +67,8 @@ fn leader_exit(exits: &IncidentIndex<'_>, election: &Election, leader: Option<us
     Some(recent.iter().rfind(|exit| exit.monitors == [leader])?.when.to)
 }
 
-/// When the last member of the new quorum exited, if all of them did. The other monitors are a minority.
+/// Returns when the last member of the new quorum exited, if all of them did. From then on, the remaining monitors were
+/// too few for a quorum.
 fn majority_exit(exits: &IncidentIndex<'_>, election: &Election, since: Instant) -> Option<Instant> {
     let exits = exits.ending_between(since, election.at);
     election.quorum.as_ref()?.iter().try_fold(since, |latest, member| {

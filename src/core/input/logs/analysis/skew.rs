@@ -8,14 +8,15 @@ use crate::input::logs::parse::event::{EventKind, Provenance};
 use crate::input::logs::parse::instant::{MINUTE, SECOND};
 use crate::input::logs::run::{Kind, Sure, When};
 
-/// The leader repeats its check every 5 minutes, and the health summary every 10.
+/// Maximum gap between warnings in one period of skew. The leader repeats its check every 5 minutes, and the health
+/// summary every 10.
 const MAX_WARNING_GAP_US: i64 = 15 * MINUTE;
-/// A new leader checks the clocks at once, so its election began at most this long before.
+/// Maximum time from the start of an election to the new leader's first clock check.
 const ELECTION_BEFORE_CHECK_US: i64 = 15 * SECOND;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::input) struct Skew {
-    /// Positive if the clock is ahead, or if the direction is unknown.
+    /// The clock offset: positive if the clock is ahead or the direction is unknown.
     pub micros: i64,
     pub has_direction: bool,
     /// The monitor whose clock is the reference; `None` for all other monitors.
@@ -47,7 +48,8 @@ fn find_in_period(merged: &MergedLog, warnings: &[&MergedEvent]) -> Vec<Incident
         let skews: Vec<(usize, Skew)> = peers.into_iter().map(|(mon, it)| (mon, Skew { reference, ..it })).collect();
         let first = skews[0].1;
         let agrees = |(_, skew): &(usize, Skew)| (skew.micros - first.micros).abs() <= first.micros.abs() / 5;
-        // Ceph blames the peons even if they all agree with each other.
+        // Ceph always attributes skew to the peons. If they all have the same offset, the reporter's clock is the wrong
+        // one.
         let is_outlier = skews.len() >= 2 && skews.len() + 1 >= member_count && skews.iter().all(agrees);
         if is_outlier && reference.is_some() && explained.insert(reporter) {
             let micros = if first.has_direction { -first.micros } else { first.micros };
@@ -76,7 +78,7 @@ fn measurements(warnings: &[&MergedEvent]) -> BTreeMap<usize, BTreeMap<usize, Sk
         }
         amounts
     };
-    // The leader's check has no sign. A message from the future shows which of two clocks is ahead.
+    // The leader's check gives only the skew's magnitude. A message dated in the future shows which clock is ahead.
     let (checks, futures) = (pairs(EventKind::ClockSkew), pairs(EventKind::FutureMessage));
     let mut skews: BTreeMap<usize, BTreeMap<usize, Skew>> = BTreeMap::new();
     for ((reporter, peer), mut millis) in if checks.is_empty() { futures.clone() } else { checks } {
@@ -90,14 +92,16 @@ fn measurements(warnings: &[&MergedEvent]) -> BTreeMap<usize, BTreeMap<usize, Sk
     skews
 }
 
-/// Moves the events of skewed monitors to the others' time, while the skew was measured. Returns each one's offset.
+/// Subtracts the measured skew from each affected monitor's events during the period of the warnings. Returns the
+/// offset in microseconds by monitor.
 pub(in crate::input) fn compensate(merged: &mut MergedLog) -> BTreeMap<usize, i64> {
     let mut offsets = BTreeMap::new();
     let mut moves: BTreeMap<usize, i64> = BTreeMap::new();
     for incident in find(merged) {
         let Some(skew) = incident.skew.filter(|skew| skew.has_direction) else { continue };
         let monitor = incident.monitors[0];
-        // The warnings have the reporter's time. An outlier is its own reporter.
+        // Convert the period from the reporter's clock to the skewed clock. Without a reference, they are the same
+        // clock.
         let clock_offset = if skew.reference.is_some() { skew.micros } else { 0 };
         let (from, to) =
             (incident.when.from.plus(clock_offset - ELECTION_BEFORE_CHECK_US), incident.when.to.plus(clock_offset));
@@ -105,7 +109,7 @@ pub(in crate::input) fn compensate(merged: &mut MergedLog) -> BTreeMap<usize, i6
         let range = events.partition_point(|event| event.at < from)
             ..events.partition_point(|event| event.at <= to.plus(MINUTE));
         let own_indexes = range.filter(|index| events[*index].mon == monitor);
-        // A clock is often set during a reboot: what the previous process logged keeps its time.
+        // A clock is often set during a reboot, so do not shift the previous process's events.
         let start = own_indexes.clone().map(|index| &events[index]).find(|event| event.kind == EventKind::Started);
         let start = start.filter(|start| start.at <= from.plus(ELECTION_BEFORE_CHECK_US));
         let is_previous = |event: &MergedEvent| {

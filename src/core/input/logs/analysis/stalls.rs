@@ -1,4 +1,5 @@
-//! Timeouts that end a quorum without starting an election: a monitor that reaches no majority only probes.
+//! Finds stalls: periods after a timeout in which a monitor cannot reach a majority, and so probes without calling an
+//! election.
 
 use std::collections::BTreeMap;
 
@@ -10,14 +11,14 @@ use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::{Instant, SECOND};
 use crate::input::logs::run::Election;
 
-/// With a majority in reach, a call follows a timeout sooner than this.
+/// Minimum duration of a stall. A monitor that can reach a majority calls an election sooner after a timeout.
 pub(in crate::input) const MIN_STALL_US: i64 = 10 * SECOND;
 
 #[derive(Clone, Copy, Debug)]
 pub(in crate::input) struct Stall {
     pub monitor: usize,
     pub from: Instant,
-    /// The next sign of an election or a quorum; `None` if the logs have none.
+    /// When an election or a quorum was next logged, or `None` if the stall lasts to the end of the logs.
     pub until: Option<Instant>,
     pub line: u32,
     /// Whether the other monitors are known to have had no quorum either.
@@ -78,7 +79,7 @@ pub(super) fn rules_out_other_quorum(merged: &MergedLog, election: &Election, mo
     for event in merged.between(election.at, won_at).iter().filter(|event| round(event).is_some()) {
         epochs.entry(event.mon).or_insert(event.number);
     }
-    // A victory makes the epoch even.
+    // Halve the epochs, so that a quorum's even epoch equals the odd epoch of the election that follows it.
     let Some(own_half_epoch) = epochs.get(&monitor).map(|epoch| epoch / 2) else { return false };
     2 * epochs.values().filter(|epoch| *epoch / 2 <= own_half_epoch).count() >= members(merged, won_at).len()
 }

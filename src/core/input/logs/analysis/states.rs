@@ -9,7 +9,8 @@ use crate::input::logs::run::{Election, Kind, State, Stretch, Sure, When};
 
 const UNKNOWN: (State, Sure) = (State::Unknown, Sure::Unknown);
 
-/// Consumes the events: they and the states are the largest allocations, and need not exist at the same time.
+/// Returns each monitor's states over `period`. Takes `merged` by value to free its events first, which lowers peak
+/// memory use.
 pub(in crate::input) fn find(
     merged: MergedLog,
     elections: &[Election],
@@ -80,7 +81,7 @@ fn downtimes(mon: usize, incidents: &[Incident], to: Instant) -> Vec<(Instant, I
     down
 }
 
-/// A downtime overrides the state that the elections imply.
+/// Replaces the states that the elections imply by `Down` during each downtime.
 fn overlay_downtimes(states: Vec<Stretch>, down: &[(Instant, Instant)]) -> Vec<Stretch> {
     let mut result: Vec<Stretch> = Vec::new();
     let mut push = |stretch: Stretch| {
@@ -114,8 +115,8 @@ fn overlay_downtimes(states: Vec<Stretch>, down: &[(Instant, Instant)]) -> Vec<S
     result
 }
 
-/// Returns the states that the elections imply. `joined` has the indices of the elections that the monitor took part
-/// in. `certainty` applies to a state that only the monitor's own log can confirm.
+/// Returns the states that the elections imply. `election_indexes` lists the elections that the monitor took part in.
+/// `certainty` applies to a state that only the monitor's own log can confirm.
 fn roles(
     mon: usize,
     certainty: Sure,

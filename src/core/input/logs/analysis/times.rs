@@ -1,4 +1,4 @@
-//! Gives events their final times: corrected years and zones, and hosts in different zones aligned.
+//! Corrects the year and time zone of event timestamps, and aligns hosts that log in different zones.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,7 +13,7 @@ const MAX_ZONE_DIFFERENCE_US: i64 = 52 * ZONE_STEP_US;
 /// Monitors start the same round at most this far apart.
 const ROUND_TOLERANCE_US: i64 = 30 * SECOND;
 
-/// When each round, or each start with its process ID, was first logged.
+/// The first timestamps of events that can be matched across logs: election rounds by epoch, and starts by process ID.
 type Landmarks = BTreeMap<(EventKind, u32), Instant>;
 
 /// Maps provisional times to final ones.
@@ -73,17 +73,18 @@ impl TimeCorrections {
         self.timebase.corrected(time).plus(-offset.copied().unwrap_or_default())
     }
 
-    /// The monitor in whose local zone a time is; `None` if the time states its zone.
+    /// Returns the monitor whose local time zone applies to `time`, or `None` if the timestamp includes a zone.
     fn local_host(&self, time: LineTime, writer: MonitorRef) -> Option<MonitorRef> {
         let segment = self.timebase.segments.get(time.segment as usize).filter(|segment| segment.lacks_zone)?;
         Some(self.owners.get(&segment.file).copied().flatten().unwrap_or(writer))
     }
 
-    /// Compares when each host logged the same election rounds. Only whole zones are recognized, never skew.
+    /// Infers each host's time zone offset from when it logged the same election rounds. Only multiples of 30 minutes
+    /// are recognized, never clock skew.
     fn find_zone_offsets(&self, events: &[Event]) -> BTreeMap<MonitorRef, i64> {
-        // By host, or `None` for all times with a zone.
+        // Keyed by host. All timestamps that include a zone share the key `None`.
         let mut rounds: BTreeMap<Option<MonitorRef>, Landmarks> = BTreeMap::new();
-        // By monitor, and by whether the time is local.
+        // Keyed by monitor, and by whether the timestamp lacks a zone.
         let mut by_monitor: BTreeMap<(MonitorRef, bool), Landmarks> = BTreeMap::new();
         let mut started: BTreeSet<MonitorRef> = BTreeSet::new();
         for event in events {
@@ -95,12 +96,12 @@ impl TimeCorrections {
             by_monitor.entry((event.mon, host.is_some())).or_default().entry((event.kind, event.number)).or_insert(at);
             match round {
                 None => _ = started.insert(event.mon),
-                // After a start, a monitor begins with the epoch that it had when it stopped.
+                // Skip the first round after a start, which uses the outdated epoch from before the stop.
                 Some(_) if started.remove(&event.mon) => {}
                 Some(round) => _ = rounds.entry(host).or_default().entry((EventKind::Round, round)).or_insert(at),
             }
         }
-        // Times with a zone are the reference. Without any, the zone that most hosts share is.
+        // Use timestamps with a zone as the reference, or else the zone that most hosts share.
         let agreement_count =
             |landmarks| rounds.values().filter(|other| zone_difference(landmarks, other) == Some(0)).count();
         let reference =
@@ -123,7 +124,8 @@ const fn writer(event: &Event) -> MonitorRef {
     if matches!(event.provenance, Provenance::Own) { event.mon } else { MonitorRef::Unknown }
 }
 
-/// The difference in whole zones between the common landmarks. A single simultaneous one rules out a difference.
+/// Returns the time zone offset between two logs, from the events that both contain. One simultaneous event proves an
+/// offset of zero.
 fn zone_difference(landmarks: &Landmarks, other: &Landmarks) -> Option<i64> {
     let mut differences: Vec<i64> =
         landmarks.iter().filter_map(|(round, at)| Some(at.since(*other.get(round)?))).collect();
@@ -132,7 +134,7 @@ fn zone_difference(landmarks: &Landmarks, other: &Landmarks) -> Option<i64> {
     }
     differences.sort_unstable();
     let zone = (differences.get(differences.len() / 2)? + ZONE_STEP_US / 2).div_euclid(ZONE_STEP_US) * ZONE_STEP_US;
-    // A monitor that was cut off reaches a round late, so not all landmarks match.
+    // A monitor that was cut off reaches a round late, so require only one event to match.
     let has_match = differences.iter().any(|difference| (difference - zone).abs() <= ROUND_TOLERANCE_US);
     (has_match && zone.abs() <= MAX_ZONE_DIFFERENCE_US).then_some(zone)
 }

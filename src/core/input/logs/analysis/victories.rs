@@ -9,7 +9,7 @@ use crate::input::logs::parse::instant::Instant;
 
 /// Lines about one victory are at most this far apart.
 const MAX_VICTORY_SPREAD_US: i64 = 500_000;
-/// A health update follows an election within this time.
+/// Maximum delay between an election and the resulting health update.
 const MAX_HEALTH_DELAY_US: i64 = 60_000_000;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -106,7 +106,7 @@ fn record_win(
 /// Records a victory that a peon logged.
 fn record_peon_report(merged: &MergedLog, event: &MergedEvent, victories: &mut Vec<Victory>) {
     let Some(winner) = event.peer else { return };
-    // The elector may still have the epoch of the round, which is odd.
+    // Round up to the victory's even epoch, because the elector may still log the election's odd one.
     let epoch = event.number.saturating_add(event.number % 2);
     let quorum = merged.list(event).to_vec();
     let recent =
@@ -193,7 +193,8 @@ fn infer_from_states(merged: &MergedLog, victories: &[Victory]) -> Vec<Victory> 
     inferred
 }
 
-/// A leader that commits after a call has a quorum, even if the line with its victory is missing.
+/// Infers victories from commits: a leader that commits after an election call has a quorum, even if its victory was
+/// not logged.
 fn infer_from_commits(merged: &MergedLog, victories: &[Victory]) -> Vec<Victory> {
     let (mut last_call, mut inferred) = (None, Vec::new());
     for event in &merged.events {
@@ -203,7 +204,7 @@ fn infer_from_commits(merged: &MergedLog, victories: &[Victory]) -> Vec<Victory>
         let Some(call) = last_call.take_if(|_| event.kind == EventKind::Commit) else { continue };
         let (earlier, later) = victories.split_at(victories.partition_point(|victory| victory.at < call.at));
         let is_outsider = earlier.last().is_some_and(|last| last.is_announced && !last.quorum.contains(&call.mon));
-        // The leader may commit once more before the proposal reaches it.
+        // Ignore a commit soon after the call: the old leader may commit once more before the proposal reaches it.
         let is_decided =
             event.at.since(call.at) < MAX_HEALTH_DELAY_US / 4 || later.first().is_some_and(|next| next.at <= event.at);
         if !is_outsider && !is_decided {
@@ -222,8 +223,8 @@ fn infer_from_commits(merged: &MergedLog, victories: &[Victory]) -> Vec<Victory>
     inferred
 }
 
-/// Infers victories from gaps between calls, for logs without rounds or victories, such as `grep calling` output. An
-/// undecided election is retried every few seconds.
+/// Infers victories from gaps between calls, for logs without rounds or victories, such as `grep calling` output. A
+/// long gap implies a winner, because an undecided election is retried every few seconds.
 fn infer_from_call_gaps(merged: &MergedLog, victories: &[Victory]) -> Vec<Victory> {
     let calls: Vec<&MergedEvent> = merged.events.iter().filter(|event| is_call(event)).collect();
     // If victories are logged, further calls may come from an isolated monitor and prove nothing.

@@ -1,7 +1,7 @@
-//! Splits a file into blocks with one source each, and decides which monitor wrote a line that names none.
+//! Splits a file into blocks of lines from one source, and attributes each line to the monitor that wrote it.
 //!
-//! Such a line belongs to a monitor if the named lines on both sides agree, or if its block or file has only one
-//! monitor. Otherwise it belongs to an unnamed monitor, provided that it is known to come from a monitor at all.
+//! A line without a monitor name belongs to the monitor named both before and after it, or to the only monitor of its
+//! block or file. Otherwise it belongs to an unnamed monitor, provided that it is known to come from a monitor at all.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
@@ -14,37 +14,39 @@ use crate::input::observation::{Fact, Message, Observation};
 pub(super) const UNNAMED: &str = "";
 /// The placeholder for a daemon that may not be a monitor.
 pub(super) const ANY_DAEMON: &str = "?";
-/// Bounds memory for damaged input, which can name any number of monitors and containers.
+/// Maximum number of monitor names to track. This bounds memory use on damaged input.
 const MAX_WRITERS: usize = 256;
+/// Maximum number of containers whose blocks can be suspended at once.
 const MAX_TAGS: usize = 32;
 
 #[derive(Default)]
 struct Block {
     source: Source,
-    /// The monitor in the heading or tag.
+    /// The monitor that the block's heading or container tag names.
     subject: Option<String>,
     /// The monitor in the last line that named one, unless a process has started since.
     writer: Option<String>,
     writers: BTreeSet<String>,
-    /// Whether the heading is a `ceph` command. With a subject, it uses that monitor's admin socket.
+    /// Whether the heading is a `ceph` command. If `subject` is set, the command uses that monitor's admin socket.
     is_client_command: bool,
     is_starting: bool,
     has_monitor_crash: bool,
-    /// Observations since the last named line.
+    /// Unattributed observations since the last line that named a monitor.
     pending: Tally,
-    /// Observations that the lines around them do not attribute.
+    /// Observations whose monitor cannot be determined from the surrounding lines.
     ambiguous: Tally,
 }
 
 #[derive(Default)]
 pub(super) struct Blocks {
     current: Block,
-    /// The container of the current block. The blocks of the others are suspended until their next line.
+    /// The container name that prefixes the current block's lines, or empty. Other containers' blocks are in
+    /// `suspended`.
     tag: String,
     suspended: BTreeMap<String, Block>,
     writers: BTreeSet<String>,
     last_writer: String,
-    /// Whether a command used an admin socket, so that the session is on a monitor's host.
+    /// Whether a command used an admin socket, which shows that the shell session is on a monitor's host.
     is_on_monitor_host: bool,
     /// How often an earlier writer reappeared while time advanced, as in merged logs.
     interleavings: u64,
@@ -88,7 +90,7 @@ impl Blocks {
         &self.tag
     }
 
-    /// The monitor that the last named line of this process named.
+    /// Returns the monitor most recently named as a line's writer, unless a process has started since.
     pub fn last_named(&self) -> Option<&str> {
         self.current.writer.as_deref()
     }
@@ -112,7 +114,7 @@ impl Blocks {
         let mut block = mem::replace(&mut self.current, Block::new(origin));
         self.is_on_monitor_host |= block.is_client_command && block.subject.is_some();
         block.writers.extend(block.subject);
-        // A unit without a name, such as MicroCeph's, is that of the host's monitor.
+        // Attribute a systemd unit without a monitor name, such as MicroCeph's, to the monitor on this host.
         let is_local = self.is_on_monitor_host && block.source == Source::Monitor && block.writers.is_empty();
         for mut observation in block.ambiguous.drain() {
             if block.source == Source::Monitor {
@@ -129,7 +131,7 @@ impl Blocks {
         self.writers.extend(block.writers.into_iter().take(MAX_WRITERS.saturating_sub(self.writers.len())));
     }
 
-    /// Continues the block of a container, or with an empty tag, that of the lines without one.
+    /// Suspends the current block, and resumes that of the container `tag`. An empty tag selects the untagged lines.
     pub fn switch_to(&mut self, tag: &str) {
         let next = self.suspended.remove(tag).unwrap_or_else(|| Block::new(origin::from_label(tag)));
         if self.suspended.len() < MAX_TAGS {
@@ -152,7 +154,8 @@ impl Blocks {
         self.current.writer = None;
     }
 
-    /// Notes the monitor that a line names. `is_rewind` is `None` if the line has no timestamp.
+    /// Records the monitor that wrote a line. `is_rewind` is whether time went backward, or `None` if the line has no
+    /// timestamp.
     pub fn set_writer(&mut self, name: &str, is_in_quorum: bool, is_rewind: Option<bool>) {
         let block = &mut self.current;
         if let Some(is_rewind) = is_rewind.filter(|_| self.last_writer != name) {
@@ -174,7 +177,7 @@ impl Blocks {
         self.resolve_pending(is_same);
     }
 
-    /// Gives the observations since the last named line to its writer, if `is_same_writer`.
+    /// Attributes the pending observations to the current writer if `is_same_writer`, or else marks them as ambiguous.
     #[inline]
     pub fn resolve_pending(&mut self, is_same_writer: bool) {
         if self.current.pending.is_empty() {
@@ -189,7 +192,8 @@ impl Blocks {
         }
     }
 
-    /// A crash report names its daemon only after its first lines.
+    /// Records which program crashed, which a crash report reveals only after its first lines. If it was not a monitor,
+    /// pending crash observations are dropped or become client errors.
     pub fn identify_crash(&mut self, source: Source) {
         self.current.has_monitor_crash |= source == Source::Monitor;
         if !matches!(source, Source::OtherDaemon | Source::Client) || self.current.has_monitor_crash {
@@ -214,7 +218,8 @@ impl Blocks {
         }
     }
 
-    /// Returns the file's only writer. `named_by_file` applies if no line names one.
+    /// Attributes the remaining observations, and returns the file's only writer. `named_by_file` is used if no line
+    /// names a monitor.
     pub fn finish(&mut self, named_by_file: Option<&str>) -> Option<String> {
         self.begin(Origin::default());
         while let Some(next) = self.suspended.pop_first() {
@@ -223,7 +228,7 @@ impl Blocks {
         }
         let owner = if self.writers.is_empty() { named_by_file } else { sole_name(&self.writers) };
         for observation in self.unattributed.drain() {
-            // Another command in the same paste may have asked another monitor.
+            // Do not attribute a command's reply to the log's writer: the command may have queried another monitor.
             match owner.filter(|_| self.writers.is_empty() || !is_reply(&observation)) {
                 Some(name) => self.attributed.add(assign(observation, name)),
                 None if observation.is_about(UNNAMED) => self.attributed.add(observation),

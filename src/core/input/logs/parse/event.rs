@@ -70,7 +70,7 @@ pub(in crate::input) enum EventKind {
     ClockSkew,
     /// The leader wrote a map or a health summary, so there is a quorum.
     Commit,
-    /// The monitor is a peon or the leader for the first time since its call.
+    /// The monitor is a peon or the leader for the first time since it called an election.
     InQuorum,
     /// The monitor is probing, synchronizing or electing.
     SeekingQuorum,

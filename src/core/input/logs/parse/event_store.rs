@@ -11,7 +11,7 @@ use crate::input::logs::reader::Window;
 
 const MAX_EVENTS: usize = 500_000;
 const MAX_TEXT_BYTES: usize = 48 << 20;
-/// The furthest that a corrected zone moves a time.
+/// Maximum change to a timestamp when its time zone is corrected.
 const MAX_ZONE_CORRECTION_US: i64 = 27 * HOUR;
 
 #[derive(Default)]
@@ -23,7 +23,7 @@ pub(in crate::input) struct EventStore {
     pub timebase: Timebase,
     /// The period that each monitor's own log covers in each segment.
     pub coverage: BTreeMap<(u32, MonitorRef), (Instant, Instant)>,
-    /// The release in the latest start of a monitor.
+    /// The time and Ceph version of the most recent monitor start.
     pub release: Option<(Instant, String)>,
     pub window: Window,
     /// Events up to this time were dropped to make room.
@@ -39,7 +39,8 @@ impl EventStore {
         }
     }
 
-    /// Returns whether the event was kept. Ranks are needed however old they are.
+    /// Stores an event and its line, unless it is too old or outside the window. Rank assignments are always stored.
+    /// Returns whether the event was stored.
     pub fn push(&mut self, event: Event, file: usize, line_number: u64, text: &[u8]) -> bool {
         let is_dropped = self.dropped_until.is_some_and(|until| event.at <= until);
         if event.kind != EventKind::RankAssigned && (is_dropped || self.is_outside_window(&event)) {
@@ -50,7 +51,7 @@ impl EventStore {
         true
     }
 
-    /// True only if no later correction can move the event into the window.
+    /// Whether the event is outside the time window, even allowing for later corrections of its year or zone.
     fn is_outside_window(&self, event: &Event) -> bool {
         let Some(segment) = self.timebase.segments.get(event.segment as usize) else { return false };
         let margin = if segment.lacks_zone { MAX_ZONE_CORRECTION_US } else { 0 };
@@ -67,7 +68,7 @@ impl EventStore {
     pub fn drop_oldest(&mut self, indices: [&mut usize; 2]) {
         let mut times: Vec<Instant> =
             self.events.iter().filter(|it| it.kind != EventKind::RankAssigned).map(|it| it.at).collect();
-        // Only damaged input changes ranks this often.
+        // Keep all rank assignments unless they make up half of the events, which happens only with damaged input.
         let keeps_ranks = 2 * times.len() > self.events.len();
         if !keeps_ranks {
             times = self.events.iter().map(|event| event.at).collect();

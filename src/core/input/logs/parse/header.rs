@@ -19,13 +19,13 @@ pub(super) struct Entry<'a> {
     pub level: Option<i8>,
     /// The text after the timestamps, the thread and the level.
     pub message: &'a [u8],
-    /// `None` if no pattern of the table can apply.
+    /// The message split into prefix and text, or `None` if no event pattern can match it.
     pub body: Option<Body<'a>>,
 }
 
 impl Entry<'_> {
-    /// Whether this is a debug line. Faults are logged at level 1 or below, except RocksDB's. The messenger's trace has
-    /// level 1 too.
+    /// Whether this is debug output, which reports no faults: a line above level 1 (above 3 for RocksDB), or the
+    /// messenger's trace at level 1.
     pub fn is_debug(&self) -> bool {
         match self.level {
             None | Some(..=0) => false,
@@ -85,7 +85,7 @@ pub(super) struct Body<'a> {
     pub component: Component,
     pub text: &'a [u8],
     pub provenance: Provenance,
-    /// `mon.a@0(leader)`
+    /// The whole monitor prefix, such as `mon.a@0(leader)`.
     pub prefix: &'a [u8],
     pub name: &'a [u8],
     pub rank: &'a [u8],
@@ -117,21 +117,21 @@ impl<'a> Body<'a> {
     }
 }
 
-/// `hut3 ceph-mon[1844]: …`. `snap logs` prints no host.
+/// The parts of a journal line such as `hut3 ceph-mon[1844]: …`. `snap logs` omits the host.
 pub(super) struct JournalPrefix<'a> {
     pub host: Option<&'a str>,
     pub program: &'a str,
     pub rest: &'a [u8],
 }
 
-/// A timestamp or prefix further into a line is a quotation.
+/// Maximum offset of a line's timestamp or prefix. Later matches are treated as message text.
 const MAX_PREAMBLE_BYTES: usize = 160;
 
 /// Text between a relay's timestamp and the monitor's own.
 const RELAY_SEPARATORS: [&[u8]; 9] =
     [b"debug ", b"log ", b": ", b"cluster ", b"audit ", b"stderr F ", b"stdout F ", b"stderr P ", b"> "];
 
-/// Returns `None` if the line has no timestamp.
+/// Parses a line's header. Returns `None` if the line has no timestamp.
 pub(super) fn parse(line: &[u8]) -> Option<Entry<'_>> {
     let stripped = line.strip_prefix(b"debug ").unwrap_or(line);
     if let [b'1' | b'2', ..] = stripped
@@ -150,8 +150,8 @@ pub(super) fn parse(line: &[u8]) -> Option<Entry<'_>> {
         });
     }
     let line = strip_quoting(line);
-    // `-- Logs begin at Mon 2022-10-03 06:11:01 CEST, end at …`
-    // `"stamp":` is a field in `ceph log last -f json-pretty`, whose records span several lines.
+    // Skip timestamps that start no entry: the journal's `-- Logs begin at …` banner, and the `"stamp":` field of
+    // `ceph log last -f json-pretty`.
     if line.starts_with(b"-- ") || line.starts_with(b"\"stamp\":") {
         return None;
     }
@@ -183,7 +183,7 @@ pub(super) fn parse(line: &[u8]) -> Option<Entry<'_>> {
 /// `entry` is the first record, and `message_start` the offset of its message.
 pub(super) fn next_record(line: &[u8], entry: &Entry<'_>, message_start: usize) -> Option<usize> {
     const MAX_DEBUG_LINE_BYTES: usize = 1_000;
-    // Debug lines are most of a log, and some quote records of the cluster log.
+    // Do not search debug lines of normal length: they make up most of a log, and some quote cluster log records.
     let is_debug = entry.level.is_some_and(|level| level > 1) || entry.message.starts_with(b"--");
     if is_debug && line.len() <= MAX_DEBUG_LINE_BYTES {
         return None;
@@ -198,7 +198,7 @@ pub(super) fn next_record(line: &[u8], entry: &Entry<'_>, message_start: usize) 
     Some(message_start + start)
 }
 
-/// `box7 ceph-mon[29621]: `
+/// Whether the text starts with a journal prefix such as `box7 ceph-mon[29621]: `.
 fn is_journal_prefix(text: &[u8]) -> bool {
     let program = text[..text.len().min(MAX_PREAMBLE_BYTES)].split(|byte| *byte == b' ').nth(1).unwrap_or_default();
     program.ends_with(b"]:") || program == b"kernel:"
@@ -281,7 +281,7 @@ pub(super) fn find_body(line: &[u8]) -> Option<Body<'_>> {
         .find(|body| body.prefix.is_empty() || mentions::parse_prefix(body.prefix).is_some())
 }
 
-/// A message in a monitor's own log.
+/// Parses a message from a monitor's own log.
 fn parse_native(text: &[u8]) -> Option<Body<'_>> {
     match text.first()? {
         b'm' => parse_prefixed(text),
@@ -300,7 +300,7 @@ fn parse_native(text: &[u8]) -> Option<Body<'_>> {
     }
 }
 
-/// `mon.a@0(electing).elector(57) …`
+/// Parses a message with a monitor prefix, such as `mon.a@0(electing).elector(57) …`.
 fn parse_prefixed(text: &[u8]) -> Option<Body<'_>> {
     let (name, rest) = split(text.strip_prefix(b"mon.")?, b"@")?;
     let (rank, rest) = split(rest, b"(")?;
@@ -316,7 +316,7 @@ fn parse_prefixed(text: &[u8]) -> Option<Body<'_>> {
         b'.' if rest.starts_with(b".monmap v") || rest.starts_with(b".data_health(") => {
             (Component::Monitor, &rest[memchr(b' ', rest)?..])
         }
-        // Of the other services' lines, only the prefix is of use.
+        // For other services, such as `.osd`, keep only the prefix.
         _ => (Component::Monitor, &b""[..]),
     };
     let mut text = text.trim_ascii_start();
@@ -330,7 +330,7 @@ fn parse_prefixed(text: &[u8]) -> Option<Body<'_>> {
     Some(Body { prefix, name, rank, state, is_writing, ..Body::new(component, text) })
 }
 
-/// `mon.b (mon.1) 26519 : cluster [INF] …`, and its older forms.
+/// Parses a cluster log entry such as `mon.b (mon.1) 26519 : cluster [INF] …`, or one of its older forms.
 fn parse_cluster_log(line: &[u8]) -> Option<Body<'_>> {
     let (preamble, text) = split_at_level(line)?;
     let component = if preamble.ends_with(b"audit ") { Component::Audit } else { Component::Cluster };
@@ -398,7 +398,8 @@ fn parse_journal(line: &[u8]) -> Option<Body<'_>> {
 }
 
 fn split<'a>(text: &'a [u8], separator: &[u8]) -> Option<(&'a [u8], &'a [u8])> {
-    // The separator is near, so setting up a substring search would take longer than this.
+    // The separator is usually near the start, so scanning for its first byte is faster than setting up a substring
+    // search.
     let offset = memchr_iter(*separator.first()?, text).find(|start| text[*start..].starts_with(separator))?;
     Some((&text[..offset], &text[offset + separator.len()..]))
 }

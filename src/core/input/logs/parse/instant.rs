@@ -30,7 +30,7 @@ impl Instant {
 
     /// The year in UTC.
     pub const fn year(self) -> i64 {
-        // This function was released as `const`, and jiff's conversions are not.
+        // Computed without jiff, because this public function must stay `const`.
         let days = self.0.div_euclid(DAY) + 719_162; // since 1 January of year 1
         let centuries = (4 * days + 3).div_euclid(146_097);
         (4 * (days + centuries - centuries.div_euclid(4)) + 3).div_euclid(1_461) + 1
@@ -55,7 +55,8 @@ impl Instant {
         Some(timestamp.at.plus(zone.saturating_mul(-MINUTE)))
     }
 
-    /// `2026-12-25 00:28:56 UTC`, or `2026-12-25 02:28:56 +02:00` for a zone 120 minutes east of UTC.
+    /// Formats the time as `2026-12-25 00:28:56 UTC`, or as `2026-12-25 02:28:56 +02:00` for a zone 120 minutes east of
+    /// UTC.
     pub fn in_zone(self, zone_minutes: i64) -> String {
         let local = self.plus(zone_minutes.saturating_mul(MINUTE));
         format!("{} {} {}", local.civil().date(), local.time_of_day(), zone_name(zone_minutes))
@@ -77,7 +78,7 @@ impl Instant {
         Offset::UTC.to_datetime(Timestamp::from_microsecond(self.0).unwrap_or(limit))
     }
 
-    /// Midnight in UTC; `None` if there is no such date.
+    /// Returns midnight UTC on the given date, or `None` if the date is invalid.
     pub(in crate::input) fn from_date(year: i64, month: i64, day: i64) -> Option<Self> {
         let date = Date::new(year.try_into().ok()?, month.try_into().ok()?, day.try_into().ok()?).ok()?;
         Some(Self(date.duration_since(Date::constant(1970, 1, 1)).as_secs() * SECOND))
@@ -97,7 +98,7 @@ pub(in crate::input) fn zone_name(minutes: i64) -> String {
     if minutes == 0 { "UTC".to_owned() } else { format!("{sign}{:02}:{:02}", size / 60, size % 60) }
 }
 
-/// `2026-11-23T03:24:04.374524Z`
+/// Formats the time as `2026-11-23T03:24:04.374524Z`.
 impl fmt::Display for Instant {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{:.6}Z", self.civil())

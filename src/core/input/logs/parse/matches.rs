@@ -1,4 +1,4 @@
-//! Finds the messages of the table anywhere in a line, and falls back on Ceph's general error forms.
+//! Finds the known messages of `table::ROWS` anywhere in a line, and falls back on recognizing generic errors.
 
 use std::sync::LazyLock;
 
@@ -9,7 +9,8 @@ use super::values::{self, Attribution, Hit, ParsedMessage};
 use crate::input::detail;
 use crate::input::observation::{Fact, Message};
 
-/// Parsing a hit reads the whole line, and a paste that has lost its line breaks is one line.
+/// Maximum keyword matches to parse in one line. Each rereads the line, which can be a whole paste that lost its line
+/// breaks.
 const MAX_HITS_PER_LINE: usize = 256;
 
 struct Searcher {
@@ -20,7 +21,7 @@ struct Searcher {
 static SEARCHER: LazyLock<Searcher> = LazyLock::new(|| {
     let rows: Vec<_> = ROWS.iter().filter_map(|row| Some((row.keywords(), row.message?))).collect();
     let mut builder = AhoCorasick::builder();
-    // A DFA for this many patterns takes megabytes.
+    // Use an NFA, because a DFA for this many patterns takes megabytes.
     builder.match_kind(MatchKind::LeftmostLongest).kind(Some(AhoCorasickKind::ContiguousNFA));
     let automaton = builder.build(rows.iter().map(|row| row.0)).expect("the table is within the automaton's limits");
     Searcher { automaton, rows }
@@ -30,11 +31,12 @@ pub(super) struct MessageMatch {
     pub fact: Fact,
     pub attribution: Attribution,
     pub offset: usize,
-    /// Empty if no row matched.
+    /// The keywords of the matching table row, or empty for a generic error.
     pub keywords: &'static str,
 }
 
-/// `is_logged` is true if the line has a timestamp, and `is_error` at log level -1.
+/// Returns the messages recognized in a line. `is_logged` is true if the line has a timestamp, and `is_error` at log
+/// level -1.
 pub(super) fn find_messages(line: &str, is_logged: bool, is_error: bool) -> Vec<MessageMatch> {
     let mut matches: Vec<MessageMatch> = Vec::new();
     for hit in SEARCHER.automaton.find_iter(line).take(MAX_HITS_PER_LINE) {
@@ -42,7 +44,7 @@ pub(super) fn find_messages(line: &str, is_logged: bool, is_error: bool) -> Vec<
         let parsed = match subject {
             Subject::Writer => Some(values::without_value(message, values::writer())),
             Subject::Daemon => Some(values::without_value(message, Attribution::Daemon)),
-            // A client's error often has a specific part, followed by a general one.
+            // Keep only the first client error, which is usually more specific than those after it.
             Subject::Client if matches.iter().any(|it| it.attribution == Attribution::Client) => None,
             Subject::Client => Some(values::without_value(message, Attribution::Client)),
             Subject::Parsed(parse) => {
@@ -50,7 +52,7 @@ pub(super) fn find_messages(line: &str, is_logged: bool, is_error: bool) -> Vec<
             }
         };
         let Some(ParsedMessage { fact, attribution }) = parsed else { continue };
-        // The rest of the line quotes the check that has cleared.
+        // Stop after a cleared health check, because the rest of the line quotes the old warning.
         let is_last = matches!(fact, Fact::Message(Message::Cleared, Some(_)));
         matches.push(MessageMatch { fact, attribution, offset: hit.start(), keywords });
         if is_last {

@@ -6,11 +6,11 @@ use crate::shell::is_uuid;
 
 const MAX_NAME_BYTES: usize = 64;
 
-/// `mon.a@0(leader)`, which begins most lines of a monitor's log.
+/// A parsed prefix such as `mon.a@0(leader)`, which begins most lines of a monitor's log.
 pub(super) struct Prefix<'a> {
     pub name: &'a str,
     pub rank: Option<u8>,
-    /// `None` while the monitor starts or shuts down.
+    /// The monitor's state, or `None` while it is starting or shutting down.
     pub state: Option<State>,
 }
 
@@ -99,7 +99,8 @@ pub(super) fn find_in_line(line: &str) -> Option<&str> {
     (!["target", "service", "log"].contains(&name)).then_some(name)
 }
 
-/// Mailing list archives hide addresses by writing `@` as ` at ` or `(a)`, also in `mon.a@0` and `ceph-mon@a`.
+/// Restores the `@` in `mon.a@0` or `ceph-mon@a`, which mailing list archives replace by ` at ` or `(a)`. Returns
+/// `None` if there is nothing to restore.
 pub(in crate::input) fn restore_at_sign(line: &str) -> Option<String> {
     [" at ", "(a)"].into_iter().flat_map(|substitute| line.match_indices(substitute)).find_map(
         |(offset, substitute)| {

@@ -12,13 +12,13 @@ const MAX_MEMBER_BYTES: usize = 400;
 pub(super) struct MonmapDump {
     /// The line number, the kind of log and the epoch of an unfinished dump.
     start: Option<(u64, Provenance, u32)>,
-    /// `NAME=ADDRESSES`
+    /// The members read so far, each as `NAME=ADDRESSES`.
     members: Vec<String>,
 }
 
 impl MonmapDump {
-    /// Returns the first line's number and the monmap when a record follows the last member. A dump that is cut off
-    /// gives nothing, because it is not a smaller monmap.
+    /// Adds a record. Once one follows the last member, returns the dump's first line number and the one-line monmap. A
+    /// truncated dump is discarded, so that it is not mistaken for a smaller monmap.
     pub fn push(&mut self, line: u64, body: &Body<'_>) -> Option<(u64, String)> {
         if let Some(epoch) = body.text.strip_prefix(b"monmap epoch ") {
             *self = Self { start: Some((line, body.provenance, parse_number(epoch))), members: Vec::new() };
@@ -37,7 +37,7 @@ impl MonmapDump {
     }
 }
 
-/// `1: [v2:10.0.0.2:3300/0,v1:10.0.0.2:6789/0] mon.b; crush_location {…}`
+/// Converts `1: [v2:10.0.0.2:3300/0,v1:10.0.0.2:6789/0] mon.b; crush_location {…}` to `NAME=ADDRESSES`.
 fn parse_member(text: &[u8], expected_rank: usize) -> Option<String> {
     let (rank, rest) = str::from_utf8(&text[..text.len().min(MAX_MEMBER_BYTES)]).ok()?.split_once(": ")?;
     let (addresses, rest) = rest.split_once(" mon.")?;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::input::logs::parse::event::MonitorRef;
 
-/// Bounds memory for damaged logs, which can contain any number of names.
+/// Maximum number of interned names. This bounds memory use on damaged logs.
 const MAX_NAMES: usize = 1_000;
 const MAX_NAME_BYTES: usize = 64;
 const MAX_LISTS: usize = 100_000;

@@ -10,10 +10,11 @@ pub(super) enum Source {
     Monitor,
     /// The `ceph` command, or another user of librados.
     Client,
-    /// The kernel, a shell utility, or a service that is not part of Ceph. It counts only where it mentions a monitor.
+    /// The kernel, a shell utility, or a service that is not part of Ceph. Its lines are used only if they mention a
+    /// monitor.
     Host,
     OtherDaemon,
-    /// An offline tool that works on a copy of a store. It shares its code and its errors with the monitor.
+    /// An offline tool that works on a copy of a store, and prints the same errors as a monitor.
     Tool,
 }
 
@@ -41,10 +42,10 @@ const CLIENTS: [&str; 5] = ["ceph", "rados", "rbd", "radosgw-admin", "microceph.
 const UTILITIES: &str =
     "apt apt-get chmod chown cp dd df dnf du find ip ls mkdir mount mv nc ping ps rm rsync scp ss stat tar touch yum";
 const TOOLS: &str = "ceph-monstore-tool ceph-kvstore-tool ceph-objectstore-tool";
-/// Commands whose arguments decide whose output follows.
+/// Commands whose output can come from any source, depending on their arguments.
 const WRAPPERS: &str = "cat cephadm ceph-mon docker grep head journalctl kubectl less microceph monmaptool oc \
     podman pveceph pvesh snap ssh sudo systemctl tail timeout watch";
-/// A longer line is a paste that has lost its line breaks, so it has the output too.
+/// Maximum length of a command or heading. A longer line probably includes output whose line breaks were lost.
 const MAX_HEADING_BYTES: usize = 400;
 
 fn contains_word(list: &str, word: &str) -> bool {
@@ -110,7 +111,8 @@ pub(super) fn from_content(text: &str, is_native: bool) -> Origin<'_> {
     if starts_with_any(text, &CLIENT_MARKERS) {
         Source::Client.into()
     } else if starts_with_any(text, &OTHER_MARKERS) {
-        // Status output and the cluster log have such lines among those about monitors.
+        // Outside a daemon's own log, such lines are part of status output or the cluster log, and must not start
+        // another daemon's block.
         if is_native { Source::OtherDaemon } else { Source::Host }.into()
     } else if text.starts_with("ceph-mon: ") {
         from_mention(text)
@@ -124,12 +126,14 @@ pub(super) fn from_content(text: &str, is_native: bool) -> Origin<'_> {
     }
 }
 
-/// `cp: cannot stat …`. A container's entry point runs `chown` on the store, so its failure does concern the monitor.
+/// Whether the text is a shell utility's error, such as `cp: cannot stat …`. Excludes `chown`, which a monitor's
+/// container runs on its store at startup.
 pub(super) fn is_utility_error(text: &str) -> bool {
     text.split_once(": ").is_some_and(|(program, _)| program != "chown" && contains_word(UTILITIES, program))
 }
 
-/// `I | op-mon: …`. Rook's operator quotes the output of the `ceph` commands that it runs.
+/// Whether the line is from Rook's operator (`I | op-mon: …`), which quotes the output of the `ceph` commands that it
+/// runs.
 pub(super) fn is_operator_line(text: &str) -> bool {
     matches!(text.as_bytes(), [b'A'..=b'Z', b' ', b'|', b' ', ..])
 }
@@ -182,7 +186,7 @@ pub(super) fn from_heading(text: &str) -> Option<Origin<'_>> {
         let has_output = command.contains(" HEALTH_") && !command.contains("grep ");
         return (!has_output).then(|| from_command(command));
     }
-    // `kubectl describe` also prints the names of volumes.
+    // Require a digit, as in a pod's name, because `kubectl describe` also prints `Name:` for volumes.
     if let Some(pod) = text.strip_prefix("Name: ") {
         return Some(from_mention(pod).or_else(|| Source::Host.into())).filter(|_| pod.contains(char::is_numeric));
     }
@@ -201,7 +205,7 @@ pub(in crate::input) fn is_heading(line: &[u8]) -> bool {
     from_heading(String::from_utf8_lossy(line).trim()).is_some()
 }
 
-/// `#` is also root's prompt, so a comment is such a line without a known command.
+/// Whether the line is a comment: `# ` followed by anything but a known command, since `#` is also root's prompt.
 pub(in crate::input) fn is_comment(line: &[u8]) -> bool {
     let Some(text) = line.trim_ascii_start().strip_prefix(b"# ") else { return false };
     let text = String::from_utf8_lossy(text);
@@ -230,7 +234,7 @@ fn strip_prompt(text: &str) -> Option<&str> {
 }
 
 fn from_command(command: &str) -> Origin<'_> {
-    // The pattern of a filter does not say whose output it filters.
+    // Ignore everything after a pipe: a `grep` pattern does not identify the output's source.
     let command = command.split('|').next().unwrap_or(command);
     let inner = command.rsplit(" -- ").next().unwrap_or(command);
     let is_prefix =

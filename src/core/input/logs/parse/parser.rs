@@ -24,11 +24,11 @@ use crate::input::logs::reader::{Assumed, LogLine};
 use crate::input::logs::run::File;
 use crate::input::observation::{self, Fact, Message, Observation, Period};
 
-/// The timestamps and prefixes of a record fit into this.
+/// Maximum length of a record's timestamps and prefixes.
 const MAX_HEADER_BYTES: usize = 1_000;
 /// A larger backward step in time marks the start of another, concatenated log.
 const MIN_REWIND_US: i64 = 5 * SECOND;
-/// In wrapped text, the lines without a timestamp are at most this far apart.
+/// Text is treated as possibly wrapped for this many lines after a line without a timestamp.
 const MAX_UNWRAPPED_LINES: u64 = 20;
 
 /// A line, after wrapped lines have been joined and those that ran together have been split.
@@ -68,7 +68,8 @@ pub(in crate::input) struct ParsedFile {
     pub observations: Vec<Observation>,
     /// The rank that each monitor logged last.
     pub ranks: BTreeMap<String, u8>,
-    /// The only host in a journal. Its monitor is often named after it.
+    /// The host name, if the journal lines about monitors all come from one host. Monitors are often named after their
+    /// hosts.
     pub host: Option<String>,
     /// The monitor in the file's name, if no line names one.
     pub guessed_writer: Option<String>,
@@ -90,8 +91,9 @@ pub(in crate::input::logs) struct FileParser {
     /// The number and time of the line in `buffer`, which the next line may continue.
     pending: Option<(u64, Option<LineTime>)>,
     buffer: Vec<u8>,
-    /// The times of the previous record, and of the previous one in Ceph's own format.
+    /// The time of the previous record.
     previous: Option<Instant>,
+    /// The time of the previous record in Ceph's own log format.
     previous_native: Option<Instant>,
     /// The thread of the previous line, if a client wrote it.
     client_thread: Option<Vec<u8>>,
@@ -123,7 +125,8 @@ impl FileParser {
         }
     }
 
-    /// If several records ran together, the result has the time of the first and the rest of the line as its message.
+    /// Parses one line, and returns its time and message if it has a timestamp. If the line holds several records, the
+    /// result has the time of the first, and the rest of the line as its message.
     pub fn line<'a>(&mut self, line: &'a [u8], store: &mut EventStore) -> Option<LogLine<'a>> {
         self.lines += 1;
         let (tag, line) = origin::split_tag(line).unwrap_or(("", line));
@@ -272,7 +275,8 @@ impl FileParser {
         self.previous = record.at().or(self.previous);
     }
 
-    /// Debug lines are most of a large log. They report no faults, so they are not searched.
+    /// Tracks a debug line's writer and event, but skips the search for fault messages: debug lines have none, and make
+    /// up most of a large log.
     fn process_debug_record(&mut self, record: &Record<'_>, entry: &Entry<'_>, store: &mut EventStore) {
         let mut name = record.writer();
         if name.is_empty() && record.event.is_some() && !entry.preamble.is_empty() {
@@ -317,7 +321,8 @@ impl FileParser {
         if entry.is_none() && self.blocks.source() != Source::Monitor && origin::is_utility_error(&text) {
             return;
         }
-        // The journal has a monitor's standard error, which has no levels.
+        // A monitor's standard error reaches the journal without log levels, so errors there are recognized by their
+        // text.
         let is_monitor_process = journal.as_ref().is_some_and(|it| it.program == "ceph-mon");
         let is_error = match entry.and_then(|entry| entry.level) {
             Some(level) => level == -1,
@@ -347,7 +352,8 @@ impl FileParser {
         if !record.is_native() || !matches!(source, Source::Client | Source::OtherDaemon) {
             self.track(record, origin.monitor.unwrap_or_default().as_bytes(), store);
         }
-        // A client's log lines precede its result. Whatever follows was pasted without its command.
+        // A command's result ends the client's output. Later lines were pasted without their command, so their source
+        // is unknown.
         let is_result = entry.is_none() && !matches.iter().any(|it| it.attribution == Attribution::Daemon);
         if is_result && self.blocks.source() == Source::Client {
             self.blocks.set_source(Source::Unknown);
@@ -393,7 +399,7 @@ impl FileParser {
             origin = origin::from_mention(text.split(':').next().unwrap_or(text));
             self.enter_source(origin.or_else(|| Source::Client.into()).source, store);
         }
-        // All programs share the code of the monmap, so it suggests a monitor only until the program is named.
+        // A crash in `MonMap` does not identify the program, because all Ceph programs share that code.
         let crash = if self.blocks.source() == Source::Client { Source::Unknown } else { origin::from_crash(text) };
         if !text.contains("src/mon/MonMap") {
             self.blocks.identify_crash(crash);
@@ -404,7 +410,7 @@ impl FileParser {
             Source::OtherDaemon if record.is_native() || crash == origin.source => {
                 self.enter_source(origin.source, store)
             }
-            // Every other daemon is a client of the monitors.
+            // Other daemons are also clients of the monitors, so a client message in their logs belongs to them.
             Source::Client if record.is_native() && self.blocks.source() == Source::OtherDaemon => {
                 return Source::OtherDaemon.into();
             }
@@ -503,7 +509,7 @@ impl FileParser {
     }
 }
 
-/// `grep` and log collectors put the name of the file or pod before the timestamp.
+/// Infers the origin from the file or pod name that `grep` and log collectors put before the timestamp.
 fn origin_from_preamble<'a>(entry: &Entry<'a>) -> Origin<'a> {
     let preamble = str::from_utf8(entry.preamble).unwrap_or_default();
     match preamble.strip_suffix(':').and_then(file_names::parse).filter(|it| it.is_certain) {

@@ -10,17 +10,21 @@ use super::table::{EventSpec, ROWS};
 /// The text that the placeholders of a pattern stand for.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Captures<'a> {
-    /// The names of the monitor and its peer.
+    /// The monitor's name, from `{mon}`.
     pub mon: &'a [u8],
+    /// The peer's name, from `{peer}`.
     pub peer: &'a [u8],
-    /// The ranks of `mon` and `peer`.
+    /// The monitor's rank, from `{rank}`.
     pub rank: &'a [u8],
+    /// The peer's rank, from `{from}`.
     pub peer_rank: &'a [u8],
     /// `{n}`: an epoch, or another number.
     pub number: &'a [u8],
-    /// Lists of names, of ranks, and of names with addresses.
+    /// A list of names, from `{mons}`.
     pub mons: &'a [u8],
+    /// A list of ranks, from `{ranks}`.
     pub ranks: &'a [u8],
+    /// A list of names with addresses, from `{map}`.
     pub map: &'a [u8],
     pub text: &'a [u8],
 }
@@ -86,7 +90,8 @@ impl Pattern {
     }
 }
 
-/// The length of the word or comma-separated list at the start. Prose may have been joined to the line.
+/// Returns the length of the leading word or comma-separated list, excluding any prose that unwrapping joined to the
+/// line.
 fn list_length(text: &[u8]) -> usize {
     text.windows(2).position(|pair| pair[0] != b',' && pair[1] == b' ').map_or(text.len(), |last| last + 1)
 }

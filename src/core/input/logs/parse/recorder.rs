@@ -10,7 +10,7 @@ use super::parser::Record;
 use super::pattern::{Captures, EventMatch};
 use super::timebase::LineTime;
 
-/// A monitor that logs nothing for this long may have been paused.
+/// Minimum time without log lines that is recorded as a gap, during which the monitor may have been paused.
 const MIN_SILENCE_US: i64 = 4 * SECOND;
 /// Commands that are less than this far apart are counted as one event.
 const MAX_BURST_GAP_US: i64 = 2 * SECOND;
@@ -27,22 +27,26 @@ pub(super) struct Recorder {
     /// The writer of the previous section, or else the monitor in the file's name.
     fallback: MonitorRef,
     has_owner_rank: bool,
-    /// Indices of events: the first of this file, and the first that may lack its writer.
+    /// The index of this file's first event.
     start: usize,
+    /// The index of the first event whose writer may still be unknown.
     pending: usize,
-    /// The first line of this section, and the last line of any monitor's own log.
+    /// The time of this section's first daemon line.
     first: Option<LineTime>,
+    /// The time of the latest daemon line in any section.
     last: Option<LineTime>,
     silence: Option<(LineTime, Instant)>,
     /// Whether the owner has called an election, and has not been in a quorum since.
     is_electing: bool,
-    /// In a reversed log, the line that shows the owner in a quorum comes before its call.
+    /// An `InQuorum` event that is held until its election call is read, which comes later in a reversed log.
     later_quorum_entry: Option<Event>,
-    /// Commits are frequent, and only the first one after a call without a victory is informative.
+    /// Whether to record the next commit. Commits are frequent, and only the first after a call without a victory is
+    /// informative.
     awaits_commit: bool,
     burst: Option<(usize, Instant)>,
-    /// The highest debug level and the newest release that a line requires.
+    /// The highest debug level that any event requires.
     pub level: i8,
+    /// The oldest release that can have logged all events.
     pub min_release: &'static str,
 }
 
@@ -52,7 +56,7 @@ impl Recorder {
         Self { file, fallback, start, pending: start, level: i8::MIN, ..Self::default() }
     }
 
-    /// `writer` is the monitor that the line names as its writer, or empty.
+    /// Adds a record's events to `store`. `writer` is the monitor that the line names as its writer, or empty.
     pub fn record(&mut self, record: &Record<'_>, writer: &[u8], store: &mut EventStore) {
         let Some((entry, time)) = record.header else { return };
         self.line = record.number;
@@ -111,14 +115,15 @@ impl Recorder {
     fn push_rank(&mut self, template: &Event, body: &Body<'_>, store: &mut EventStore) {
         let (mon, peer) = (store.names.name(body.name), parse_rank(body.rank));
         let MonitorRef::Rank(number) = peer else { return };
-        // In merged logs, the writer changes with nearly every line.
+        // In merged logs, the writer changes with nearly every line, so record only ranks that have changed.
         if !self.is_interleaved || store.names.update_rank(mon, number) {
             let mon = if mon == MonitorRef::Unknown { peer } else { mon };
             self.push(Event { kind: EventKind::RankAssigned, mon, peer, ..*template }, b"", store);
         }
     }
 
-    /// A monitor that is in a quorum after its call has finished the election, even if no line names the winner.
+    /// Records when an electing monitor first appears in a quorum, which ends the election even if no line names the
+    /// winner.
     fn track_quorum_entry(&mut self, template: &Event, body: &Body<'_>, line: &[u8], store: &mut EventStore) {
         if body.state == b"electing" {
             self.begin_electing(store);
@@ -142,7 +147,8 @@ impl Recorder {
         }
     }
 
-    /// Begins a section if the line has another writer, and returns that writer. The elector logs only its rank.
+    /// Returns the line's writer, and begins a new section if it has changed. For the elector's lines, the writer is
+    /// only a rank.
     fn follow_writer(&mut self, record: &Record<'_>, name: &[u8], store: &mut EventStore) -> MonitorRef {
         let mon = match (self.owner, record.body) {
             (_, Some(body)) if name.is_empty() && record.event.is_some() && body.provenance == Provenance::Own => {
@@ -172,7 +178,8 @@ impl Recorder {
             .for_each(|event| event.mon = owner);
     }
 
-    /// `writer` is the monitor of the block. It applies if no record of the section has named one.
+    /// Ends the section and attributes its pending events. `writer` is used if no record in the section named a
+    /// monitor.
     pub fn end_section(&mut self, writer: Option<&str>, store: &mut EventStore) {
         let writer = store.names.name(writer.unwrap_or_default().as_bytes());
         let named_writer = [self.owner, writer, self.fallback].into_iter().find(|mon| *mon != MonitorRef::Unknown);
@@ -328,7 +335,8 @@ impl Recorder {
         store.push(event, self.file, self.line, line)
     }
 
-    /// In merged logs, a line that names no monitor could be from any, and so could a silence.
+    /// Discards the writers and log coverage inferred from neighboring lines, which are unreliable in logs merged from
+    /// several monitors.
     pub fn forget_inferred_writers(&self, store: &mut EventStore) {
         let is_own = |event: &&mut Event| event.provenance == Provenance::Own && event.kind != EventKind::RankAssigned;
         for event in store.events[self.start..].iter_mut().filter(is_own) {
@@ -341,7 +349,7 @@ impl Recorder {
     }
 }
 
-/// Compares by number: `9` is older than `12.2.3`.
+/// Returns the newer of two releases, comparing numerically: `9` is older than `12.2.3`.
 fn newer_release<'a>(a: &'a str, b: &'a str) -> &'a str {
     let parts = |release: &'a str| release.split('.').map(|part| part.parse::<u32>().unwrap_or_default());
     if parts(a).ge(parts(b)) { a } else { b }

@@ -13,7 +13,7 @@ use crate::mon::{Rank, State};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LoggedRole {
     pub state: State,
-    /// 0 until the process has logged its election epoch.
+    /// The election epoch, or 0 until the process has logged one.
     pub epoch: u32,
     /// The rank that this monitor votes for or follows. A candidate and a leader support themselves.
     pub supports: Option<Rank>,
@@ -23,7 +23,7 @@ const NOT_STARTED: LoggedRole = LoggedRole { state: State::Down, epoch: 0, suppo
 
 pub fn logged_roles(log: &[u8]) -> Vec<(Instant, LoggedRole)> {
     let (mut changes, mut role, mut own_rank) = (Vec::new(), NOT_STARTED, None);
-    // A crash report repeats earlier lines, indented.
+    // Skip indented lines, with which a crash report repeats earlier entries.
     let lines = log.split(|byte| *byte == b'\n').filter(|line| line.first().is_some_and(u8::is_ascii_digit));
     for (at, body) in lines.filter_map(header::parse).filter_map(|entry| Some((entry.timestamp.at, entry.body?))) {
         let previous = role;
@@ -31,7 +31,7 @@ pub fn logged_roles(log: &[u8]) -> Vec<(Instant, LoggedRole)> {
             role.state = prefix.state.unwrap_or(role.state);
             own_rank = prefix.rank.map(Rank);
         }
-        // A new epoch ends the quorum, but the election's own lines do not have the state.
+        // A higher epoch means that the monitor is electing, although `ElectionLogic` lines do not include the state.
         if parse_number(body.epoch) > role.epoch && role.state.in_quorum() {
             role.state = State::Electing;
         }

@@ -13,9 +13,10 @@ use crate::input::logs::Instant;
 use crate::input::observation::{Fact, Observation, Period, Source};
 use crate::mon::State;
 
-/// An ongoing election logs a line every 5 s. A longer gap means that it has ended, which a peon does not log.
+/// Maximum gap between lines of one election, which logs every 5 s. A longer gap is the only sign on a peon that it
+/// ended.
 const MAX_ELECTION_GAP_US: i64 = 15_000_000;
-/// Bounds memory for damaged logs, which can name any number of monitors.
+/// Maximum number of monitors to track. This bounds memory use on damaged logs.
 const MAX_MONITORS: usize = 256;
 
 #[derive(Clone, Copy)]
@@ -29,14 +30,17 @@ pub(super) struct StateTracker {
     file: usize,
     current: BTreeMap<String, Observation>,
     past: Tally,
-    /// When each monitor first synchronized since it was last in a quorum. A failed attempt returns to probing.
+    /// When each monitor began synchronizing. The time is kept while it probes, because a failed attempt returns to
+    /// probing.
     sync_starts: BTreeMap<String, Instant>,
     ranks: BTreeMap<String, u8>,
-    /// The period of the lines that a daemon wrote, and of those that name each monitor.
+    /// The period covered by all lines that a daemon wrote.
     daemon_lines: Option<Period>,
+    /// The period covered by the lines that name each monitor.
     named_lines: BTreeMap<String, Period>,
-    /// The last prefix on a debug line, and the last line that repeated it.
+    /// The monitor prefix of the latest debug line.
     debug_prefix: Vec<u8>,
+    /// The position of the latest line that repeated `debug_prefix`.
     repetition: Option<Position>,
 }
 
@@ -58,7 +62,7 @@ impl StateTracker {
             self.note_prefix(position, body.prefix, record.kind().is_some_and(EventKind::is_timeout));
             self.note_event(position, record, blocks.writer());
         } else if !body.prefix.is_empty() {
-            // Debug lines are most of a large log, so one that repeats the last prefix only moves a position.
+            // For speed, do not parse a repeated prefix again; only remember its position.
             if body.prefix == self.debug_prefix {
                 self.repetition = Some(position);
             } else {

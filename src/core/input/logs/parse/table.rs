@@ -32,13 +32,15 @@ pub(super) struct EventSpec {
 /// Which monitor a message is about.
 #[derive(Clone, Copy)]
 pub(super) enum Subject {
-    /// The monitor that logged the message. Only monitors log it, so it counts even if that monitor is not named.
+    /// The monitor that logged the message. Only monitors log it, so it is recorded even if the monitor's name is
+    /// unknown.
     Writer,
-    /// Like `Writer`, but other programs log the message too, so it counts only in a monitor's block.
+    /// Like `Writer`, but other programs log the message too, so it is recorded only in output that comes from a
+    /// monitor.
     Daemon,
     /// No monitor: it is a client's error.
     Client,
-    /// The function decides, and may reject the line.
+    /// A function that extracts the subject from the line, or returns `None` to reject the match.
     Parsed(fn(&Hit<'_>, Message) -> Option<ParsedMessage>),
 }
 
