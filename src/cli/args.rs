@@ -135,15 +135,15 @@ fn print_usage(mut command: clap::Command, error: &clap::Error) -> Result<ExitCo
         return output::check_stdout_write(error.print()).map(|()| ExitCode::SUCCESS);
     }
     let args: Vec<String> = env::args_os().map(|arg| output::escape(&arg.to_string_lossy())).collect();
-    if let Some(first) = args.get(1).filter(|first| command.has_subcommands() && !first.starts_with('-')) {
+    if let Some(first_arg) = args.get(1).filter(|first_arg| command.has_subcommands() && !first_arg.starts_with('-')) {
         // For compatibility, `help` succeeds even with an unknown topic.
-        if first == "help" {
+        if first_arg == "help" {
             output::warn(format!("no help topic named `{}`", args[2..].join(" ")));
             return output::check_stdout_write(command.print_help()).map(|()| ExitCode::SUCCESS);
         }
         // In `monscope rnu x --until 5s`, the mistake is `rnu` rather than `--until`.
-        if error.kind() == ErrorKind::UnknownArgument && command.find_subcommand(first).is_none() {
-            require_known_input(Path::new(first))?;
+        if error.kind() == ErrorKind::UnknownArgument && command.find_subcommand(first_arg).is_none() {
+            require_known_input(Path::new(first_arg))?;
             reject_subcommand_option(&command, error)?;
         }
     }
@@ -156,13 +156,13 @@ fn print_usage(mut command: clap::Command, error: &clap::Error) -> Result<ExitCo
 /// Reports a subcommand's option that is used without the subcommand, as in `monscope leader-dies --until 5s`.
 fn reject_subcommand_option(command: &clap::Command, error: &clap::Error) -> Result<()> {
     let option = error.get(ContextKind::InvalidArg).map(ToString::to_string).unwrap_or_default();
-    let is_option = |arg: &clap::Arg| {
+    let matches_option = |arg: &clap::Arg| {
         arg.get_long().is_some_and(|long| option == format!("--{long}"))
             || arg.get_short().is_some_and(|short| option == format!("-{short}"))
     };
     // If several subcommands have the option, prefer any other to `why`, which takes no scenario, and `lab`, which
     // needs Ceph.
-    let owners = command.get_subcommands().filter(|it| it.get_arguments().any(is_option));
+    let owners = command.get_subcommands().filter(|it| it.get_arguments().any(matches_option));
     match owners.min_by_key(|it| matches!(it.get_name(), "why" | "lab")) {
         Some(owner) => Err(Error::new(format!("`{option}` does not apply when opening the web UI"))
             .help(format!("it is an option of `monscope {}`", owner.get_name()))),

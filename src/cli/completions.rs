@@ -8,12 +8,12 @@ use crate::output;
 pub(crate) fn execute(shell: Shell) -> Result<()> {
     // Rebuild the command without its hidden subcommands, which the generator would otherwise offer.
     let command = crate::command();
-    let mut visible = clap::Command::new("monscope")
+    let mut visible_command = clap::Command::new("monscope")
         .version(env!("CARGO_PKG_VERSION"))
         .args(command.get_arguments())
         .subcommands(command.get_subcommands().filter(|it| !it.is_hide_set()));
     // Buffered, because the generator panics on a broken pipe.
     let mut script = Vec::new();
-    clap_complete::generate(shell, &mut visible, "monscope", &mut script);
+    clap_complete::generate(shell, &mut visible_command, "monscope", &mut script);
     output::print_raw(&script)
 }

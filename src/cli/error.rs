@@ -32,7 +32,7 @@ impl Error {
 
     /// Combines all parse errors of the file named `label`.
     pub fn in_source(label: &str, errors: &[SourceError], lang: Lang) -> Self {
-        let messages = errors.iter().map(|it| (format!("{label}: {}", it.error.text(lang)), excerpt(it)));
+        let messages = errors.iter().map(|it| (format!("{label}: {}", it.error.text(lang)), format_excerpt(it)));
         Self { messages: messages.collect(), help: Vec::new() }
     }
 
@@ -68,7 +68,7 @@ impl Error {
     pub fn report(&self) -> ExitCode {
         for (message, excerpt) in &self.messages {
             output::error(message);
-            excerpt.iter().for_each(output::detail);
+            excerpt.iter().for_each(output::print_detail);
         }
         self.help.iter().for_each(output::help);
         ExitCode::from(Self::EXIT_STATUS)
@@ -78,21 +78,21 @@ impl Error {
 /// Formats the messages and their excerpts on one line, without the help text.
 impl Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let lines = self.messages.iter().flat_map(|(message, quoted)| [message].into_iter().chain(quoted));
+        let lines = self.messages.iter().flat_map(|(message, excerpt)| [message].into_iter().chain(excerpt));
         f.write_str(&lines.map(|line| line.trim()).collect::<Vec<_>>().join("; "))
     }
 }
 
 /// Formats the source line of an error, with a caret below the error's column.
-fn excerpt(SourceError { error, line }: &SourceError) -> Vec<String> {
+fn format_excerpt(SourceError { error, line }: &SourceError) -> Vec<String> {
     let Some(line) = line else { return Vec::new() };
     let chars: Vec<char> = line.replace('\t', " ").chars().collect();
     let column = (error.column as usize).saturating_sub(1).min(chars.len());
     let (start, end) = (column.saturating_sub(CONTEXT_CHARS), chars.len().min(column + CONTEXT_CHARS));
-    let ellipsis = |is_cut| if is_cut { "..." } else { "" };
+    let ellipsis = |is_truncated| if is_truncated { "..." } else { "" };
     let before = output::escape(&format!("{}{}", ellipsis(start > 0), String::from_iter(&chars[start..column])));
     let after = String::from_iter(&chars[column..end]) + ellipsis(end < chars.len());
-    let number = format!("{:>3}", error.line);
-    let (margin, indent) = (" ".repeat(number.len()), " ".repeat(output::width(&before)));
-    vec![format!("{number} | {before}{after}"), format!("{margin} | {indent}^")]
+    let line_number = format!("{:>3}", error.line);
+    let (margin, indent) = (" ".repeat(line_number.len()), " ".repeat(output::width(&before)));
+    vec![format!("{line_number} | {before}{after}"), format!("{margin} | {indent}^")]
 }

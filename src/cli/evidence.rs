@@ -19,21 +19,21 @@ pub(crate) struct LoadedEvidence {
     pub files_read: usize,
 }
 
-pub(crate) fn load(inputs: &[PathBuf], zone: i64, window: Window) -> LoadedEvidence {
+pub(crate) fn load(inputs: &[PathBuf], utc_offset: i64, window: Window) -> LoadedEvidence {
     let (mut paths, mut errors) = (Vec::new(), Vec::new());
     for path in inputs {
         paths.extend(input::expand_folder(path, &mut errors));
     }
-    let progress = if paths.iter().any(|path| input::prompt(path, "status output or a monitor log")) {
+    let progress = if paths.iter().any(|path| input::prompt_if_interactive(path, "status output or a monitor log")) {
         Progress::hidden()
     } else {
         Progress::start("Reading", paths.iter().map(|path| input::file_size(path)).sum())
     };
-    let mut reader = Reader::new(Assumed { year: assumed_year(&paths), zone }, window);
+    let mut reader = Reader::new(Assumed { year: assumed_year(&paths), zone: utc_offset }, window);
     let folder = common_folder(&paths);
     let mut files_read = 0;
     for path in &paths {
-        match feed(&mut reader, path, &input::label(path.strip_prefix(&folder).unwrap_or(path)), &progress) {
+        match feed_file(&mut reader, path, &input::label(path.strip_prefix(&folder).unwrap_or(path)), &progress) {
             Ok(()) => files_read += 1,
             Err(error) => errors.push(Error::read(path, error)),
         }
@@ -41,7 +41,7 @@ pub(crate) fn load(inputs: &[PathBuf], zone: i64, window: Window) -> LoadedEvide
     LoadedEvidence { input: finish_reading(reader), errors, files_read }
 }
 
-fn feed(reader: &mut Reader, path: &Path, name: &str, progress: &Progress) -> io::Result<()> {
+fn feed_file(reader: &mut Reader, path: &Path, name: &str, progress: &Progress) -> io::Result<()> {
     let mut file = input::open(path)?;
     let mut chunk = vec![0; CHUNK_BYTES];
     reader.begin(name);
@@ -66,7 +66,7 @@ fn common_folder(paths: &[PathBuf]) -> PathBuf {
 /// Returns the year to assume for syslog timestamps, which have none: the year of the latest file modification.
 #[allow(clippy::disallowed_types, reason = "file times do not affect a simulation")]
 fn assumed_year(paths: &[PathBuf]) -> i64 {
-    let modified = paths.iter().filter_map(|path| path.metadata().ok()?.modified().ok()).max();
-    let since_epoch = modified.unwrap_or_else(std::time::SystemTime::now).duration_since(std::time::UNIX_EPOCH);
+    let latest_modified = paths.iter().filter_map(|path| path.metadata().ok()?.modified().ok()).max();
+    let since_epoch = latest_modified.unwrap_or_else(std::time::SystemTime::now).duration_since(std::time::UNIX_EPOCH);
     Instant(since_epoch.map_or(0, |duration| duration.as_micros() as i64)).year()
 }

@@ -71,8 +71,9 @@ impl TypedValueParser for FaultParser {
         value: &OsStr,
     ) -> std::result::Result<FaultKind, clap::Error> {
         let name = value.to_string_lossy().trim().replace([' ', '_'], "-");
-        let kind = |name: String| FaultKind::ALL.into_iter().find(|kind| kind.name() == name).ok_or("unknown fault");
-        PossibleValuesParser::new(FaultKind::NAMES).try_map(kind).parse_ref(command, arg, name.as_ref())
+        let parse_kind =
+            |name: String| FaultKind::ALL.into_iter().find(|kind| kind.name() == name).ok_or("unknown fault");
+        PossibleValuesParser::new(FaultKind::NAMES).try_map(parse_kind).parse_ref(command, arg, name.as_ref())
     }
 
     fn possible_values(&self) -> Option<Box<dyn Iterator<Item = PossibleValue> + '_>> {
@@ -104,34 +105,34 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     if !scenario.compare.is_empty() {
         output::note(lang.say(Strings::FindFirstRunOnly));
     }
-    let scan = scan(&search, &workers);
-    let Some(run) = scan.hit else {
-        let is_partial = scan.runs < args.runs;
-        if is_partial {
+    let scan = scan_until_hit(&search, &workers);
+    let Some(hit_index) = scan.hit else {
+        let was_interrupted = scan.runs < args.runs;
+        if was_interrupted {
             let message = Phrase::CliFindInterrupted.with("done", u64::from(scan.runs));
             output::warn(message.with("runs", u64::from(args.runs)).text(lang));
         }
         output::note(search.not_found(scan, lang));
-        return Ok(ExitCode::from(if is_partial { INTERRUPTED_STATUS } else { 1 }));
+        return Ok(ExitCode::from(if was_interrupted { INTERRUPTED_STATUS } else { 1 }));
     };
     let progress = Progress::start("Shrinking", None);
-    let shrunk = workers.run(move || search.shrink(run, lang));
+    let shrink_result = workers.run(move || search.shrink(hit_index, lang));
     drop(progress);
-    let Some(found) = shrunk else {
+    let Some(found) = shrink_result else {
         output::warn(Phrase::CliFindUnshrunk.with("run", u64::from(scan.runs)).text(lang));
         return Ok(ExitCode::from(INTERRUPTED_STATUS));
     };
     let found = found.ok_or_else(|| Error::new(format!("cannot reproduce run {}; this is a bug", scan.runs)))?;
     output::print_raw(output::escape_lines(&found.scenario.to_text()).as_bytes())?;
-    output::note(summary(&found, scan).text(lang));
+    output::note(summarize(&found, scan).text(lang));
     Ok(ExitCode::SUCCESS)
 }
 
-fn scan(search: &Arc<Search>, workers: &Workers) -> Scan {
-    let runs = search.spec().runs;
-    let progress = Progress::start("Searching", Some(runs.into()));
+fn scan_until_hit(search: &Arc<Search>, workers: &Workers) -> Scan {
+    let max_runs = search.spec().runs;
+    let progress = Progress::start("Searching", Some(max_runs.into()));
     let (search, mut scan) = (Arc::clone(search), Scan::default());
-    for batch in workers.batches(runs, move |runs| scan_batch(&search, runs)) {
+    for batch in workers.batches(max_runs, move |runs| scan_batch(&search, runs)) {
         scan = scan.then(batch);
         progress.set(scan.runs.into());
         if scan.hit.is_some() {
@@ -145,19 +146,21 @@ fn scan(search: &Arc<Search>, workers: &Workers) -> Scan {
 /// skipped and `reduce` preserves order.
 fn scan_batch(search: &Search, runs: Range<u32>) -> Scan {
     let first_hit = AtomicU32::new(u32::MAX);
-    let scan_one = |run: u32| {
-        let scan = search.scan(run..run + 1);
+    let scan_run = |run_index: u32| {
+        let scan = search.scan(run_index..run_index + 1);
         first_hit.fetch_min(scan.hit.unwrap_or(u32::MAX), Ordering::Relaxed);
         scan
     };
-    let needed = runs.into_par_iter().filter(|run| *run < first_hit.load(Ordering::Relaxed));
-    needed.map(scan_one).reduce(Scan::default, Scan::then)
+    let remaining_runs = runs.into_par_iter().filter(|run_index| *run_index < first_hit.load(Ordering::Relaxed));
+    remaining_runs.map(scan_run).reduce(Scan::default, Scan::then)
 }
 
-fn summary(found: &Found, scan: Scan) -> Said {
-    let at = values::format_seconds(found.at);
+fn summarize(found: &Found, scan: Scan) -> Said {
+    let time_text = values::format_seconds(found.at);
     match found.faults.len() as u64 {
-        0 => Phrase::CliFindNoFaults.with("at", at),
-        faults => Phrase::CliFindFound.with("at", at).with("run", u64::from(scan.runs)).with("faults", faults),
+        0 => Phrase::CliFindNoFaults.with("at", time_text),
+        fault_count => {
+            Phrase::CliFindFound.with("at", time_text).with("run", u64::from(scan.runs)).with("faults", fault_count)
+        }
     }
 }

@@ -21,7 +21,7 @@ pub(crate) fn is_stdin(path: &Path) -> bool {
     path.as_os_str() == "-"
 }
 
-pub(crate) fn built_in(path: &Path) -> Option<&'static Entry> {
+pub(crate) fn find_built_in(path: &Path) -> Option<&'static Entry> {
     gallery::find(path.to_str()?)
 }
 
@@ -30,7 +30,7 @@ pub(crate) fn built_in_names<'a>() -> impl Iterator<Item = &'a str> {
 }
 
 pub(crate) fn is_missing(path: &Path) -> bool {
-    !is_stdin(path) && built_in(path).is_none() && matches!(path.try_exists(), Ok(false))
+    !is_stdin(path) && find_built_in(path).is_none() && matches!(path.try_exists(), Ok(false))
 }
 
 /// Returns the name that messages use for an input.
@@ -39,11 +39,11 @@ pub(crate) fn label(path: &Path) -> Cow<'_, str> {
 }
 
 /// Prompts for `expected` if `path` is standard input on a terminal. Returns whether it prompted.
-pub(crate) fn prompt(path: &Path, expected: &str) -> bool {
+pub(crate) fn prompt_if_interactive(path: &Path, expected: &str) -> bool {
     let is_interactive = is_stdin(path) && io::stdin().is_terminal();
     if is_interactive {
-        let keys = if cfg!(windows) { "Ctrl-Z and Enter" } else { "Ctrl-D" };
-        output::note(format!("paste {expected}, then press {keys} on an empty line"));
+        let eof_keys = if cfg!(windows) { "Ctrl-Z and Enter" } else { "Ctrl-D" };
+        output::note(format!("paste {expected}, then press {eof_keys} on an empty line"));
     }
     is_interactive
 }
@@ -67,7 +67,7 @@ pub(crate) fn load_document(path: &Path, lang: Lang) -> Result<(Document, Vec<u8
             .suggest(path, built_in_names())
             .help("`monscope list` shows the built-in scenarios"));
     }
-    prompt(path, "a scenario");
+    prompt_if_interactive(path, "a scenario");
     let bytes = read(path, lang)?;
     let document = parse(&bytes, &label(path), lang)?;
     print_warnings(&document.scenario, &label(path), lang);
@@ -86,7 +86,7 @@ pub(crate) fn parse(bytes: &[u8], label: &str, lang: Lang) -> Result<Document> {
 
 /// Reads a whole input of at most [`FILE_MAX`] bytes.
 pub(crate) fn read(path: &Path, lang: Lang) -> Result<Vec<u8>> {
-    if let Some(entry) = built_in(path) {
+    if let Some(entry) = find_built_in(path) {
         return Ok(entry.text.into());
     }
     // A pipe's size is unknown in advance, so also enforce the limit while reading.
@@ -109,9 +109,11 @@ pub(crate) fn open(path: &Path) -> io::Result<Box<dyn Read>> {
     Ok(if is_stdin(path) { Box::new(io::stdin().lock()) } else { Box::new(File::open(path)?) })
 }
 
-fn read_prefix(path: &Path, limit: u64) -> Result<Vec<u8>> {
+fn read_prefix(path: &Path, max_bytes: u64) -> Result<Vec<u8>> {
     let mut bytes = Vec::new();
-    open(path).and_then(|file| file.take(limit).read_to_end(&mut bytes)).map_err(|error| Error::read(path, error))?;
+    open(path)
+        .and_then(|file| file.take(max_bytes).read_to_end(&mut bytes))
+        .map_err(|error| Error::read(path, error))?;
     Ok(bytes)
 }
 
@@ -125,9 +127,9 @@ pub(crate) fn expand_folder(path: &Path, errors: &mut Vec<Error>) -> Vec<PathBuf
     if is_stdin(path) || !path.is_dir() {
         return vec![path.to_owned()];
     }
-    let (mut files, errors_before) = (Vec::new(), errors.len());
+    let (mut files, initial_error_count) = (Vec::new(), errors.len());
     collect_files(path, &mut files, errors);
-    if files.is_empty() && errors.len() == errors_before {
+    if files.is_empty() && errors.len() == initial_error_count {
         errors.push(Error::new(format!("the folder `{}` contains no files", path.display())));
     }
     files
@@ -141,12 +143,12 @@ fn collect_files(folder: &Path, files: &mut Vec<PathBuf>, errors: &mut Vec<Error
     };
     entries.sort();
     // cephadm keeps each cluster's logs in /var/log/ceph/FSID.
-    let clusters: Vec<PathBuf> = entries.iter().filter(|entry| is_cluster_folder(entry)).cloned().collect();
-    if clusters.len() > 1 {
-        let names: Vec<String> = clusters.iter().map(|cluster| format!("`{}`", cluster.display())).collect();
+    let cluster_folders: Vec<PathBuf> = entries.iter().filter(|entry| is_cluster_folder(entry)).cloned().collect();
+    if cluster_folders.len() > 1 {
+        let names: Vec<String> = cluster_folders.iter().map(|cluster| format!("`{}`", cluster.display())).collect();
         let error = Error::new(format!("skipping the folders of several clusters: {}", names.join(", ")));
         errors.push(error.help("specify the folder of a single cluster"));
-        entries.retain(|entry| !clusters.contains(entry));
+        entries.retain(|entry| !cluster_folders.contains(entry));
     }
     for entry in entries {
         if entry.is_file() {

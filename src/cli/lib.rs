@@ -60,7 +60,7 @@ fn dispatch(cli: Cli, site: Site) -> Result<ExitCode> {
     if cli.open != site::open::Args::default() {
         return Err(Error::new("`--port`, `--no-browser` and web UI inputs cannot be combined with a command"));
     }
-    let is_translated = matches!(
+    let supports_lang = matches!(
         subcommand,
         Command::Why(_)
             | Command::Run(_)
@@ -70,7 +70,7 @@ fn dispatch(cli: Cli, site: Site) -> Result<ExitCode> {
             | Command::List
             | Command::Lab(lab::Args { open: true, .. })
     );
-    if cli.global.lang.is_some() && !is_translated {
+    if cli.global.lang.is_some() && !supports_lang {
         output::warn("`--lang` has no effect on this command");
     }
     let lang = cli.global.lang.unwrap_or_default();

@@ -87,17 +87,20 @@ pub(crate) fn check_stdout_write(result: io::Result<()>) -> Result<()> {
 
 /// Writes a file, creating its parent folders.
 pub(crate) fn write_file(path: &Path, contents: impl AsRef<[u8]>) -> Result<()> {
-    let created = path.parent().map_or(Ok(()), fs::create_dir_all);
-    created.and_then(|()| fs::write(path, contents)).map_err(|error| Error::write(path, error))
+    let parent_result = path.parent().map_or(Ok(()), fs::create_dir_all);
+    parent_result.and_then(|()| fs::write(path, contents)).map_err(|error| Error::write(path, error))
 }
 
 /// Rejects an output path that has the extension of another format, or is the scenario's own file.
-pub(crate) fn check_svg_path(file: &Path, scenario: &Path) -> Result<()> {
+pub(crate) fn check_svg_path(file: &Path, scenario_path: &Path) -> Result<()> {
     let extension = file.extension().unwrap_or_default();
     if ["gif", "jpeg", "jpg", "mp4", "pdf", "png", "webp"].iter().any(|other| extension.eq_ignore_ascii_case(other)) {
         return Err(Error::write(file, "the only output format is SVG").help("use a file name that ends in `.svg`"));
     }
-    if file.canonicalize().is_ok_and(|file| scenario.canonicalize().is_ok_and(|scenario| scenario == file)) {
+    if file
+        .canonicalize()
+        .is_ok_and(|file| scenario_path.canonicalize().is_ok_and(|scenario_path| scenario_path == file))
+    {
         return Err(Error::write(file, "it is the input file"));
     }
     Ok(())
@@ -106,33 +109,35 @@ pub(crate) fn check_svg_path(file: &Path, scenario: &Path) -> Result<()> {
 /// Checks that [`write_file`] would succeed, before slow work begins. An existing file is left unchanged.
 pub(crate) fn check_writable(path: &Path) -> Result<()> {
     let is_new = path.symlink_metadata().is_err();
-    let created = path.parent().map_or(Ok(()), fs::create_dir_all);
-    let opened = created.and_then(|()| fs::File::options().append(true).create(true).open(path).map(drop));
-    opened.and_then(|()| if is_new { fs::remove_file(path) } else { Ok(()) }).map_err(|error| Error::write(path, error))
+    let parent_result = path.parent().map_or(Ok(()), fs::create_dir_all);
+    let open_result = parent_result.and_then(|()| fs::File::options().append(true).create(true).open(path).map(drop));
+    open_result
+        .and_then(|()| if is_new { fs::remove_file(path) } else { Ok(()) })
+        .map_err(|error| Error::write(path, error))
 }
 
 pub(crate) fn error(message: impl AsRef<str>) {
-    diagnostic(BAD, "error", message.as_ref());
+    print_diagnostic(BAD, "error", message.as_ref());
 }
 
 pub(crate) fn warn(message: impl AsRef<str>) {
-    diagnostic(WARNING, "warning", message.as_ref());
+    print_diagnostic(WARNING, "warning", message.as_ref());
 }
 
 pub(crate) fn note(message: impl AsRef<str>) {
-    diagnostic(LITERAL, "note", message.as_ref());
+    print_diagnostic(LITERAL, "note", message.as_ref());
 }
 
 pub(crate) fn help(message: impl AsRef<str>) {
-    diagnostic(LITERAL, "help", message.as_ref());
+    print_diagnostic(LITERAL, "help", message.as_ref());
 }
 
 /// Prints an unlabeled line to standard error, such as the details of a diagnostic.
-pub(crate) fn detail(line: impl AsRef<str>) {
+pub(crate) fn print_detail(line: impl AsRef<str>) {
     let _ = writeln!(anstream::stderr(), "{}", escape(line.as_ref()));
 }
 
-fn diagnostic(style: Style, label: &str, message: &str) {
+fn print_diagnostic(style: Style, label: &str, message: &str) {
     // Ignore a failed write to standard error, because there is nowhere to report it.
     let _ = writeln!(anstream::stderr(), "{style}{label}:{style:#} {}", escape(message));
 }

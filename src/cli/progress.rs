@@ -11,13 +11,13 @@ const REDRAW_INTERVAL: Duration = Duration::from_millis(500);
 
 /// A progress line that is erased on drop. Drop it before printing anything else.
 pub(crate) struct Progress {
-    done: Arc<AtomicU64>,
-    painter: Option<(Sender<()>, JoinHandle<()>)>,
+    completed_work: Arc<AtomicU64>,
+    redraw_thread: Option<(Sender<()>, JoinHandle<()>)>,
 }
 
 impl Progress {
     pub fn hidden() -> Self {
-        Self { done: Arc::default(), painter: None }
+        Self { completed_work: Arc::default(), redraw_thread: None }
     }
 
     /// Shows the elapsed time, and a percentage if the `total` amount of work is known.
@@ -25,10 +25,10 @@ impl Progress {
         if !io::stderr().is_terminal() || std::env::var_os("TERM").is_some_and(|term| term == "dumb") {
             return Self::hidden();
         }
-        let done = Arc::new(AtomicU64::new(0));
-        let counter = Arc::clone(&done);
+        let completed_work = Arc::new(AtomicU64::new(0));
+        let counter = Arc::clone(&completed_work);
         let (stop_tx, stop_rx) = mpsc::channel();
-        let painter = thread::spawn(move || {
+        let redraw_thread = thread::spawn(move || {
             let (mut elapsed, mut line) = (Duration::ZERO, String::new());
             while stop_rx.recv_timeout(REDRAW_INTERVAL) == Err(RecvTimeoutError::Timeout) {
                 elapsed += REDRAW_INTERVAL;
@@ -41,19 +41,19 @@ impl Progress {
                 let _ = write!(io::stderr(), "\r{}\r", " ".repeat(line.len()));
             }
         });
-        Self { done, painter: Some((stop_tx, painter)) }
+        Self { completed_work, redraw_thread: Some((stop_tx, redraw_thread)) }
     }
 
-    pub fn set(&self, done: u64) {
-        self.done.fetch_max(done, Ordering::Relaxed);
+    pub fn set(&self, completed_work: u64) {
+        self.completed_work.fetch_max(completed_work, Ordering::Relaxed);
     }
 }
 
 impl Drop for Progress {
     fn drop(&mut self) {
-        if let Some((stop_tx, painter)) = self.painter.take() {
+        if let Some((stop_tx, redraw_thread)) = self.redraw_thread.take() {
             drop(stop_tx);
-            let _ = painter.join();
+            let _ = redraw_thread.join();
         }
     }
 }

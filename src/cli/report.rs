@@ -18,7 +18,7 @@ const MIN_COLUMNS: usize = 40;
 const MIN_INDENT: usize = 2;
 
 pub(crate) fn print(report: &diagnosis::Report, lang: Lang) -> Result<()> {
-    let columns = columns(terminal_size_of(io::stdout()));
+    let columns = wrap_width(terminal_size_of(io::stdout()));
     let mut out = Report::default();
     for line in report_lines(report, lang) {
         let (label_style, style) = match line.role {
@@ -39,17 +39,19 @@ pub(crate) fn print(report: &diagnosis::Report, lang: Lang) -> Result<()> {
 
 /// Prints the script that collects evidence to standard error.
 pub(crate) fn print_collection_script(install: &Install, lang: Lang) {
-    let columns = columns(terminal_size_of(io::stderr()));
-    let fill = |phrase| {
+    let columns = wrap_width(terminal_size_of(io::stderr()));
+    let wrap_phrase = |phrase| {
         columns.map_or_else(|| lang.say(phrase).to_owned(), |it| textwrap::fill(lang.say(phrase), wrap_options(it)))
     };
-    let intro = fill(if install.method == Method::Rook { Strings::CliScriptOnce } else { Strings::CliScriptOnHosts });
-    let text = format!("{intro}\n\n{}\n\n{}", collection_script(install).trim_end(), fill(Strings::CliScriptThen));
-    text.lines().for_each(output::detail);
+    let intro =
+        wrap_phrase(if install.method == Method::Rook { Strings::CliScriptOnce } else { Strings::CliScriptOnHosts });
+    let text =
+        format!("{intro}\n\n{}\n\n{}", collection_script(install).trim_end(), wrap_phrase(Strings::CliScriptThen));
+    text.lines().for_each(output::print_detail);
 }
 
 /// Returns the wrap width, or `None` if the output is not a terminal.
-fn columns(size: Option<(Width, Height)>) -> Option<usize> {
+fn wrap_width(size: Option<(Width, Height)>) -> Option<usize> {
     size.map(|(Width(columns), _)| usize::from(columns).max(MIN_COLUMNS))
 }
 
@@ -74,11 +76,12 @@ fn wrap_options(columns: usize) -> Options<'static> {
 /// also split paths and backquoted commands.
 fn split_words(text: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
     let is_wide = |c: char| width(c.encode_utf8(&mut [0; 4])) > 1;
-    let (mut words, mut start, mut is_code) = (Vec::new(), 0, false);
+    let (mut words, mut start, mut in_backquotes) = (Vec::new(), 0, false);
     for (previous, (index, next)) in text.chars().zip(text.char_indices().skip(1)) {
-        is_code ^= previous == '`';
+        in_backquotes ^= previous == '`';
         let is_boundary = previous == ' ' || is_wide(previous) || is_wide(next);
-        if is_boundary && !is_code && !"（“".contains(previous) && !" ，。、：；？！）”".contains(next) {
+        if is_boundary && !in_backquotes && !"（“".contains(previous) && !" ，。、：；？！）”".contains(next)
+        {
             words.push(Word::from(&text[start..index]));
             start = index;
         }
@@ -105,7 +108,8 @@ mod tests {
                 let options = diagnosis::Options::new(&input.evidence, lang);
                 let [report] = full_reports(&input, &options, [options.install.method]);
                 for columns in [None, Some(MIN_COLUMNS), Some(80)] {
-                    let text: String = report_lines(&report, lang).iter().map(|it| checked_text(it, columns)).collect();
+                    let text: String =
+                        report_lines(&report, lang).iter().map(|it| lay_out_and_check(it, columns)).collect();
                     let mut reader = Reader::default();
                     reader.feed(text.as_bytes());
                     let reading = finish_reading(reader);
@@ -116,13 +120,13 @@ mod tests {
         }
     }
 
-    fn checked_text(line: &ReportLine, columns: Option<usize>) -> String {
+    fn lay_out_and_check(line: &ReportLine, columns: Option<usize>) -> String {
         let (label, rows) = lay_out(line, columns);
         let text = format!("{label}{}\n", rows.join("\n"));
         match columns.filter(|_| !matches!(line.role, LineRole::Command | LineRole::Quote)) {
             Some(columns) => {
-                for (printed, row) in text.lines().zip(&rows) {
-                    assert!(width(printed) <= columns || split_words(row.trim()).count() == 1, "{text}");
+                for (printed_line, row) in text.lines().zip(&rows) {
+                    assert!(width(printed_line) <= columns || split_words(row.trim()).count() == 1, "{text}");
                     assert!(row.matches('`').count().is_multiple_of(2), "{text}");
                 }
                 assert_eq!(rows.concat().replace(' ', ""), line.text.replace(' ', ""));

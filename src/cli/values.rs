@@ -20,7 +20,7 @@ fn parse_scenario_time(text: &str) -> Option<u64> {
 }
 
 fn parse_compound_time(mut text: &str) -> Option<u64> {
-    let mut total = 0_u64;
+    let mut total_us = 0_u64;
     loop {
         let (number, rest) = text.split_at(text.find(char::is_alphabetic)?);
         let (unit, rest) = rest.split_at(rest.find(|c: char| !c.is_alphabetic()).unwrap_or(rest.len()));
@@ -30,9 +30,9 @@ fn parse_compound_time(mut text: &str) -> Option<u64> {
             "d" => ("s", 86_400),
             _ => (unit, 1),
         };
-        total = total.checked_add(parse_scenario_time(&format!("{number}{unit}"))?.checked_mul(factor)?)?;
+        total_us = total_us.checked_add(parse_scenario_time(&format!("{number}{unit}"))?.checked_mul(factor)?)?;
         if rest.is_empty() {
-            return Some(total);
+            return Some(total_us);
         }
         text = rest;
     }
@@ -51,14 +51,15 @@ pub(crate) fn parse_millis(text: &str) -> ParseResult<Time> {
 
 /// Parses a time zone to an offset in minutes east of UTC.
 pub(crate) fn parse_zone(text: &str) -> ParseResult<i64> {
-    const EXPECTED: &str = "expected `UTC` or an offset from -23:59 to +23:59, such as `+02:00`";
+    const ERROR_MESSAGE: &str = "expected `UTC` or an offset from -23:59 to +23:59, such as `+02:00`";
     if ["Z", "UTC", "GMT"].iter().any(|name| text.eq_ignore_ascii_case(name)) {
         return Ok(0);
     }
-    let digits = text.strip_prefix(['+', '-']).ok_or(EXPECTED)?.replace(':', "");
-    let is_valid = digits.len() == 4 && digits.bytes().all(|byte| byte.is_ascii_digit());
-    let number: i64 = digits.parse().ok().filter(|n| is_valid && n / 100 < 24 && n % 100 < 60).ok_or(EXPECTED)?;
-    let minutes = number / 100 * 60 + number % 100;
+    let digits = text.strip_prefix(['+', '-']).ok_or(ERROR_MESSAGE)?.replace(':', "");
+    let has_four_digits = digits.len() == 4 && digits.bytes().all(|byte| byte.is_ascii_digit());
+    let hhmm: i64 =
+        digits.parse().ok().filter(|n| has_four_digits && n / 100 < 24 && n % 100 < 60).ok_or(ERROR_MESSAGE)?;
+    let minutes = hhmm / 100 * 60 + hhmm % 100;
     Ok(if text.starts_with('-') { -minutes } else { minutes })
 }
 

@@ -79,7 +79,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     let zone = args.zone.unwrap_or_default();
     let window = parse_window(args, zone)?;
     if args.inputs.is_empty() && !has_piped_input() {
-        report::print_collection_script(&options(args, Options::default(), lang)?.install, lang);
+        report::print_collection_script(&apply_args(args, Options::default(), lang)?.install, lang);
         return Ok(ExitCode::from(Error::EXIT_STATUS));
     }
     let stdin = [PathBuf::from("-")];
@@ -94,7 +94,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
         };
     }
     let real_names = if args.anonymize { input.evidence.anonymize() } else { Vec::new() };
-    let options = options(args, Options::new(&input.evidence, lang), lang)?;
+    let options = apply_args(args, Options::new(&input.evidence, lang), lang)?;
     let [report] = full_reports(&input, &options, [options.install.method]);
     match args.format {
         Format::Text => report::print(&report, lang)?,
@@ -120,7 +120,7 @@ fn has_piped_input() -> bool {
     !io::stdin().is_terminal() && !io::stdin().lock().fill_buf().is_ok_and(<[u8]>::is_empty)
 }
 
-fn options(args: &Args, mut options: Options, lang: Lang) -> Result<Options> {
+fn apply_args(args: &Args, mut options: Options, lang: Lang) -> Result<Options> {
     (options.lang, options.zone) = (lang, args.zone.unwrap_or_default());
     options.install.method = match args.install {
         None if args.namespace.is_some() => Method::Rook,
@@ -142,19 +142,20 @@ fn options(args: &Args, mut options: Options, lang: Lang) -> Result<Options> {
 
 fn parse_window(args: &Args, zone: i64) -> Result<Window> {
     const DAY_US: i64 = 86_400_000_000;
-    let parse = |option: &str, text: &Option<String>| {
-        let parse = |text: &String| {
+    let parse_option = |option: &str, text: &Option<String>| {
+        let parse_instant = |text: &String| {
             Instant::parse(text, zone).ok_or_else(|| {
                 Error::new(format!("invalid time `{text}` for `{option}`"))
                     .help("use a date or a date and time, such as `2026-03-01` or `2026-03-01T14:00:00+02:00`")
             })
         };
-        text.as_ref().map(parse).transpose()
+        text.as_ref().map(parse_instant).transpose()
     };
     let mut window = Window::default();
-    window.since = parse("--since", &args.since)?;
-    let is_date = args.until.as_ref().is_some_and(|text| !text.contains(':'));
-    window.until = parse("--until", &args.until)?.map(|until| if is_date { until.plus(DAY_US - 1) } else { until });
+    window.since = parse_option("--since", &args.since)?;
+    let is_date_only = args.until.as_ref().is_some_and(|text| !text.contains(':'));
+    window.until =
+        parse_option("--until", &args.until)?.map(|until| if is_date_only { until.plus(DAY_US - 1) } else { until });
     if window.since.zip(window.until).is_some_and(|(since, until)| since > until) {
         return Err(Error::new("`--since` is later than `--until`"));
     }
@@ -163,11 +164,11 @@ fn parse_window(args: &Args, zone: i64) -> Result<Window> {
 
 fn unusable_input_error(input: &Reading, window: Window, lang: Lang) -> Error {
     let mut problems = file_warnings(&input.problems, lang).into_iter();
-    let Some(last) = problems.next_back() else {
-        let scope = if window == Window::default() { "" } else { " between `--since` and `--until`" };
-        return Error::new(format!("the input says nothing about Ceph monitors{scope}"))
+    let Some(last_problem) = problems.next_back() else {
+        let window_suffix = if window == Window::default() { "" } else { " between `--since` and `--until`" };
+        return Error::new(format!("the input says nothing about Ceph monitors{window_suffix}"))
             .help("run `monscope why` without arguments to see what to collect");
     };
     problems.for_each(output::error);
-    Error::new(last)
+    Error::new(last_problem)
 }

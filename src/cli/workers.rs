@@ -43,9 +43,10 @@ pub(crate) struct Workers(ThreadPool);
 impl Workers {
     /// Starts the threads and takes over Ctrl-C. A second Ctrl-C ends the process at once.
     pub fn start(jobs: &Jobs) -> Result<Self> {
-        let threads = jobs.jobs.map_or_else(|| thread::available_parallelism().map_or(1, usize::from), usize::from);
-        let pool = ThreadPoolBuilder::new().num_threads(threads).build().map_err(|error| {
-            Error::new(format!("cannot start {threads} threads: {error}")).help("use a lower value for `--jobs`")
+        let thread_count =
+            jobs.jobs.map_or_else(|| thread::available_parallelism().map_or(1, usize::from), usize::from);
+        let pool = ThreadPoolBuilder::new().num_threads(thread_count).build().map_err(|error| {
+            Error::new(format!("cannot start {thread_count} threads: {error}")).help("use a lower value for `--jobs`")
         })?;
         let handler_result = ctrlc::set_handler(|| {
             if end_interruptible_work() {
@@ -79,14 +80,14 @@ impl Workers {
         runs: u32,
         work: impl FnOnce(Range<u32>) -> T + Clone + Send + 'static,
     ) -> impl Iterator<Item = T> {
-        let (mut next, mut size) = (0, self.0.current_num_threads() as u32);
+        let (mut next_run, mut batch_size) = (0, self.0.current_num_threads() as u32);
         iter::from_fn(move || {
-            let batch = Some(next..runs.min(next + size)).filter(|batch| !batch.is_empty())?;
-            next = batch.end;
-            let (work, started) = (work.clone(), std::time::Instant::now());
+            let batch = Some(next_run..runs.min(next_run + batch_size)).filter(|batch| !batch.is_empty())?;
+            next_run = batch.end;
+            let (work, started_at) = (work.clone(), std::time::Instant::now());
             let result = self.run(move || work(batch))?;
-            if started.elapsed() < MIN_BATCH_DURATION {
-                size = runs.min(size * 2);
+            if started_at.elapsed() < MIN_BATCH_DURATION {
+                batch_size = runs.min(batch_size * 2);
             }
             Some(result)
         })

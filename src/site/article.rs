@@ -37,7 +37,7 @@ const TRANSLATIONS: [Translation; 2] = [
 pub(crate) fn write(docs: &Path, site: &Path, profile: Profile) -> Result<()> {
     for translation in &TRANSLATIONS {
         let markdown = fs::read_to_string(docs.join(format!("{}.md", translation.stem)))?;
-        let page = html::finish(&render_page(&markdown, translation)?, profile)?;
+        let page = html::post_process(&render_page(&markdown, translation)?, profile)?;
         fs::write(site.join(format!("{}.html", translation.stem)), page)?;
     }
     for (name, path) in list_files(&docs.join(FIGURES_DIR))? {
@@ -52,7 +52,7 @@ fn render_page(markdown: &str, translation: &Translation) -> Result<String> {
     let Translation { lang, stem, learn_url, learn_label } = translation;
     let head = r#"<link rel="preload" as="fetch" crossorigin href="monscope-figure-app_bg.wasm">
     <script type="module" blocking="render" src="monscope-figure.js"></script>"#;
-    let page = markdown::Page { lang, root: "", head, home_url: learn_url, link: (learn_url, learn_label) };
+    let page = markdown::Page { lang, root: "", head, home_url: learn_url, footer_link: (learn_url, learn_label) };
     page.render(markdown).with_context(|| format!("cannot render docs/{stem}.md"))
 }
 

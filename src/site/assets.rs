@@ -36,19 +36,19 @@ const ELEMENT_STYLES: [&str; 16] = [
 /// The style sheets that are concatenated into `figure.css`, in cascade order.
 const FIGURE_STYLES: [&str; 5] = ["monscope", "controls", "sequence", "prose", "figure"];
 
-pub(crate) fn write(sources: &Sources, site: &Path) -> Result<()> {
+pub(crate) fn write(sources: &Sources, site_dir: &Path) -> Result<()> {
     let www = sources.page.join("www");
     for dir in FLATTENED_DIRS {
-        copy_dir(&www.join(dir), site)?;
+        copy_dir(&www.join(dir), site_dir)?;
     }
-    course::write(sources, site)?;
-    write_styles(&www.join("styles"), site)?;
-    write_gallery(&sources.core.join("scenario/gallery"), site)?;
-    write_languages(sources, site)
+    course::write(sources, site_dir)?;
+    write_styles(&www.join("styles"), site_dir)?;
+    write_gallery(&sources.core.join("scenario/gallery"), site_dir)?;
+    write_languages(sources, site_dir)
 }
 
 /// Adds the files that turn the site into the package that `monscope embed` writes.
-pub fn add_package_files(sources: &Sources, site: &Path) -> Result<()> {
+pub fn add_package_files(sources: &Sources, site_dir: &Path) -> Result<()> {
     let files = [
         // Rename the README, because MkDocs would treat README.md as a page that conflicts with index.html.
         ("www/README.md", "README.txt"),
@@ -56,38 +56,41 @@ pub fn add_package_files(sources: &Sources, site: &Path) -> Result<()> {
         ("LICENSE-APACHE", "LICENSE-APACHE"),
         ("LICENSE-MIT", "LICENSE-MIT"),
     ];
-    files.iter().try_for_each(|(from, to)| copy_file(&sources.page.join(from), &site.join(to)))
+    files.iter().try_for_each(|(from, to)| copy_file(&sources.page.join(from), &site_dir.join(to)))
 }
 
-fn write_styles(styles: &Path, site: &Path) -> Result<()> {
-    let read = |name: &str| fs::read_to_string(styles.join(format!("{name}.css")));
-    fs::write(site.join("monscope.css"), ELEMENT_STYLES.into_iter().map(read).collect::<Result<String, _>>()?)?;
-    fs::write(site.join("figure.css"), FIGURE_STYLES.into_iter().map(read).collect::<Result<String, _>>()?)?;
+fn write_styles(styles_dir: &Path, site_dir: &Path) -> Result<()> {
+    let read_sheet = |name: &str| fs::read_to_string(styles_dir.join(format!("{name}.css")));
+    fs::write(
+        site_dir.join("monscope.css"),
+        ELEMENT_STYLES.into_iter().map(read_sheet).collect::<Result<String, _>>()?,
+    )?;
+    fs::write(site_dir.join("figure.css"), FIGURE_STYLES.into_iter().map(read_sheet).collect::<Result<String, _>>()?)?;
     Ok(())
 }
 
 /// Writes the built-in scenarios as text, for browsers that cannot start the wasm.
-fn write_gallery(gallery: &Path, site: &Path) -> Result<()> {
+fn write_gallery(gallery_dir: &Path, site_dir: &Path) -> Result<()> {
     let mut text = String::new();
-    for (name, path) in list_files(gallery)? {
+    for (name, path) in list_files(gallery_dir)? {
         if let Some(id) = name.strip_suffix(".txt") {
             write!(text, "==== {id}\n{}", fs::read_to_string(path)?)?;
         }
     }
-    Ok(fs::write(site.join("gallery.txt"), text)?)
+    Ok(fs::write(site_dir.join("gallery.txt"), text)?)
 }
 
 /// Writes one catalog for each translation, with the texts of both the scripts and the wasm.
-fn write_languages(sources: &Sources, site: &Path) -> Result<()> {
-    let mut languages = BTreeMap::<String, String>::new();
+fn write_languages(sources: &Sources, site_dir: &Path) -> Result<()> {
+    let mut catalog_by_lang = BTreeMap::<String, String>::new();
     let files = [list_files(&sources.page.join("www/languages"))?, list_files(&sources.core.join("text/locales"))?];
     for (name, path) in files.concat() {
         if let Some((tag, _)) = name.split_once('/').filter(|(tag, _)| *tag != "en") {
-            languages.entry(tag.to_owned()).or_default().extend([&fs::read_to_string(path)?, "\n"]);
+            catalog_by_lang.entry(tag.to_owned()).or_default().extend([&fs::read_to_string(path)?, "\n"]);
         }
     }
-    for (tag, text) in languages {
-        fs::write(site.join(format!("words.{tag}.txt")), text)?;
+    for (tag, text) in catalog_by_lang {
+        fs::write(site_dir.join(format!("words.{tag}.txt")), text)?;
     }
     Ok(())
 }

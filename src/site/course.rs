@@ -12,17 +12,17 @@ use crate::files::{copy_file, list_files};
 pub(crate) fn write(sources: &Sources, site: &Path) -> Result<()> {
     let catalogs = list_files(&sources.core.join("text/locales"))?;
     let languages: BTreeSet<&str> = catalogs.iter().filter_map(|(name, _)| Some(name.split_once('/')?.0)).collect();
-    let course = site.join("course");
+    let course_dir = site.join("course");
     for (name, path) in list_files(&sources.page.join("www/course"))? {
         let Some(lesson) = name.strip_suffix("/lesson.txt") else {
-            copy_file(&path, &course.join(name))?;
+            copy_file(&path, &course_dir.join(name))?;
             continue;
         };
         let script = fs::read_to_string(&path)?;
-        fs::create_dir_all(course.join(lesson))?;
+        fs::create_dir_all(course_dir.join(lesson))?;
         for tag in &languages {
             let text = localize_lesson(&script, tag).with_context(|| format!("cannot translate {}", path.display()))?;
-            fs::write(course.join(lesson).join(format!("lesson.{tag}.txt")), text)?;
+            fs::write(course_dir.join(lesson).join(format!("lesson.{tag}.txt")), text)?;
         }
     }
     Ok(())
@@ -39,49 +39,53 @@ pub fn localize_lesson(script: &str, tag: &str) -> Result<String> {
     for line in script.lines().map(split_words).filter(|words| !words.is_empty()) {
         match line[..] {
             ["in", language, text] if language == tag => {
-                let previous = lines.last_mut().context("an `in` line has no text above it")?;
-                let index = match previous[0] {
+                let previous_line = lines.last_mut().context("an `in` line has no text above it")?;
+                let text_index = match previous_line[0] {
                     "title" => {
-                        previous.truncate(2);
+                        previous_line.truncate(2);
                         Some(1)
                     }
                     "because" => Some(2),
-                    _ => previous.iter().position(|word| word.starts_with('"')),
+                    _ => previous_line.iter().position(|word| word.starts_with('"')),
                 };
-                *index.and_then(|index| previous.get_mut(index)).context("an `in` line has no text above it")? = text;
+                *text_index
+                    .and_then(|index| previous_line.get_mut(index))
+                    .context("an `in` line has no text above it")? = text;
             }
             ["label", answer, "in", language, text] if language == tag => {
-                let ask = lines.iter().rposition(|line| line[0] == "ask").context("a `label` line has no question")?;
-                labels.push((ask, answer, text));
+                let ask_index =
+                    lines.iter().rposition(|line| line[0] == "ask").context("a `label` line has no question")?;
+                labels.push((ask_index, answer, text));
             }
             ["in" | "label", ..] => {}
             _ => lines.push(line),
         }
     }
-    let mut text = String::new();
-    let mut ask = None;
+    let mut output = String::new();
+    let mut current_ask = None;
     for (index, line) in lines.iter().enumerate() {
-        let answers = match line[0] {
+        let answer_positions = match line[0] {
             "ask" => {
-                ask = Some(index);
+                current_ask = Some(index);
                 line.iter().position(|word| word.starts_with('"')).map_or(0..0, |question| question + 1..line.len())
             }
             "because" | "on" => 1..2,
             _ => 0..0,
         };
-        let rename = |(position, word): (usize, &&str)| {
+        let translate_word = |(position, word): (usize, &&str)| {
             let name = word.trim_end_matches('*');
-            let is_same = |answer: &str| answer.trim_matches('"') == name.trim_matches('"');
-            let label = labels.iter().find(|(ask_index, answer, _)| Some(*ask_index) == ask && is_same(answer));
-            match label.filter(|_| answers.contains(&position)) {
+            let is_same_answer = |answer: &str| answer.trim_matches('"') == name.trim_matches('"');
+            let label =
+                labels.iter().find(|(ask_index, answer, _)| Some(*ask_index) == current_ask && is_same_answer(answer));
+            match label.filter(|_| answer_positions.contains(&position)) {
                 Some((.., label)) => [label, &word[name.len()..]].concat(),
                 None => (*word).to_owned(),
             }
         };
-        text += &line.iter().enumerate().map(rename).collect::<Vec<_>>().join(" ");
-        text.push('\n');
+        output += &line.iter().enumerate().map(translate_word).collect::<Vec<_>>().join(" ");
+        output.push('\n');
     }
-    Ok(text)
+    Ok(output)
 }
 
 /// Splits a line at spaces outside quotes, and drops its comment.
@@ -128,7 +132,7 @@ ask 4s "Again?" yes* no
     }
 
     #[test]
-    fn the_original_language_only_loses_the_translations() {
+    fn english_output_only_drops_translation_lines() {
         let english = localize_lesson(SCRIPT, "en").expect("a valid script");
         assert!(english.is_ascii() && english.contains("because \"not yet\" \"It is.\"\n"), "{english}");
     }

@@ -4,51 +4,52 @@ use anyhow::{Result, ensure};
 
 use crate::Profile;
 
-const CHARSET: &str = r#"<meta charset="utf-8">"#;
+const CHARSET_TAG: &str = r#"<meta charset="utf-8">"#;
 const SECURITY_POLICY: &str = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'";
 
 /// Removes the lines of Trunk's `<link data-trunk>` directives, and adds the content security policy in a release
 /// build.
-pub(crate) fn finish(html: &str, profile: Profile) -> Result<String> {
+pub(crate) fn post_process(html: &str, profile: Profile) -> Result<String> {
     let mut in_directive = false;
     let is_content = |line: &&str| {
         let is_directive = in_directive || line.contains("<link data-trunk");
         in_directive = is_directive && !line.contains('>');
         !is_directive && !line.trim().is_empty()
     };
-    add_policy(html.split_inclusive('\n').filter(is_content).collect(), profile)
+    add_security_policy(html.split_inclusive('\n').filter(is_content).collect(), profile)
 }
 
-pub(crate) fn add_policy(html: String, profile: Profile) -> Result<String> {
+pub(crate) fn add_security_policy(html: String, profile: Profile) -> Result<String> {
     if profile == Profile::Debug {
         return Ok(html);
     }
-    ensure!(html.contains(CHARSET), "the page has no `{CHARSET}` to put the security policy after");
-    let policy = format!(r#"<meta http-equiv="Content-Security-Policy" content="{SECURITY_POLICY}">"#);
-    Ok(html.replacen(CHARSET, &format!("{CHARSET}\n    {policy}"), 1))
+    ensure!(html.contains(CHARSET_TAG), "the page has no `{CHARSET_TAG}` to put the security policy after");
+    let policy_tag = format!(r#"<meta http-equiv="Content-Security-Policy" content="{SECURITY_POLICY}">"#);
+    Ok(html.replacen(CHARSET_TAG, &format!("{CHARSET_TAG}\n    {policy_tag}"), 1))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    const SOURCE: &str = "<meta charset=\"utf-8\">\n  <link data-trunk\n    rel=\"rust\">\n<script src=\"page.js\">\n";
+    const TRUNK_HTML: &str =
+        "<meta charset=\"utf-8\">\n  <link data-trunk\n    rel=\"rust\">\n<script src=\"page.js\">\n";
 
     #[test]
     fn a_debug_build_has_no_policy_and_no_directives() -> Result<()> {
-        assert_eq!(finish(SOURCE, Profile::Debug)?, "<meta charset=\"utf-8\">\n<script src=\"page.js\">\n");
+        assert_eq!(post_process(TRUNK_HTML, Profile::Debug)?, "<meta charset=\"utf-8\">\n<script src=\"page.js\">\n");
         Ok(())
     }
 
     #[test]
     fn a_release_has_its_policy_before_any_script() -> Result<()> {
-        let html = finish(SOURCE, Profile::Release)?;
+        let html = post_process(TRUNK_HTML, Profile::Release)?;
         assert!(html.split_once("<script").is_some_and(|(head, _)| head.contains(SECURITY_POLICY)));
         Ok(())
     }
 
     #[test]
     fn a_release_fails_rather_than_omit_the_policy() {
-        assert!(finish("<head>", Profile::Release).is_err());
+        assert!(post_process("<head>", Profile::Release).is_err());
     }
 }

@@ -49,7 +49,7 @@ pub fn assemble(sources: &Sources, site: &Path, profile: Profile) -> Result<()> 
     article::write(&sources.page.join("docs"), site, profile)?;
     manual::write(&sources.page.join("docs"), site, profile)?;
     let index = site.join("index.html");
-    fs::write(&index, html::finish(&fs::read_to_string(&index)?, profile)?)?;
+    fs::write(&index, html::post_process(&fs::read_to_string(&index)?, profile)?)?;
     if profile == Profile::Release {
         minify::run(site)?;
     }

@@ -11,22 +11,22 @@ use crate::markdown::{Page, chapter_path};
 use crate::{Profile, html};
 
 pub(crate) fn write(docs: &Path, site: &Path, profile: Profile) -> Result<()> {
-    let folder = site.join("manual");
-    fs::create_dir_all(&folder)?;
+    let manual_dir = site.join("manual");
+    fs::create_dir_all(&manual_dir)?;
     let write_page = |stem: &str, markdown: &str| -> Result<()> {
-        let (lang, link) = match stem.split_once('.') {
+        let (lang, footer_link) = match stem.split_once('.') {
             Some((_, "zh")) => ("zh", ("index.html", "目录")),
             _ if stem == "index" => ("en", ("../index.html", "Open monscope")),
             _ => ("en", ("index.html", "Contents")),
         };
         let head = r#"<link rel="stylesheet" href="../manual.css">"#;
-        let page = Page { lang, root: "../", head, home_url: link.0, link }.render(markdown);
+        let page = Page { lang, root: "../", head, home_url: footer_link.0, footer_link }.render(markdown);
         let page = page.with_context(|| format!("cannot render docs/{stem}.md"))?;
-        Ok(fs::write(site.join(chapter_path(stem)), html::add_policy(page, profile)?)?)
+        Ok(fs::write(site.join(chapter_path(stem)), html::add_security_policy(page, profile)?)?)
     };
     let summary = fs::read_to_string(docs.join("SUMMARY.md"))?;
     write_page("index", &summary.replace("\n# ", "\n## ").replacen("Summary", "Manual", 1))?;
-    for chapter in local_targets(&summary) {
+    for chapter in local_link_targets(&summary) {
         let stem = chapter.trim_end_matches(".md");
         // Skip the introductory article, which `article::write` renders outside the manual.
         if !chapter_path(stem).starts_with("manual/") {
@@ -34,15 +34,15 @@ pub(crate) fn write(docs: &Path, site: &Path, profile: Profile) -> Result<()> {
         }
         let markdown = fs::read_to_string(docs.join(&chapter))?;
         write_page(stem, &markdown)?;
-        for file in local_targets(&markdown).filter(|target| !target.contains(".md")) {
-            copy_file(&docs.join(&file), &folder.join(&file))?;
+        for file in local_link_targets(&markdown).filter(|target| !target.contains(".md")) {
+            copy_file(&docs.join(&file), &manual_dir.join(&file))?;
         }
     }
     Ok(())
 }
 
 /// Returns the link and image targets that are files in `docs/`.
-fn local_targets(markdown: &str) -> impl Iterator<Item = String> {
+fn local_link_targets(markdown: &str) -> impl Iterator<Item = String> {
     let targets = Parser::new(markdown).filter_map(|event| match event {
         Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => Some(dest_url.into_string()),
         _ => None,

@@ -11,12 +11,12 @@ pub(crate) struct Page<'a> {
     pub(crate) head: &'a str,
     pub(crate) home_url: &'a str,
     /// The URL and label of the link in the footer.
-    pub(crate) link: (&'a str, &'a str),
+    pub(crate) footer_link: (&'a str, &'a str),
 }
 
 impl Page<'_> {
     pub(crate) fn render(&self, markdown: &str) -> Result<String> {
-        let Self { lang, root, head, home_url, link: (url, label) } = self;
+        let Self { lang, root, head, home_url, footer_link: (url, label) } = self;
         let body = render_body(markdown, root);
         let heading = body.strip_prefix("<h1").and_then(|rest| rest.split_once('>')?.1.split_once("</h1>"));
         let (title, _) = heading.context("the file must begin with a `# ` heading")?;
@@ -53,7 +53,7 @@ pub(crate) fn chapter_path(stem: &str) -> String {
 
 fn render_body(markdown: &str, root: &str) -> String {
     let mut events: Vec<_> = Parser::new_ext(markdown, Options::ENABLE_TABLES).collect();
-    let mut anchors = Vec::new();
+    let mut used_anchors = Vec::new();
     let mut rest = events.as_mut_slice();
     while let [event, following @ ..] = rest {
         match event {
@@ -63,10 +63,11 @@ fn render_body(markdown: &str, root: &str) -> String {
                 }
             }
             Event::Start(Tag::Heading { id, .. }) => {
-                let name = anchor(following);
-                let count = anchors.iter().filter(|earlier| **earlier == name).count();
-                *id = Some(if count == 0 { name.clone() } else { format!("{name}-{count}") }.into());
-                anchors.push(name);
+                let name = heading_anchor(following);
+                let duplicate_count = used_anchors.iter().filter(|earlier| **earlier == name).count();
+                *id =
+                    Some(if duplicate_count == 0 { name.clone() } else { format!("{name}-{duplicate_count}") }.into());
+                used_anchors.push(name);
             }
             // Drop column alignment: it needs inline styles, which the security policy blocks.
             Event::Start(Tag::Table(columns)) => columns.fill(Alignment::None),
@@ -81,7 +82,7 @@ fn render_body(markdown: &str, root: &str) -> String {
 }
 
 /// Returns the id that mdBook would give a heading. `events` begins with the heading's content.
-fn anchor(events: &[Event<'_>]) -> String {
+fn heading_anchor(events: &[Event<'_>]) -> String {
     let mut text = String::new();
     for event in events.iter().take_while(|event| !matches!(event, Event::End(TagEnd::Heading(_)))) {
         if let Event::Text(part) | Event::Code(part) = event {

@@ -7,7 +7,7 @@ use anyhow::{Context, Result, ensure};
 
 use crate::files::list_files;
 
-const ELEMENTS: [&str; 2] = ["monscope-element.js", "monscope-figure.js"];
+const ELEMENT_SCRIPTS: [&str; 2] = ["monscope-element.js", "monscope-figure.js"];
 
 /// The scripts that the custom elements import statically. Bundling them saves a round trip before the first paint.
 const BUNDLED_IMPORTS: [&str; 5] = ["loader.js", "paper.js", "poster.js", "room.js", "telling.js"];
@@ -17,16 +17,19 @@ pub(crate) fn run(site: &Path) -> Result<()> {
         return Ok(());
     }
     let names = list_files(site)?.into_iter().map(|(name, _)| name);
-    let others: Vec<_> = names
-        .filter(|name| !ELEMENTS.contains(&name.as_str()) && (name.ends_with(".js") || name.ends_with(".css")))
+    let other_assets: Vec<_> = names
+        .filter(|name| !ELEMENT_SCRIPTS.contains(&name.as_str()) && (name.ends_with(".js") || name.ends_with(".css")))
         .collect();
-    let external = others.iter().filter(|name| !BUNDLED_IMPORTS.contains(&name.as_str()));
-    let external = external.map(|name| format!("--external:./{name}"));
-    esbuild(site, ELEMENTS.into_iter().chain(["--bundle", "--format=esm"]).map(String::from).chain(external))?;
-    esbuild(site, others)
+    let unbundled = other_assets.iter().filter(|name| !BUNDLED_IMPORTS.contains(&name.as_str()));
+    let external_args = unbundled.map(|name| format!("--external:./{name}"));
+    run_esbuild(
+        site,
+        ELEMENT_SCRIPTS.into_iter().chain(["--bundle", "--format=esm"]).map(String::from).chain(external_args),
+    )?;
+    run_esbuild(site, other_assets)
 }
 
-fn esbuild(site: &Path, args: impl IntoIterator<Item = String>) -> Result<()> {
+fn run_esbuild(site: &Path, args: impl IntoIterator<Item = String>) -> Result<()> {
     let output = Command::new("esbuild")
         .current_dir(site)
         .args(["--minify", "--outdir=.", "--allow-overwrite", "--log-level=warning"])

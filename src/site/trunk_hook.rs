@@ -8,10 +8,11 @@ use anyhow::{Context, Result, ensure};
 use monscope_site::{Profile, Sources, assemble};
 
 fn main() -> Result<()> {
-    let var = |name| env::var_os(name).with_context(|| format!("{name} is not set; run `trunk build` instead"));
-    let root = PathBuf::from(var("TRUNK_SOURCE_DIR")?);
-    let site = PathBuf::from(var("TRUNK_STAGING_DIR")?);
-    let profile = if var("TRUNK_PROFILE")? == "release" { Profile::Release } else { Profile::Debug };
+    let required_var =
+        |name| env::var_os(name).with_context(|| format!("{name} is not set; run `trunk build` instead"));
+    let root = PathBuf::from(required_var("TRUNK_SOURCE_DIR")?);
+    let site = PathBuf::from(required_var("TRUNK_STAGING_DIR")?);
+    let profile = if required_var("TRUNK_PROFILE")? == "release" { Profile::Release } else { Profile::Debug };
     assemble(&Sources::new(&root, root.join("src/core")), &site, profile)?;
     if profile == Profile::Release {
         write_previews(&root, &site)?;

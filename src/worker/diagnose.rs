@@ -17,14 +17,14 @@ const CHUNK_BYTES: u64 = 4 << 20;
 /// The input size above which progress is reported. Smaller inputs are read too quickly to need it.
 const MIN_PROGRESS_BYTES: u64 = 4_000_000;
 
-pub async fn files(files: &[File], known_files: usize, host: &Host, lang: Lang) -> Outcome {
-    let mut session = session(lang);
-    let bytes_total = files.iter().map(size).sum();
+pub async fn files(files: &[File], known_file_count: usize, host: &Host, lang: Lang) -> Outcome {
+    let mut session = new_session(lang);
+    let bytes_total = files.iter().map(file_size).sum();
     for (index, file) in files.iter().enumerate() {
-        if index == known_files {
+        if index == known_file_count {
             session.begin_new_files();
         }
-        let is_complete = match read(file, &mut session, bytes_total, host).await {
+        let is_complete = match feed_file(file, &mut session, bytes_total, host).await {
             Ok(is_complete) => is_complete,
             // Only warn: the unreadable entry may be a dropped folder, which looks like a file until it is read.
             Err(_) => {
@@ -37,48 +37,48 @@ pub async fn files(files: &[File], known_files: usize, host: &Host, lang: Lang) 
             break;
         }
     }
-    session.finish(|title| guides::text(title, lang))
+    session.finish(|title| guides::find_by_title(title, lang))
 }
 
 pub fn example(symptom: Symptom, lang: Lang) -> Outcome {
-    let mut session = session(lang);
+    let mut session = new_session(lang);
     for (name, bytes) in examples::files(symptom) {
         session.reader().begin(name);
         session.reader().feed(bytes);
     }
-    session.finish(|title| guides::text(title, lang))
+    session.finish(|title| guides::find_by_title(title, lang))
 }
 
-fn session(lang: Lang) -> Session {
+fn new_session(lang: Lang) -> Session {
     Session::new(Date::new_0().get_utc_full_year().into(), lang)
 }
 
 /// Feeds a file to the session. Returns `false` if the job was canceled before the end of the file.
-async fn read(file: &File, session: &mut Session, bytes_total: u64, host: &Host) -> Result<bool, JsValue> {
+async fn feed_file(file: &File, session: &mut Session, bytes_total: u64, host: &Host) -> Result<bool, JsValue> {
     let mut chunk = JsFuture::from(read_chunk(file, 0)?).await?;
     let reader = session.reader();
     reader.begin(&file.name());
     // Returns whether the rest of the file is needed.
-    let mut feed = |chunk: &JsValue| {
+    let mut feed_chunk = |chunk: &JsValue| {
         reader.feed(&Uint8Array::new(chunk).to_vec());
         if bytes_total > MIN_PROGRESS_BYTES {
             let progress = Progress { file: file.name(), bytes_read: reader.progress().bytes, bytes_total };
-            host.report(&Response::Progress(progress));
+            host.report_progress(&Response::Progress(progress));
         }
         !is_file_refused(reader)
     };
-    for offset in (CHUNK_BYTES..size(file)).step_by(CHUNK_BYTES as usize) {
+    for offset in (CHUNK_BYTES..file_size(file)).step_by(CHUNK_BYTES as usize) {
         // The browser reads the next chunk while this one is parsed.
-        let next = read_chunk(file, offset)?;
-        if !feed(&chunk) {
+        let next_chunk = read_chunk(file, offset)?;
+        if !feed_chunk(&chunk) {
             return Ok(true);
         }
-        chunk = JsFuture::from(next).await?;
+        chunk = JsFuture::from(next_chunk).await?;
         if host.is_cancelled() {
             return Ok(false);
         }
     }
-    feed(&chunk);
+    feed_chunk(&chunk);
     Ok(true)
 }
 
@@ -86,6 +86,6 @@ fn read_chunk(file: &File, offset: u64) -> Result<Promise, JsValue> {
     Ok(file.slice_with_f64_and_f64(offset as f64, (offset + CHUNK_BYTES) as f64)?.array_buffer())
 }
 
-fn size(file: &File) -> u64 {
+fn file_size(file: &File) -> u64 {
     file.size() as u64
 }

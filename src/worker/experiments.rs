@@ -34,14 +34,14 @@ impl<'a> TimeSlicer<'a> {
 
     /// Yields to the event loop if the time slice has ended, first reporting progress if that is due. Call this after
     /// each run. Returns `false` if the job was canceled.
-    async fn proceed(&mut self, progress: impl FnOnce() -> Response) -> bool {
+    async fn yield_if_due(&mut self, make_progress: impl FnOnce() -> Response) -> bool {
         let now = now_ms();
         if now < self.slice_end_ms {
             return true;
         }
         if now >= self.next_report_ms {
             self.next_report_ms = now + REPORT_INTERVAL_MS;
-            self.host.report(&progress());
+            self.host.report_progress(&make_progress());
         }
         let _never_rejected = JsFuture::from(self.host.next_task()).await;
         self.slice_end_ms = now_ms() + SLICE_MS;
@@ -49,29 +49,29 @@ impl<'a> TimeSlicer<'a> {
     }
 }
 
-pub async fn sweep(scenario: &str, spec: &SweepSpec, host: &Host, lang: Lang) -> Result<Response, String> {
-    let scenario = scenario::read(scenario).map_err(|error| error.text(lang))?;
+pub async fn sweep(scenario_text: &str, spec: &SweepSpec, host: &Host, lang: Lang) -> Result<Response, String> {
+    let scenario = scenario::read(scenario_text).map_err(|error| error.text(lang))?;
     let sweep = Sweep::new(&scenario, spec).map_err(|error| error.text(lang))?;
-    let variants = sweep.variants().len();
-    let mut unsent = vec![Tally::default(); variants];
+    let variant_count = sweep.variants().len();
+    let mut unsent_tallies = vec![Tally::default(); variant_count];
     let mut slicer = TimeSlicer::new(host);
     // Interleave the variants, so that partial results cover all of them equally.
-    for (run, variant) in (0..sweep.runs()).flat_map(|run| (0..variants).map(move |variant| (run, variant))) {
-        unsent[variant].merge(&sweep.measure(variant, run..run + 1).map_err(|error| error.text(lang))?);
-        if !slicer.proceed(|| Response::Swept(unsent.iter_mut().map(std::mem::take).collect())).await {
+    for (run, variant) in (0..sweep.runs()).flat_map(|run| (0..variant_count).map(move |variant| (run, variant))) {
+        unsent_tallies[variant].merge(&sweep.measure(variant, run..run + 1).map_err(|error| error.text(lang))?);
+        if !slicer.yield_if_due(|| Response::Swept(unsent_tallies.iter_mut().map(std::mem::take).collect())).await {
             break;
         }
     }
-    Ok(Response::Swept(unsent))
+    Ok(Response::Swept(unsent_tallies))
 }
 
-pub async fn find(scenario: &str, spec: &SearchSpec, host: &Host, lang: Lang) -> Result<Response, String> {
-    let scenario = scenario::read(scenario).map_err(|error| error.text(lang))?;
+pub async fn find(scenario_text: &str, spec: &SearchSpec, host: &Host, lang: Lang) -> Result<Response, String> {
+    let scenario = scenario::read(scenario_text).map_err(|error| error.text(lang))?;
     let search = Search::new(&scenario, spec).map_err(|error| error.text(lang))?;
     let (mut scan, mut slicer) = (Scan::default(), TimeSlicer::new(host));
     for run in 0..spec.runs {
         scan = scan.then(search.scan(run..run + 1));
-        if scan.hit.is_some() || !slicer.proceed(|| Response::Scanned(scan.runs)).await {
+        if scan.hit.is_some() || !slicer.yield_if_due(|| Response::Scanned(scan.runs)).await {
             break;
         }
     }
@@ -79,12 +79,12 @@ pub async fn find(scenario: &str, spec: &SearchSpec, host: &Host, lang: Lang) ->
     Ok(Response::Searched(SearchReport {
         runs: scan.runs,
         ignored_actions: search.ignored_actions(),
-        found: found.map(|found| describe(&found, lang)).ok_or_else(|| search.not_found(scan, lang)),
+        found: found.map(|found| describe_found_run(&found, lang)).ok_or_else(|| search.not_found(scan, lang)),
     }))
 }
 
-fn describe(Found { scenario, faults, at }: &Found, lang: Lang) -> FoundRun {
-    let name = |mon: &MonId| scenario.monitors.get(mon.index()).map_or("?", |mon| mon.name.as_str());
-    let describe_fault = |fault: &Scripted| (fault.at, action(&fault.action, &name, Telling::Command, lang));
+fn describe_found_run(Found { scenario, faults, at }: &Found, lang: Lang) -> FoundRun {
+    let monitor_name = |mon: &MonId| scenario.monitors.get(mon.index()).map_or("?", |mon| mon.name.as_str());
+    let describe_fault = |fault: &Scripted| (fault.at, action(&fault.action, &monitor_name, Telling::Command, lang));
     FoundRun { scenario: scenario.to_text(), faults: faults.iter().map(describe_fault).collect(), at: *at }
 }

@@ -11,7 +11,7 @@ const GUIDES: &[(Lang, &str)] = &[
 ];
 
 /// Returns the blocks of the guide with this title, in English if it has no translation.
-pub fn text(title: Phrase, lang: Lang) -> Vec<Block> {
+pub fn find_by_title(title: Phrase, lang: Lang) -> Vec<Block> {
     let markdown = [lang, Lang::En].into_iter().find_map(|lang| {
         let (_, guides) = GUIDES.iter().find(|(guide_lang, _)| *guide_lang == lang)?;
         let mut sections = guides.split("\n## ").filter_map(|section| section.split_once('\n'));

@@ -39,7 +39,7 @@ extern "C" {
 }
 
 impl Host {
-    fn report(&self, progress: &Response) {
+    fn report_progress(&self, progress: &Response) {
         self.progress(postcard::to_allocvec(progress).unwrap_or_default());
     }
 }
@@ -56,9 +56,9 @@ pub async fn run(request: Vec<u8>, files: Vec<File>, host: Host) -> Result<Vec<u
         Job::Diagnose { known_files } => Response::Diagnosed(diagnose::files(&files, known_files, &host, lang).await),
         Job::Example(symptom) => Response::Diagnosed(diagnose::example(symptom, lang)),
         Job::Manual(topic) => Response::Section(manual::section(topic, lang)),
-        Job::Animation { run, light, dark } => file_response(pictures::animation(&run, light, dark, lang)),
+        Job::Animation { run, light, dark } => file_response(pictures::render_animation(&run, light, dark, lang)),
         Job::Slides { run, colours, name } => {
-            file_response(pictures::slide_archive(&run, &colours, &name, &host, lang).await)
+            file_response(pictures::render_slide_archive(&run, &colours, &name, &host, lang).await)
         }
         Job::Sweep { scenario, spec } => {
             experiments::sweep(&scenario, &spec, &host, lang).await.unwrap_or_else(Response::Failed)

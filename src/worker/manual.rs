@@ -5,17 +5,17 @@ use monscope_core::view::manual::{Section, Topic};
 
 use crate::markdown::parse;
 
-const ENGLISH: &str = include_str!("../../docs/election.md");
-const CHINESE: &str = include_str!("../../docs/election.zh.md");
+const ENGLISH_MANUAL: &str = include_str!("../../docs/election.md");
+const CHINESE_MANUAL: &str = include_str!("../../docs/election.zh.md");
 
 pub fn section(topic: Topic, lang: Lang) -> Section {
-    let markdown = if lang == Lang::Zh { CHINESE } else { ENGLISH };
+    let markdown = if lang == Lang::Zh { CHINESE_MANUAL } else { ENGLISH_MANUAL };
     let section = markdown.split("\n## ").nth(topic as usize + 1);
     let (title, text) = section.and_then(|section| section.split_once('\n')).unwrap_or_default();
-    Section { title: title.to_owned(), blocks: parse(text), scenario: scenario(topic).to_owned() }
+    Section { title: title.to_owned(), blocks: parse(text), scenario: example_scenario(topic).to_owned() }
 }
 
-const fn scenario(topic: Topic) -> &'static str {
+const fn example_scenario(topic: Topic) -> &'static str {
     match topic {
         Topic::QuorumExit => include_str!("../../docs/election/quorum-exit.txt"),
         Topic::Dispatch => include_str!("../../docs/election/dispatch.txt"),

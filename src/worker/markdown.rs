@@ -13,8 +13,8 @@ pub fn parse(markdown: &str) -> Vec<Block> {
             Event::Code(code) => text.extend(["`", &code, "`"]),
             Event::SoftBreak | Event::HardBreak => text.push(' '),
             Event::End(TagEnd::Image) => text.clear(),
-            Event::Start(Tag::List(first)) => {
-                blocks.push(Block::List { is_numbered: first.is_some(), items: Vec::new() });
+            Event::Start(Tag::List(start_number)) => {
+                blocks.push(Block::List { is_numbered: start_number.is_some(), items: Vec::new() });
                 is_in_list = true;
             }
             Event::End(TagEnd::List(_)) => is_in_list = false,

@@ -18,7 +18,7 @@ use zip::{CompressionMethod, ZipWriter};
 use crate::Host;
 
 /// The width of an animation in pixels, which suits a column of text.
-const ANIMATION_WIDTH: f32 = 760.0;
+const ANIMATION_WIDTH_PX: f32 = 760.0;
 
 /// Slide pixels per layout unit, which gives 1920 × 1080.
 const SLIDE_SCALE: f32 = 2.4;
@@ -32,7 +32,7 @@ fn prepare_shot(run: &Drawing, lang: Lang) -> Result<(Scenario, Shot), String> {
         to,
         notes: !scenario.notes.is_empty(),
         as_on_page: false,
-        width: ANIMATION_WIDTH,
+        width: ANIMATION_WIDTH_PX,
         height: None,
         text: run.text_scale,
         still: busiest(&scenario).clamp(from, to),
@@ -42,17 +42,17 @@ fn prepare_shot(run: &Drawing, lang: Lang) -> Result<(Scenario, Shot), String> {
 }
 
 /// Renders an animated SVG, with colors for light and dark pages.
-pub fn animation(run: &Drawing, light: Vec<String>, dark: Vec<String>, lang: Lang) -> Result<Vec<u8>, String> {
+pub fn render_animation(run: &Drawing, light: Vec<String>, dark: Vec<String>, lang: Lang) -> Result<Vec<u8>, String> {
     let (scenario, shot) = prepare_shot(run, lang)?;
     let [light, dark] = [light, dark].map(|colours| Palette { colours, font: run.font.clone() });
     Ok(svg(&film(&scenario, &shot), Colours::Own(&light, Some(&dark))).into_bytes())
 }
 
 /// Renders a ZIP file with one PNG for each step of the run.
-pub async fn slide_archive(
+pub async fn render_slide_archive(
     run: &Drawing,
     colors: &[String],
-    name: &str,
+    file_stem: &str,
     host: &Host,
     lang: Lang,
 ) -> Result<Vec<u8>, String> {
@@ -60,12 +60,13 @@ pub async fn slide_archive(
     let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
     // PNG files are already compressed.
     let zip_options = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);
-    for (picture, number) in slides(&scenario, &shot).into_iter().zip(1..) {
-        let mut commands = Commands::new(picture.size, SLIDE_SCALE, (0.0, picture.size.0));
-        commands.add(&picture.shapes);
-        let png = host.paint(Float32Array::from(&commands.numbers[..]), &commands.words, colors.to_vec(), &run.font);
-        let png = JsFuture::from(png).await.map_err(|error| format!("{error:?}"))?;
-        archive.start_file(format!("{name}-{number:02}.png"), zip_options).map_err(|error| error.to_string())?;
+    for (slide, number) in slides(&scenario, &shot).into_iter().zip(1..) {
+        let mut commands = Commands::new(slide.size, SLIDE_SCALE, (0.0, slide.size.0));
+        commands.add(&slide.shapes);
+        let promise =
+            host.paint(Float32Array::from(&commands.numbers[..]), &commands.words, colors.to_vec(), &run.font);
+        let png = JsFuture::from(promise).await.map_err(|error| format!("{error:?}"))?;
+        archive.start_file(format!("{file_stem}-{number:02}.png"), zip_options).map_err(|error| error.to_string())?;
         archive.write_all(&Uint8Array::new(&png).to_vec()).map_err(|error| error.to_string())?;
     }
     Ok(archive.finish().map_err(|error| error.to_string())?.into_inner())

@@ -12,7 +12,7 @@ use wasm_bindgen_cli_support::Bindgen;
 pub const TARGET: &str = "wasm32-unknown-unknown";
 
 /// The page's sources, besides `www` and the core.
-pub const INPUTS: [&str; 9] = [
+pub const SOURCE_PATHS: [&str; 9] = [
     "Cargo.lock",
     "Cargo.toml",
     "docs",
@@ -24,16 +24,16 @@ pub const INPUTS: [&str; 9] = [
     "src/page",
 ];
 
-const IS_QUICK: bool = cfg!(feature = "quick-page");
+const IS_QUICK_BUILD: bool = cfg!(feature = "quick-page");
 
 /// The Cargo profile for the wasm build. Both choices are defined in the page's manifest.
-const PROFILE: &str = if IS_QUICK { "wasm-quick" } else { "wasm-release" };
+const PROFILE: &str = if IS_QUICK_BUILD { "wasm-quick" } else { "wasm-release" };
 
 const BINARIES: [&str; 3] = ["monscope-page", "monscope-figure-app", "monscope-files"];
 
 /// The wasm-opt pass that groups similar functions, which improves compression. It needs function names, which wasm-opt
 /// then drops, so it runs here rather than with the slow passes in `monscope embed`.
-const SORT_FUNCTIONS: &str = "--reorder-functions-by-name";
+const SORT_FUNCTIONS_FLAG: &str = "--reorder-functions-by-name";
 
 /// Flags and wrappers of the native build, which must not reach the wasm build.
 const HOST_VARIABLES: [&str; 5] =
@@ -47,15 +47,15 @@ pub fn is_target_installed() -> Result<bool> {
     }
     // Rerun the build script once the target is installed.
     if let Some(rustlib) = libdir.ancestors().nth(2) {
-        crate::watch(rustlib);
+        crate::rerun_if_changed(rustlib);
     }
     Ok(false)
 }
 
-pub fn build(sources: &Sources, site: &Path, out: &Path) -> Result<()> {
+pub fn build(sources: &Sources, site: &Path, out_dir: &Path) -> Result<()> {
     // Use a separate target directory, because the outer build holds the lock on its own.
-    let target_dir = out.join("target");
-    let status = cargo_build(sources, out)?
+    let target_dir = out_dir.join("target");
+    let status = cargo_build_command(sources, out_dir)?
         .args(["--profile", PROFILE, "--quiet", "--package", "monscope-page", "--bins"])
         .args(["--features", "web,fetch-catalogs", "--target", TARGET, "--target-dir"])
         .arg(&target_dir)
@@ -64,7 +64,7 @@ pub fn build(sources: &Sources, site: &Path, out: &Path) -> Result<()> {
     ensure!(status.success(), "cannot compile the page");
     let help = Command::new("wasm-opt").arg("--help").output();
     let should_sort =
-        !IS_QUICK && help.is_ok_and(|help| String::from_utf8_lossy(&help.stdout).contains(SORT_FUNCTIONS));
+        !IS_QUICK_BUILD && help.is_ok_and(|help| String::from_utf8_lossy(&help.stdout).contains(SORT_FUNCTIONS_FLAG));
     for name in BINARIES {
         Bindgen::new()
             .input_path(target_dir.join(TARGET).join(PROFILE).join(name).with_extension("wasm"))
@@ -76,7 +76,7 @@ pub fn build(sources: &Sources, site: &Path, out: &Path) -> Result<()> {
             .generate(site)?;
         if should_sort {
             let wasm = site.join(format!("{name}_bg.wasm"));
-            let status = Command::new("wasm-opt").arg(&wasm).args([SORT_FUNCTIONS, "-o"]).arg(&wasm).status()?;
+            let status = Command::new("wasm-opt").arg(&wasm).args([SORT_FUNCTIONS_FLAG, "-o"]).arg(&wasm).status()?;
             if !status.success() {
                 println!("cargo::warning=wasm-opt failed, so {name} works but is larger than necessary");
             }
@@ -85,7 +85,7 @@ pub fn build(sources: &Sources, site: &Path, out: &Path) -> Result<()> {
     Ok(())
 }
 
-fn cargo_build(sources: &Sources, out: &Path) -> Result<Command> {
+fn cargo_build_command(sources: &Sources, out_dir: &Path) -> Result<Command> {
     let mut cargo = Command::new(env::var("CARGO")?);
     cargo.arg("build");
     for name in HOST_VARIABLES {
@@ -97,10 +97,10 @@ fn cargo_build(sources: &Sources, out: &Path) -> Result<Command> {
     }
     // Sources from a registry must stay unchanged, so build a copy. It becomes its own workspace because the target
     // directory may be inside another one.
-    let copy = out.join("page");
-    copy_dir(&sources.page, &copy)?;
-    let manifest = copy.join("Cargo.toml");
+    let page_copy = out_dir.join("page");
+    copy_dir(&sources.page, &page_copy)?;
+    let manifest = page_copy.join("Cargo.toml");
     fs::write(&manifest, fs::read_to_string(&manifest)? + "\n[workspace]\n")?;
-    cargo.current_dir(copy).arg("--config").arg(format!("patch.crates-io.monscope-core.path={:?}", sources.core));
+    cargo.current_dir(page_copy).arg("--config").arg(format!("patch.crates-io.monscope-core.path={:?}", sources.core));
     Ok(cargo)
 }

@@ -38,7 +38,7 @@ ms_bind_msgr1 = false
 ";
 
 pub(super) struct Ceph {
-    pub mon: PathBuf,
+    pub ceph_mon: PathBuf,
     pub monmaptool: PathBuf,
 }
 
@@ -48,7 +48,7 @@ impl Ceph {
             Some(folder) => (vec![folder.to_owned(), folder.join("bin")], format!("`{}`", folder.display())),
             None => (env::var_os("PATH").iter().flat_map(env::split_paths).collect(), "PATH".to_owned()),
         };
-        let find = |name: &str| {
+        let find_program = |name: &str| {
             let found = folders.iter().filter_map(|it| path::absolute(it.join(name)).ok()).find(|it| it.is_file());
             found.ok_or_else(|| {
                 Error::new(format!("cannot find `{name}` in {location}"))
@@ -56,12 +56,12 @@ impl Ceph {
                     .help("for your own build, pass the folder that has `ceph-mon` and `monmaptool` with `--ceph`")
             })
         };
-        Ok(Self { mon: find("ceph-mon")?, monmaptool: find("monmaptool")? })
+        Ok(Self { ceph_mon: find_program("ceph-mon")?, monmaptool: find_program("monmaptool")? })
     }
 }
 
 /// Builds a command for a Ceph program that reads only the configuration in `folder`.
-pub(super) fn command(program: &Path, folder: &Path) -> Command {
+pub(super) fn isolated_command(program: &Path, folder: &Path) -> Command {
     let mut command = Command::new(program);
     command.current_dir(folder).arg("--conf").arg("ceph.conf");
     // Clear Ceph's environment variables, except `CEPH_LIB`, which only locates a development build's plugins.
@@ -74,9 +74,9 @@ pub(super) fn command(program: &Path, folder: &Path) -> Command {
 }
 
 /// Returns the name and value of each non-default option, in `ceph.conf` syntax. The names come from `OPTIONS`.
-pub(super) fn settings(plan: &Plan, options: Options) -> Vec<(&'static str, String)> {
+pub(super) fn non_default_settings(plan: &Plan, options: Options) -> Vec<(&'static str, String)> {
     let options = Options { mon_election_default_strategy: plan.scenario.strategy as u64, ..options };
-    let setting = |option: &OptionInfo| {
+    let format_setting = |option: &OptionInfo| {
         let value = option.get(&options);
         let text = match option.unit {
             Unit::Seconds | Unit::Margin => (value as f64 / 1e6).to_string(),
@@ -87,12 +87,12 @@ pub(super) fn settings(plan: &Plan, options: Options) -> Vec<(&'static str, Stri
         };
         (value != option.get(&Options::default())).then_some((option.name, text))
     };
-    OPTIONS.iter().filter_map(setting).collect()
+    OPTIONS.iter().filter_map(format_setting).collect()
 }
 
-pub(super) fn config(plan: &Plan, options: Options, fsid: &str, endpoints: &[Endpoint]) -> String {
+pub(super) fn format_config(plan: &Plan, options: Options, fsid: &str, endpoints: &[Endpoint]) -> String {
     let mut text = format!("[global]\nfsid = {fsid}\n{FIXED_SETTINGS}");
-    for (name, value) in settings(plan, options) {
+    for (name, value) in non_default_settings(plan, options) {
         text += &format!("{name} = {value}\n");
     }
     for Endpoint { mon, public, private } in endpoints {
@@ -103,17 +103,17 @@ pub(super) fn config(plan: &Plan, options: Options, fsid: &str, endpoints: &[End
 }
 
 /// Formats 32 random hexadecimal digits as a UUID.
-pub(super) fn fsid(random: &str) -> String {
-    [0..8, 8..12, 12..16, 16..20, 20..32].map(|part| &random[part]).join("-")
+pub(super) fn format_fsid(random_hex: &str) -> String {
+    [0..8, 8..12, 12..16, 16..20, 20..32].map(|part| &random_hex[part]).join("-")
 }
 
 /// Builds a keyring with a random key, so that cephx keeps other local users from sending commands to the monitors.
-pub(super) fn keyring(random: &str) -> String {
+pub(super) fn format_keyring(random_hex: &str) -> String {
     // In base64: the header of a 16-byte AES key, and then the key.
-    format!("[mon.]\nkey = AQAAAAAAAAAAABAA{}A==\ncaps mon = \"allow *\"\n", &random[..21])
+    format!("[mon.]\nkey = AQAAAAAAAAAAABAA{}A==\ncaps mon = \"allow *\"\n", &random_hex[..21])
 }
 
-pub(super) fn admin_command(folder: &Path, mon: MonId, prefix: &'static str) -> io::Result<()> {
+pub(super) fn send_admin_command(folder: &Path, mon: MonId, prefix: &'static str) -> io::Result<()> {
     // Connect through `/proc/self/fd`, because the folder's path can exceed the length limit of a socket address.
     let folder = fs::File::open(folder)?;
     let mut socket = UnixStream::connect(format!("/proc/self/fd/{}/{}.asok", folder.as_raw_fd(), mon.0))?;

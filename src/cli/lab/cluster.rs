@@ -52,12 +52,12 @@ impl<'a> Cluster<'a> {
             folder: TempFolder::create().map_err(io_context("create a temporary folder"))?,
             ceph,
             plan,
-            fsid: ceph::fsid(&random_token()?),
+            fsid: ceph::format_fsid(&random_token()?),
             applied: RealRun::default(),
             clock: Clock::start(),
             warnings: Vec::new(),
         };
-        output::write_file(&cluster.folder.path().join("keyring"), ceph::keyring(&random_token()?))?;
+        output::write_file(&cluster.folder.path().join("keyring"), ceph::format_keyring(&random_token()?))?;
         cluster.reset(plan.scenario.options, None)?;
         cluster.applied.version = cluster.read_version()?;
         cluster.check_settings()?;
@@ -67,25 +67,26 @@ impl<'a> Cluster<'a> {
         }
         cluster.run_tool(&ceph.monmaptool, &Vec::from_iter(args.iter().map(String::as_str)))?;
         for mon in &plan.scenario.monitors {
-            cluster.run_tool(&ceph.mon, &["-i", &mon.name, "--mkfs", "--monmap", "monmap", "--keyring", "keyring"])?;
+            cluster
+                .run_tool(&ceph.ceph_mon, &["-i", &mon.name, "--mkfs", "--monmap", "monmap", "--keyring", "keyring"])?;
         }
         Ok(cluster)
     }
 
     fn read_version(&mut self) -> Result<String> {
-        let output = self.run_tool(&self.ceph.mon, &["--version"])?;
+        let output = self.run_tool(&self.ceph.ceph_mon, &["--version"])?;
         let (_, rest) = output.split_once("ceph version ").unwrap_or_default();
         let version = rest.chars().take_while(|c| c.is_ascii_alphanumeric() || ".-+~_".contains(*c));
         Some(String::from_iter(version.take(MAX_VERSION_CHARS)))
             .filter(|version| !version.is_empty())
-            .ok_or_else(|| Error::new(format!("`{} --version` printed no Ceph version", self.ceph.mon.display())))
+            .ok_or_else(|| Error::new(format!("`{} --version` printed no Ceph version", self.ceph.ceph_mon.display())))
     }
 
     /// Verifies that Ceph uses each option, because it silently ignores unknown options and invalid values.
     fn check_settings(&mut self) -> Result<()> {
-        for (name, value) in ceph::settings(self.plan, self.plan.scenario.options) {
+        for (name, value) in ceph::non_default_settings(self.plan, self.plan.scenario.options) {
             let message = format!("Ceph {} does not accept `option {name} {value}`", self.applied.version);
-            let output = self.run_tool(&self.ceph.mon, &["--show-config-value", name]);
+            let output = self.run_tool(&self.ceph.ceph_mon, &["--show-config-value", name]);
             let output = output.map_err(|error| Error::new(&message).help(error.to_string()))?;
             let actual = output.lines().last().unwrap_or_default();
             if actual != value && !actual.parse::<f64>().is_ok_and(|actual| value.parse() == Ok(actual)) {
@@ -97,18 +98,18 @@ impl<'a> Cluster<'a> {
 
     /// Stops all monitors, and resets the clock and the logs. Logs are written directly to `out_dir`, if given, so that
     /// they survive an aborted run.
-    pub fn reset(&mut self, options: Options, out: Option<&Path>) -> Result<()> {
+    pub fn reset(&mut self, options: Options, out_dir: Option<&Path>) -> Result<()> {
         self.processes.clear();
         self.applied.events.clear();
-        let config = ceph::config(self.plan, options, &self.fsid, &self.relay.endpoints);
+        let config = ceph::format_config(self.plan, options, &self.fsid, &self.relay.endpoints);
         output::write_file(&self.folder.path().join("ceph.conf"), config)?;
         for name in self.plan.scenario.monitors.iter().map(|mon| logs::file_name(&mon.name)) {
-            let log = self.folder.path().join(&name);
-            output::write_file(&log, "")?;
-            if let Some(out_path) = out.map(|folder| folder.join(&name)) {
-                let created = File::create_new(&out_path).and_then(|_| fs::remove_file(&log));
+            let log_path = self.folder.path().join(&name);
+            output::write_file(&log_path, "")?;
+            if let Some(out_path) = out_dir.map(|folder| folder.join(&name)) {
+                let created = File::create_new(&out_path).and_then(|_| fs::remove_file(&log_path));
                 created
-                    .and_then(|()| symlink(path::absolute(&out_path)?, &log))
+                    .and_then(|()| symlink(path::absolute(&out_path)?, &log_path))
                     .map_err(|it| Error::write(&out_path, it))?;
             }
         }
@@ -119,43 +120,46 @@ impl<'a> Cluster<'a> {
     /// Starts one of Ceph's programs, with its output in the file `{label}.out`.
     fn spawn(&self, program: &Path, args: &[&str], label: &str) -> Result<Process> {
         let spawned = File::create(self.folder.path().join(format!("{label}.out"))).and_then(|file| {
-            Process::spawn(ceph::command(program, self.folder.path()).args(args).stdout(file.try_clone()?).stderr(file))
+            Process::spawn(
+                ceph::isolated_command(program, self.folder.path()).args(args).stdout(file.try_clone()?).stderr(file),
+            )
         });
         spawned.map_err(io_context(&format!("start `{}`", program.display())))
     }
 
-    fn output(&self, label: &str) -> String {
+    fn read_output(&self, label: &str) -> String {
         let bytes = fs::read(self.folder.path().join(format!("{label}.out"))).unwrap_or_default();
         String::from_utf8_lossy(&bytes).into_owned()
     }
 
     /// Builds an error that quotes the start of a program's output, where a crash report names the cause.
-    fn failure(&self, message: String, label: &str) -> Error {
-        Error::new(message).with_output(self.output(label).lines().take(MAX_QUOTED_LINES))
+    fn error_with_output(&self, message: String, label: &str) -> Error {
+        Error::new(message).with_output(self.read_output(label).lines().take(MAX_QUOTED_LINES))
     }
 
     fn run_tool(&mut self, program: &Path, args: &[&str]) -> Result<String> {
         let (mut process, mut status) = (self.spawn(program, args, "tool")?, None);
-        self.wait(self.clock.now() + STARTUP_TIMEOUT, |_| {
+        self.wait_until(self.clock.now() + STARTUP_TIMEOUT, |_| {
             status = process.exit_status().map_err(io_context("wait for a child process"))?;
             Ok(status.is_some())
         })?;
         let reason = match status {
-            Some(status) if status.success() => return Ok(self.output("tool")),
+            Some(status) if status.success() => return Ok(self.read_output("tool")),
             Some(status) => status.to_string(),
             None => "timed out".to_owned(),
         };
-        Err(self.failure(format!("`{} {}` failed ({reason})", program.display(), args.join(" ")), "tool"))
+        Err(self.error_with_output(format!("`{} {}` failed ({reason})", program.display(), args.join(" ")), "tool"))
     }
 
     /// Returns whether `is_done` became true by the deadline. Fails after Ctrl-C, or if a monitor exits.
-    pub fn wait(&mut self, deadline: Time, mut is_done: impl FnMut(&Self) -> Result<bool>) -> Result<bool> {
+    pub fn wait_until(&mut self, deadline: Time, mut is_done: impl FnMut(&Self) -> Result<bool>) -> Result<bool> {
         while !workers::is_interrupted() {
-            let exited = self.processes.iter_mut().find_map(|(mon, it)| Some((*mon, it.exit_status().ok()??)));
+            let exited =
+                self.processes.iter_mut().find_map(|(mon, process)| Some((*mon, process.exit_status().ok()??)));
             if let Some((mon, status)) = exited {
                 self.kill(mon);
                 let name = format!("mon.{}", self.plan.name(mon));
-                return Err(self.failure(format!("{name} exited unexpectedly ({status})"), &name));
+                return Err(self.error_with_output(format!("{name} exited unexpectedly ({status})"), &name));
             }
             let (is_done, remaining) = (is_done(self)?, deadline.since(self.clock.now()));
             if is_done || remaining == Span::ZERO {
@@ -170,7 +174,7 @@ impl<'a> Cluster<'a> {
     pub fn observe(&self) -> Result<RealRun> {
         let applied = RealRun { end: self.clock.now(), ..self.applied.clone() };
         let logs: Result<Vec<_>> = self.plan.scenario.monitors.iter().map(|mon| self.read_log(&mon.name)).collect();
-        logs::merge(applied, self.plan, &logs?, self.clock.origin)
+        logs::merge_events(applied, self.plan, &logs?, self.clock.origin)
     }
 
     fn read_log(&self, name: &str) -> Result<Vec<u8>> {
@@ -189,14 +193,14 @@ impl<'a> Cluster<'a> {
             }
             Action::Pause(mons) => mons.iter().try_for_each(|mon| self.set_paused(*mon, true))?,
             Action::Resume(mons) => mons.iter().try_for_each(|mon| self.set_paused(*mon, false))?,
-            Action::QuorumExit(mon) => self.send(*mon, "quorum exit", RealEvent::QuorumExit)?,
-            Action::QuorumEnter(mon) => self.send(*mon, "quorum enter", RealEvent::QuorumEnter)?,
-            Action::Cut { from, to, .. } => self.set_links(&[*from], &[*to], true),
+            Action::QuorumExit(mon) => self.send_admin_command(*mon, "quorum exit", RealEvent::QuorumExit)?,
+            Action::QuorumEnter(mon) => self.send_admin_command(*mon, "quorum enter", RealEvent::QuorumEnter)?,
+            Action::Cut { from, to, .. } => self.set_links_cut(&[*from], &[*to], true),
             Action::Partition { groups, .. } => {
-                (1..groups.len()).for_each(|index| self.set_links(&groups[..index].concat(), &groups[index], true));
+                (1..groups.len()).for_each(|index| self.set_links_cut(&groups[..index].concat(), &groups[index], true));
             }
-            Action::Heal(Some(link)) => self.set_links(&[link.from], &[link.to], false),
-            Action::Heal(None) => self.set_links(&all_mons, &all_mons, false),
+            Action::Heal(Some(link)) => self.set_links_cut(&[link.from], &[link.to], false),
+            Action::Heal(None) => self.set_links_cut(&all_mons, &all_mons, false),
             _ => return Err(Error::new(format!("cannot apply `{}`", self.plan.scenario.action_words(action)))),
         }
         Ok(())
@@ -210,7 +214,7 @@ impl<'a> Cluster<'a> {
         if !self.processes.contains_key(&mon) {
             self.record(mon, RealEvent::Start);
             let name = self.plan.name(mon);
-            self.processes.insert(mon, self.spawn(&self.ceph.mon, &["-i", name, "-f"], &format!("mon.{name}"))?);
+            self.processes.insert(mon, self.spawn(&self.ceph.ceph_mon, &["-i", name, "-f"], &format!("mon.{name}"))?);
         }
         Ok(())
     }
@@ -225,13 +229,13 @@ impl<'a> Cluster<'a> {
     /// Waits for a starting monitor to log its first state, and returns whether it is running. Simulated monitors start
     /// instantly.
     fn wait_for_start(&mut self, mon: MonId) -> Result<bool> {
-        let start = self.applied.events.iter().rfind(|(_, id, event)| *id == mon && *event == RealEvent::Start);
-        let start = self.clock.origin.plus(start.map_or(0, |(at, ..)| at.0 as i64));
+        let start_event = self.applied.events.iter().rfind(|(_, id, event)| *id == mon && *event == RealEvent::Start);
+        let started_at = self.clock.origin.plus(start_event.map_or(0, |(at, ..)| at.0 as i64));
         let has_started = |cluster: &Self| {
-            Ok(logged_roles(&cluster.read_log(cluster.plan.name(mon))?).iter().any(|(at, _)| *at > start))
+            Ok(logged_roles(&cluster.read_log(cluster.plan.name(mon))?).iter().any(|(at, _)| *at > started_at))
         };
         Ok(self.processes.get(&mon).is_some_and(|process| !process.is_paused)
-            && self.wait(self.clock.now() + STARTUP_TIMEOUT, has_started)?)
+            && self.wait_until(self.clock.now() + STARTUP_TIMEOUT, has_started)?)
     }
 
     fn set_paused(&mut self, mon: MonId, is_paused: bool) -> Result<()> {
@@ -243,17 +247,17 @@ impl<'a> Cluster<'a> {
         Ok(())
     }
 
-    fn send(&mut self, mon: MonId, command: &'static str, event: RealEvent) -> Result<()> {
+    fn send_admin_command(&mut self, mon: MonId, command: &'static str, event: RealEvent) -> Result<()> {
         let operation = format!("send `{command}` to mon.{}", self.plan.name(mon));
         if !self.wait_for_start(mon)? {
             self.warnings.push(format!("did not {operation}, because it was down or paused"));
             return Ok(());
         }
         self.record(mon, event);
-        ceph::admin_command(self.folder.path(), mon, command).map_err(io_context(&operation))
+        ceph::send_admin_command(self.folder.path(), mon, command).map_err(io_context(&operation))
     }
 
-    fn set_links(&mut self, side: &[MonId], other_side: &[MonId], is_cut: bool) {
+    fn set_links_cut(&mut self, side: &[MonId], other_side: &[MonId], is_cut: bool) {
         for (&mon, &peer) in side.iter().flat_map(|mon| other_side.iter().map(move |peer| (mon, peer))) {
             if self.relay.set_cut(mon, peer, is_cut) {
                 self.record(mon, if is_cut { RealEvent::Cut(peer) } else { RealEvent::Heal(peer) });

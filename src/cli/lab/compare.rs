@@ -38,18 +38,18 @@ pub(super) type Outcome = Option<(MonId, Vec<MonId>)>;
 
 /// The victories from one step to the next, over any number of runs.
 #[derive(Debug, Default)]
-pub(super) struct Summary {
-    pub outcomes: BTreeMap<Outcome, u64>,
+pub(super) struct VictorySummary {
+    pub runs_by_outcome: BTreeMap<Outcome, u64>,
     /// The (minimum, maximum) delay from the start of the step to its first victory, and to its last victory.
-    pub delays: Option<[(Span, Span); 2]>,
+    pub delay_ranges: Option<[(Span, Span); 2]>,
 }
 
-impl Summary {
-    fn add(&mut self, start: Time, victories: &[Victory]) {
-        *self.outcomes.entry(victories.last().map(|last| (last.leader, last.quorum.clone()))).or_default() += 1;
+impl VictorySummary {
+    fn add_run(&mut self, start: Time, victories: &[Victory]) {
+        *self.runs_by_outcome.entry(victories.last().map(|last| (last.leader, last.quorum.clone()))).or_default() += 1;
         if let Some((first, last)) = victories.first().zip(victories.last()) {
             let delays = [first, last].map(|victory| victory.at.since(start));
-            for (range, delay) in self.delays.get_or_insert(delays.map(|it| (it, it))).iter_mut().zip(delays) {
+            for (range, delay) in self.delay_ranges.get_or_insert(delays.map(|it| (it, it))).iter_mut().zip(delays) {
                 *range = (range.0.min(delay), range.1.max(delay));
             }
         }
@@ -58,18 +58,18 @@ impl Summary {
 
 #[derive(Debug)]
 pub(super) struct StepComparison {
-    pub real: Summary,
-    pub simulated: Summary,
+    pub real: VictorySummary,
+    pub simulated: VictorySummary,
 }
 
 impl StepComparison {
     /// The number of simulated runs that had the real leader and quorum.
     pub fn matching_runs(&self) -> u64 {
-        self.real.outcomes.keys().filter_map(|outcome| self.simulated.outcomes.get(outcome)).sum()
+        self.real.runs_by_outcome.keys().filter_map(|outcome| self.simulated.runs_by_outcome.get(outcome)).sum()
     }
 
     pub fn agrees(&self) -> bool {
-        let mut delays = self.real.delays.iter().flatten().zip(self.simulated.delays.iter().flatten());
+        let mut delays = self.real.delay_ranges.iter().flatten().zip(self.simulated.delay_ranges.iter().flatten());
         self.matching_runs() > 0
             && delays.all(|(&(real, _), &(min, max))| min <= real + TOLERANCE && real <= max + TOLERANCE)
     }
@@ -86,34 +86,38 @@ pub(super) fn real_victories(real: &RealRun) -> Vec<Victory> {
 pub(super) fn compare(plan: &Plan, trial: &Trial) -> Vec<StepComparison> {
     let simulated: Vec<_> = (0..RUNS).into_par_iter().map(|seed| simulate(plan, trial, seed)).collect();
     let real = [(real_victories(&trial.real), Span::ZERO)];
-    let summarize = |runs: &[(Vec<Victory>, Span)], step: usize| {
-        let mut summary = Summary::default();
+    let summarize = |runs: &[(Vec<Victory>, Span)], step_index: usize| {
+        let mut summary = VictorySummary::default();
         for (victories, offset) in runs {
-            let start = |step: usize| {
-                let step = trial.steps.get(step)?;
-                Some(step.started + if step.due > plan.boot_time { *offset } else { Span::ZERO })
+            let step_start = |step_index: usize| {
+                let step = trial.steps.get(step_index)?;
+                Some(step.started_at + if step.due > plan.boot_time { *offset } else { Span::ZERO })
             };
-            let index = |step| victories.partition_point(|victory| start(step).is_none_or(|start| victory.at < start));
-            summary.add(start(step).unwrap_or_default(), &victories[index(step)..index(step + 1)]);
+            let first_victory_index =
+                |step| victories.partition_point(|victory| step_start(step).is_none_or(|start| victory.at < start));
+            summary.add_run(
+                step_start(step_index).unwrap_or_default(),
+                &victories[first_victory_index(step_index)..first_victory_index(step_index + 1)],
+            );
         }
         summary
     };
-    let compare = |step| StepComparison { real: summarize(&real, step), simulated: summarize(&simulated, step) };
-    (0..trial.steps.len()).map(compare).collect()
+    let compare_step = |step| StepComparison { real: summarize(&real, step), simulated: summarize(&simulated, step) };
+    (0..trial.steps.len()).map(compare_step).collect()
 }
 
 /// Converts the actions applied to the real monitors to a script. A monitor boots when its process has finished
 /// loading.
 fn applied_script(real: &RealRun, rng: &mut Chance) -> Vec<Scripted> {
-    let mut loading = BTreeMap::new();
+    let mut start_time_by_mon = BTreeMap::new();
     let script = real.events.iter().filter_map(|&(mut at, mon, ref event)| {
         let action = match *event {
             RealEvent::Start => {
-                loading.insert(mon, at);
+                start_time_by_mon.insert(mon, at);
                 return None;
             }
             RealEvent::Role { .. } => {
-                let max_lead = MAX_BOOT_LEAD.min(at.since(loading.remove(&mon)?));
+                let max_lead = MAX_BOOT_LEAD.min(at.since(start_time_by_mon.remove(&mon)?));
                 at.0 -= rng.span(Span::ZERO, max_lead).0;
                 Action::Boot(vec![mon])
             }
@@ -146,9 +150,9 @@ fn simulate(plan: &Plan, trial: &Trial, seed: u64) -> (Vec<Victory>, Span) {
 
     let script = applied_script(&trial.real, &mut rng);
     let boot_end =
-        trial.steps.iter().find(|step| step.due > plan.boot_time).map_or(trial.real.end, |step| step.started);
-    let (initial, later) = script.split_at(script.partition_point(|it| it.at < boot_end));
-    let (mut run, mut victories) = (Simulation::new(&cluster, initial.to_vec()), Vec::new());
+        trial.steps.iter().find(|step| step.due > plan.boot_time).map_or(trial.real.end, |step| step.started_at);
+    let (boot_actions, later_actions) = script.split_at(script.partition_point(|it| it.at < boot_end));
+    let (mut run, mut victories) = (Simulation::new(&cluster, boot_actions.to_vec()), Vec::new());
     let mut now = boot_end;
     record_victories(&mut run, now, &mut victories);
     if !plan.first_quorum.is_empty() {
@@ -161,7 +165,7 @@ fn simulate(plan: &Plan, trial: &Trial, seed: u64) -> (Vec<Victory>, Span) {
     }
     let offset = now.since(boot_end);
     let end = trial.real.end + offset;
-    let mut script: Vec<_> = later.iter().map(|it| Scripted { at: it.at + offset, ..it.clone() }).collect();
+    let mut script: Vec<_> = later_actions.iter().map(|it| Scripted { at: it.at + offset, ..it.clone() }).collect();
     let has_commits = rng.below(2) == 0;
     while has_commits && now < end {
         now += rng.span(Span::ZERO, MAX_COMMIT_GAP);
@@ -174,17 +178,17 @@ fn simulate(plan: &Plan, trial: &Trial, seed: u64) -> (Vec<Victory>, Span) {
 
 /// Advances a simulation, and appends its victories.
 pub(super) fn record_victories(run: &mut Simulation, until: Time, victories: &mut Vec<Victory>) {
-    let mut count = run.world.victories();
+    let mut victory_count = run.world.victories();
     while run.step_if_due(until) {
         let world = &run.world;
-        if std::mem::replace(&mut count, world.victories()) == count {
+        if std::mem::replace(&mut victory_count, world.victories()) == victory_count {
             continue;
         }
-        for mon in world.monitors().iter().filter(|mon| mon.state == State::Leader) {
-            let epoch = mon.elector.epoch();
-            if victories.iter().rfind(|it| it.leader == mon.id).is_none_or(|last| last.epoch != epoch) {
-                let quorum = mon.quorum.iter().filter_map(|rank| world.owner(mon.monmap.addr(rank)?)).collect();
-                victories.push(Victory { at: world.now(), epoch, leader: mon.id, quorum });
+        for monitor in world.monitors().iter().filter(|monitor| monitor.state == State::Leader) {
+            let epoch = monitor.elector.epoch();
+            if victories.iter().rfind(|it| it.leader == monitor.id).is_none_or(|last| last.epoch != epoch) {
+                let quorum = monitor.quorum.iter().filter_map(|rank| world.owner(monitor.monmap.addr(rank)?)).collect();
+                victories.push(Victory { at: world.now(), epoch, leader: monitor.id, quorum });
             }
         }
     }

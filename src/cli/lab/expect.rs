@@ -24,39 +24,40 @@ pub(super) struct Check {
     pub due: Time,
     /// The period in which the conditions held that decides the status. If none decides it, the period nearest to
     /// `due`.
-    pub held: Option<(Time, Time)>,
+    pub held_period: Option<(Time, Time)>,
 }
 
 pub(super) fn check(expect: &Expect, plan: &Plan, trial: &Trial) -> Check {
     let (real, context) = (&trial.real, Context { plan, trial });
     let due = context.real_time(expect.when.time());
     if expect.what.iter().any(|it| context.holds(it, Time::ZERO, &RealState::default()).is_none()) {
-        return Check { status: Status::Undecidable, due, held: None };
+        return Check { status: Status::Undecidable, due, held_period: None };
     }
     let all_hold = |at, state: &RealState| expect.what.iter().all(|it| context.holds(it, at, state) == Some(true));
     // An upper limit is trivially true at first, so it is checked only when it is due.
-    let is_limit =
-        |it: &Condition| matches!(it, Condition::Outage(_) | Condition::Unwritable(_) | Condition::Elections { .. });
-    let periods: Vec<(Time, Time)> = match expect.what.iter().any(is_limit) {
+    let is_upper_limit = |condition: &Condition| {
+        matches!(condition, Condition::Outage(_) | Condition::Unwritable(_) | Condition::Elections { .. })
+    };
+    let periods: Vec<(Time, Time)> = match expect.what.iter().any(is_upper_limit) {
         true => Vec::from_iter((due <= real.end && all_hold(due, &real.state_at(due))).then_some((due, due))),
         false => real.periods(all_hold).into_iter().map(|(from, to)| (from, to.unwrap_or(real.end))).collect(),
     };
-    let (held, is_true) = match expect.when {
+    let (held_period, held_in_time) = match expect.when {
         When::By(_) => {
-            let last_in_time = periods.iter().rfind(|(from, _)| *from <= due);
-            (last_in_time.or(periods.first()), last_in_time.is_some())
+            let last_before_due = periods.iter().rfind(|(from, _)| *from <= due);
+            (last_before_due.or(periods.first()), last_before_due.is_some())
         }
         When::At(_) => {
             let nearest = periods.iter().min_by_key(|(from, to)| from.since(due).max(due.since(*to)));
             (nearest, due <= real.end && all_hold(due, &real.state_at(due)))
         }
     };
-    let status = match is_true {
+    let status = match held_in_time {
         false if due > real.end => Status::NotDue,
-        _ if is_true == expect.never => Status::NotMet,
+        _ if held_in_time == expect.never => Status::NotMet,
         _ => Status::Met,
     };
-    Check { status, due, held: held.copied() }
+    Check { status, due, held_period: held_period.copied() }
 }
 
 struct Context<'a> {
@@ -72,20 +73,20 @@ impl Context<'_> {
     /// Converts a scenario time to the real run's clock, placing it after any actions at the same time.
     fn real_time(&self, at: Time) -> Time {
         let at = self.shift_time(at);
-        self.trial.steps.iter().rfind(|step| step.due <= at).map_or(at, |step| step.finished.max(at))
+        self.trial.steps.iter().rfind(|step| step.due <= at).map_or(at, |step| step.finished_at.max(at))
     }
 
     /// Returns whether `condition` holds, or `None` if the logs cannot decide this kind of condition.
     fn holds(&self, condition: &Condition, at: Time, state: &RealState) -> Option<bool> {
         let real = &self.trial.real;
         let quorum = state.leader().map_or(&[][..], |leader| state.quorum_of(leader));
-        let members = || self.plan.members().into_iter().chain(state.joined.iter().copied());
-        let elections = |from, to| {
+        let members = || self.plan.members().into_iter().chain(state.ever_in_quorum.iter().copied());
+        let count_elections = |from, to| {
             let period = self.shift_time(from)..=self.shift_time(to).min(at);
             real.events.iter().filter(|it| period.contains(&it.0) && matches!(it.2, RealEvent::Victory { .. })).count()
         };
-        let longest_without = |leader: fn(&RealState) -> Option<MonId>| {
-            let gaps = real.periods(|_, state| leader(state).is_none()).into_iter();
+        let longest_gap = |find_leader: fn(&RealState) -> Option<MonId>| {
+            let gaps = real.periods(|_, state| find_leader(state).is_none()).into_iter();
             gaps.map(|(from, to)| to.unwrap_or(at).min(at).since(from)).max().unwrap_or(Span::ZERO)
         };
         Some(match *condition {
@@ -95,7 +96,7 @@ impl Context<'_> {
                 ranks.len() == quorum.len() && ranks.iter().all(|rank| quorum.contains(&by_rank[rank.index()]))
             }
             Condition::State(mon, expected) => state.monitor(mon).state == expected,
-            Condition::Victories(count) => state.victories >= count,
+            Condition::Victories(count) => state.victory_count >= count,
             Condition::Leaders(count) => state.leaders().count() >= count as usize,
             Condition::TwoLeaders => {
                 let epoch = |mon| state.monitor(mon).epoch;
@@ -106,10 +107,10 @@ impl Context<'_> {
             Condition::LeftOut => {
                 !quorum.is_empty() && members().any(|it| state.is_running(it) && !quorum.contains(&it))
             }
-            Condition::Elections { count, from, to } => elections(from, to) == count as usize,
-            Condition::ElectionsAtLeast { count, from, to } => elections(from, to) >= count as usize,
-            Condition::Outage(limit) => longest_without(RealState::leader) <= limit,
-            Condition::Unwritable(limit) => longest_without(RealState::serving_leader) <= limit,
+            Condition::Elections { count, from, to } => count_elections(from, to) == count as usize,
+            Condition::ElectionsAtLeast { count, from, to } => count_elections(from, to) >= count as usize,
+            Condition::Outage(limit) => longest_gap(RealState::leader) <= limit,
+            Condition::Unwritable(limit) => longest_gap(RealState::serving_leader) <= limit,
             _ => return None,
         })
     }

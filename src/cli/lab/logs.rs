@@ -32,7 +32,7 @@ pub(super) fn file_name(monitor: &str) -> String {
 }
 
 /// Adds the events in `logs`, which has one log for each monitor of the plan.
-pub(super) fn merge(mut real: RealRun, plan: &Plan, logs: &[Vec<u8>], origin: Instant) -> Result<RealRun> {
+pub(super) fn merge_events(mut real: RealRun, plan: &Plan, logs: &[Vec<u8>], origin: Instant) -> Result<RealRun> {
     let ids = (0..logs.len() as u8).map(MonId);
     // Drop the incomplete last line that a running monitor may be writing.
     let logs = logs.iter().map(|log| &log[..log.iter().rposition(|byte| *byte == b'\n').map_or(0, |end| end + 1)]);
@@ -42,12 +42,12 @@ pub(super) fn merge(mut real: RealRun, plan: &Plan, logs: &[Vec<u8>], origin: In
         reader.feed(log);
     }
     let run = finish_reading(reader).run;
-    let time = |at: Instant| Time(at.since(origin).try_into().unwrap_or_default());
-    let id = |index: usize| ids.clone().find(|mon| plan.name(*mon) == run.name(index));
-    let id_of_rank = |rank: Rank| run.monitors.iter().position(|mon| mon.rank == Some(rank.0)).and_then(id);
-    for (at, election) in run.elections.iter().filter_map(|election| Some((time(election.won_at?), election))) {
-        let quorum = election.quorum.as_ref().and_then(|quorum| quorum.iter().copied().map(id).collect());
-        match (election.won_by.and_then(id), election.epoch, quorum) {
+    let to_run_time = |at: Instant| Time(at.since(origin).try_into().unwrap_or_default());
+    let id_of_index = |index: usize| ids.clone().find(|mon| plan.name(*mon) == run.name(index));
+    let id_of_rank = |rank: Rank| run.monitors.iter().position(|mon| mon.rank == Some(rank.0)).and_then(id_of_index);
+    for (at, election) in run.elections.iter().filter_map(|election| Some((to_run_time(election.won_at?), election))) {
+        let quorum = election.quorum.as_ref().and_then(|quorum| quorum.iter().copied().map(id_of_index).collect());
+        match (election.won_by.and_then(id_of_index), election.epoch, quorum) {
             (Some(leader), Some(epoch), Some(quorum)) => {
                 real.events.push((at, leader, RealEvent::Victory { epoch, quorum }));
             }
@@ -58,7 +58,11 @@ pub(super) fn merge(mut real: RealRun, plan: &Plan, logs: &[Vec<u8>], origin: In
     }
     for (mon, log) in ids.clone().zip(logs) {
         for (at, LoggedRole { state, epoch, supports }) in logged_roles(log) {
-            real.events.push((time(at), mon, RealEvent::Role { state, epoch, leader: supports.and_then(id_of_rank) }));
+            real.events.push((
+                to_run_time(at),
+                mon,
+                RealEvent::Role { state, epoch, leader: supports.and_then(id_of_rank) },
+            ));
         }
     }
     real.events.retain(|(at, ..)| *at <= real.end);

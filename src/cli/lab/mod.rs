@@ -64,8 +64,8 @@ pub(crate) fn execute(args: &Args, site: Site, lang: Option<Lang>) -> Result<Exi
     }
 }
 
-fn run(ceph: &Ceph, plan: Plan, out: Option<&Path>, workers: &Workers) -> Result<LabReport> {
-    let trial = runner::run(ceph, &plan, out)?;
+fn run(ceph: &Ceph, plan: Plan, out_dir: Option<&Path>, workers: &Workers) -> Result<LabReport> {
+    let trial = runner::run(ceph, &plan, out_dir)?;
     let _progress = Progress::start("Simulating", None);
     workers.run(move || LabReport::new(plan, trial)).ok_or_else(|| Error::new("interrupted"))
 }

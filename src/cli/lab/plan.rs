@@ -56,13 +56,21 @@ impl Plan {
             return Err(Error::new(format!("the run must end after 0 s and within one hour, but it ends at {end} s"))
                 .help("set another end with `--until`"));
         }
-        let scenario = reduce(original, end);
-        let starts = |action: &Action| matches!(action, Action::Boot(mons) | Action::Restart(mons) if !mons.is_empty());
-        if !scenario.script.iter().any(|scripted| starts(&scripted.action)) {
+        let scenario = reduce_scenario(original, end);
+        let starts_monitor =
+            |action: &Action| matches!(action, Action::Boot(mons) | Action::Restart(mons) if !mons.is_empty());
+        if !scenario.script.iter().any(|scripted| starts_monitor(&scripted.action)) {
             return Err(Error::new(format!("{label}: no monitor boots before the run ends at {end} s")));
         }
-        let (boot_time, first_quorum) = first_quorum(&scenario, end).unwrap_or_default();
-        Ok(Self { scenario, expects: original.expects.clone(), end, boot_time, first_quorum, notes: notes(original) })
+        let (boot_time, first_quorum) = find_first_quorum(&scenario, end).unwrap_or_default();
+        Ok(Self {
+            scenario,
+            expects: original.expects.clone(),
+            end,
+            boot_time,
+            first_quorum,
+            notes: ignored_setting_notes(original),
+        })
     }
 
     pub fn name(&self, mon: MonId) -> &str {
@@ -102,9 +110,9 @@ const fn is_supported(action: &Action) -> bool {
 /// Returns a description and the line number of the first action or setting that the lab cannot apply.
 fn find_unsupported(scenario: &Scenario, tree: Option<&Value>) -> Option<(String, Option<u32>)> {
     if let Some(action) = scenario.timeline().into_iter().map(|it| it.action).find(|action| !is_supported(action)) {
-        let is_action = |object: &Value, field: &Field| {
-            const TIMING: [&str; 7] = ["at_ms", "after_ms", "every_ms", "from_ms", "to_ms", "then", "by"];
-            let fields = object.fields().iter().filter(|it| !TIMING.contains(&it.name.as_str())).cloned();
+        let defines_action = |object: &Value, field: &Field| {
+            const TIMING_FIELDS: [&str; 7] = ["at_ms", "after_ms", "every_ms", "from_ms", "to_ms", "then", "by"];
+            let fields = object.fields().iter().filter(|it| !TIMING_FIELDS.contains(&it.name.as_str())).cloned();
             field.name == "do" && read_action(&Vec::from_iter(fields).into(), scenario).as_ref() == Ok(&action)
         };
         let kind = match action {
@@ -112,7 +120,7 @@ fn find_unsupported(scenario: &Scenario, tree: Option<&Value>) -> Option<(String
             _ => "action",
         };
         let feature = format!("the {kind} `{}`", scenario.action_words(&action));
-        return Some((feature, tree.and_then(|tree| find_line(tree, &is_action))));
+        return Some((feature, tree.and_then(|tree| find_line(tree, &defines_action))));
     }
     let any_monitor = |is_set: fn(&MonSpec) -> bool| scenario.monitors.iter().any(is_set);
     let settings = [
@@ -145,17 +153,19 @@ fn find_line(value: &Value, is_wanted: &dyn Fn(&Value, &Field) -> bool) -> Optio
     children.find_map(|child| find_line(child, is_wanted)).or_else(own_line)
 }
 
-fn reduce(original: &Scenario, end: Time) -> Scenario {
-    let starts = |mon: &MonId| matches!(original.monitors[mon.index()], MonSpec { seat: true, starts: Starts::Up, .. });
+fn reduce_scenario(original: &Scenario, end: Time) -> Scenario {
+    let boots_by_default =
+        |mon: &MonId| matches!(original.monitors[mon.index()], MonSpec { seat: true, starts: Starts::Up, .. });
     let mut script = original.plain().timeline();
     script.retain(|scripted| scripted.at <= end);
     for scripted in script.iter_mut().filter(|scripted| scripted.action == Action::Boot(Vec::new())) {
-        scripted.action = Action::Boot(original.by_rank().into_iter().filter(starts).collect());
+        scripted.action = Action::Boot(original.by_rank().into_iter().filter(boots_by_default).collect());
     }
-    let monitor = |mon: &MonSpec| MonSpec { epoch: None, release: None, location: None, state: None, ..mon.clone() };
+    let reduce_monitor =
+        |mon: &MonSpec| MonSpec { epoch: None, release: None, location: None, state: None, ..mon.clone() };
     Scenario {
         title: original.title.clone(),
-        monitors: original.monitors.iter().map(monitor).collect(),
+        monitors: original.monitors.iter().map(reduce_monitor).collect(),
         rank_order: original.rank_order,
         monmap_epoch: original.monmap_epoch.min(1),
         edition: Edition::Modern,
@@ -167,7 +177,7 @@ fn reduce(original: &Scenario, end: Time) -> Scenario {
     }
 }
 
-fn notes(original: &Scenario) -> Vec<String> {
+fn ignored_setting_notes(original: &Scenario) -> Vec<String> {
     let any_monitor = |is_set: fn(&MonSpec) -> bool| original.monitors.iter().any(is_set);
     let ignored = [
         ("`session`", original.network.session != Session::Lossless),
@@ -187,15 +197,16 @@ fn notes(original: &Scenario) -> Vec<String> {
 
 /// Finds the first boot after which, in simulation, all running monitors can join a quorum before the next action.
 /// Returns the time of that boot and the quorum.
-fn first_quorum(scenario: &Scenario, end: Time) -> Option<(Time, Vec<MonId>)> {
+fn find_first_quorum(scenario: &Scenario, end: Time) -> Option<(Time, Vec<MonId>)> {
     // Try several seeds, because a race can delay the election in any one run.
-    const SEEDS: u64 = 10;
-    let startup = scenario.script.iter().take_while(|it| it.at == Time::ZERO || matches!(it.action, Action::Boot(_)));
-    BTreeSet::from_iter(startup.map(|it| it.at)).into_iter().find_map(|at| {
-        let (initial, later) = scenario.script.split_at(scenario.script.partition_point(|it| it.at <= at));
-        (0..SEEDS).find_map(|seed| {
-            let mut run = Simulation::new(&Cluster { seed, ..scenario.cluster() }, initial.to_vec());
-            run.advance_to(later.first().map_or(end, |next| next.at));
+    const SEED_COUNT: u64 = 10;
+    let startup_actions =
+        scenario.script.iter().take_while(|it| it.at == Time::ZERO || matches!(it.action, Action::Boot(_)));
+    BTreeSet::from_iter(startup_actions.map(|it| it.at)).into_iter().find_map(|at| {
+        let (boot_actions, later_actions) = scenario.script.split_at(scenario.script.partition_point(|it| it.at <= at));
+        (0..SEED_COUNT).find_map(|seed| {
+            let mut run = Simulation::new(&Cluster { seed, ..scenario.cluster() }, boot_actions.to_vec());
+            run.advance_to(later_actions.first().map_or(end, |next| next.at));
             Some((at, full_quorum(&run.world)?))
         })
     })
@@ -203,7 +214,8 @@ fn first_quorum(scenario: &Scenario, end: Time) -> Option<(Time, Vec<MonId>)> {
 
 /// Returns the running monitors if all of them are in a serving quorum.
 pub(super) fn full_quorum(world: &World) -> Option<Vec<MonId>> {
-    let size = world.monitor(world.serving()?).quorum.len();
-    let up: Vec<MonId> = world.monitors().iter().filter(|mon| mon.state != State::Down).map(|mon| mon.id).collect();
-    (up.len() == size).then_some(up)
+    let quorum_size = world.monitor(world.serving()?).quorum.len();
+    let running_mons: Vec<MonId> =
+        world.monitors().iter().filter(|mon| mon.state != State::Down).map(|mon| mon.id).collect();
+    (running_mons.len() == quorum_size).then_some(running_mons)
 }

@@ -41,14 +41,14 @@ pub(super) struct Relay {
 impl Relay {
     /// Starts the relay. Ceph can rank monitors by port and address, so all get the same public port and ascending
     /// addresses.
-    pub fn start(by_rank: &[MonId]) -> io::Result<Self> {
+    pub fn start(mons_by_rank: &[MonId]) -> io::Result<Self> {
         let runtime = Builder::new_multi_thread().worker_threads(1).enable_all().build()?;
         let [network, subnet, ..] = getrandom::u32().map_err(io::Error::other)?.to_le_bytes();
         let (mut endpoints, mut reserved_ports) = (Vec::<Endpoint>::new(), Vec::new());
-        for (host, &mon) in (11..).zip(by_rank) {
+        for (host, &mon) in (11..).zip(mons_by_rank) {
             let ip = Ipv4Addr::new(127, network.max(1), subnet, host);
-            let public = reserve((ip, endpoints.first().map_or(0, |first| first.public.port())).into())?;
-            let private = reserve((ip, 0).into())?;
+            let public = reserve_port((ip, endpoints.first().map_or(0, |first| first.public.port())).into())?;
+            let private = reserve_port((ip, 0).into())?;
             endpoints.push(Endpoint { mon, public: public.local_addr()?, private: private.local_addr()? });
             reserved_ports.extend([public, private]);
         }
@@ -67,19 +67,19 @@ impl Relay {
 }
 
 #[derive(Clone)]
-struct Gate {
+struct LinkGate {
     link: Link,
     cuts: watch::Receiver<BTreeSet<Link>>,
 }
 
-impl Gate {
+impl LinkGate {
     async fn wait_until_open(&mut self) -> io::Result<()> {
         self.cuts.wait_for(|cuts| !cuts.contains(&self.link)).await.map(drop).map_err(io::Error::other)
     }
 }
 
 /// Binds `address` without listening. Fails if another socket is listening there, but lets one do so later.
-fn reserve(address: SocketAddr) -> io::Result<TcpSocket> {
+fn reserve_port(address: SocketAddr) -> io::Result<TcpSocket> {
     let socket = TcpSocket::new_v4()?;
     socket.set_reuseaddr(true)?;
     socket.bind(address).map(|()| socket)
@@ -89,29 +89,33 @@ fn reserve(address: SocketAddr) -> io::Result<TcpSocket> {
 /// and then closed as two attempts, which would delay its reconnection after a restart.
 async fn serve(target: Endpoint, endpoints: Vec<Endpoint>, cuts: watch::Receiver<BTreeSet<Link>>) {
     loop {
-        if reserve(target.private).is_err() {
+        if reserve_port(target.private).is_err() {
             // An error here is temporary, such as a lack of file descriptors.
-            let _ = accept(target, &endpoints, &cuts).await;
+            let _ = accept_connections(target, &endpoints, &cuts).await;
         }
         sleep(POLL_INTERVAL).await;
     }
 }
 
-async fn accept(target: Endpoint, endpoints: &[Endpoint], cuts: &watch::Receiver<BTreeSet<Link>>) -> io::Result<()> {
+async fn accept_connections(
+    target: Endpoint,
+    endpoints: &[Endpoint],
+    cuts: &watch::Receiver<BTreeSet<Link>>,
+) -> io::Result<()> {
     let listener = TcpListener::bind(target.public).await?;
-    while reserve(target.private).is_err() {
+    while reserve_port(target.private).is_err() {
         let Ok(accepted) = timeout(POLL_INTERVAL, listener.accept()).await else { continue };
         let (client, address) = accepted?;
         if let Some(source) = endpoints.iter().find(|endpoint| endpoint.public.ip() == address.ip()) {
-            let gate = Gate { link: Link::from([source.mon, target.mon]), cuts: cuts.clone() };
+            let gate = LinkGate { link: Link::from([source.mon, target.mon]), cuts: cuts.clone() };
             // An error closes the connection, which is how the monitor learns of it.
-            tokio::spawn(connect(client, target.private, gate));
+            tokio::spawn(relay_connection(client, target.private, gate));
         }
     }
     Ok(())
 }
 
-async fn connect(mut client: TcpStream, target: SocketAddr, mut gate: Gate) -> io::Result<()> {
+async fn relay_connection(mut client: TcpStream, target: SocketAddr, mut gate: LinkGate) -> io::Result<()> {
     // Read while the link is cut, to notice when Ceph abandons the connection attempt after 10 s. Otherwise attempts
     // would pile up during a long cut.
     let mut early_data = Vec::new();
@@ -132,13 +136,17 @@ async fn connect(mut client: TcpStream, target: SocketAddr, mut gate: Gate) -> i
     tokio::try_join!(forward(from_client, to_server, gate.clone()), forward(from_server, to_client, gate)).map(drop)
 }
 
-async fn forward(mut from: impl AsyncRead + Unpin, mut to: impl AsyncWrite + Unpin, mut gate: Gate) -> io::Result<()> {
+async fn forward(
+    mut from: impl AsyncRead + Unpin,
+    mut to: impl AsyncWrite + Unpin,
+    mut gate: LinkGate,
+) -> io::Result<()> {
     let mut buffer = vec![0; BUFFER_BYTES];
     loop {
         // Hold back end-of-file and errors as well as data while the link is cut.
-        let read = from.read(&mut buffer).await;
+        let read_result = from.read(&mut buffer).await;
         gate.wait_until_open().await?;
-        match read? {
+        match read_result? {
             0 => return to.shutdown().await,
             length => to.write_all(&buffer[..length]).await?,
         }

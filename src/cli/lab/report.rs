@@ -8,7 +8,7 @@ use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::scenario::{By, Change, ENGINE, Expect, Note, Scenario, Scripted, limits};
 use serde_json::{Value, json};
 
-use super::compare::{self, Outcome, RUNS, StepComparison, Summary, TOLERANCE, Victory};
+use super::compare::{self, Outcome, RUNS, StepComparison, TOLERANCE, Victory, VictorySummary};
 use super::expect::{self, Check, Status};
 use super::plan::Plan;
 use super::runner::{Step, Trial};
@@ -38,7 +38,7 @@ impl LabReport {
         if !title.is_empty() {
             report.line(BOLD, title);
         }
-        let (count, strategy, end) = (monitors.len(), strategy.name(), seconds(real.end.0));
+        let (count, strategy, end) = (monitors.len(), strategy.name(), format_seconds(real.end.0));
         report.line(PLAIN, format!("Ceph {} · monitors: {count} · {strategy} · {end} s", real.version));
         if *shift > Span::ZERO {
             report.line(
@@ -49,29 +49,29 @@ impl LabReport {
         let victories = compare::real_victories(real);
         report.newline().line(BOLD, format!("Real victories: {}", victories.len()));
         for Victory { at, epoch, leader, quorum } in victories {
-            let outcome = self.describe(&Some((leader, quorum)));
-            report.line(PLAIN, format!("{:>10} s  epoch {epoch}: {outcome}", precise_seconds(at)));
+            let outcome = self.describe_outcome(&Some((leader, quorum)));
+            report.line(PLAIN, format!("{:>10} s  epoch {epoch}: {outcome}", format_precise_time(at)));
         }
         self.steps().for_each(|(step, comparison)| self.write_step(report.newline(), step, comparison));
         if !self.plan.expects.is_empty() {
             report.newline().line(BOLD, "Expectations in the real run (they do not affect the exit status)");
         }
-        for (expect, mut line, Check { status, due, held }) in self.checks() {
+        for (expect, mut line, Check { status, due, held_period }) in self.checks() {
             if *shift > Span::ZERO {
-                line += &format!(" (due at {} s)", seconds(due.0));
+                line += &format!(" (due at {} s)", format_seconds(due.0));
             }
-            let detail = match (status, held) {
+            let detail = match (status, held_period) {
                 (Status::Undecidable, _) => "the logs cannot decide it".to_owned(),
                 (Status::NotMet, Some((from, to))) if !expect.never => {
                     format!(
                         "the condition did hold at another time, from {} to {} s",
-                        precise_seconds(from),
-                        precise_seconds(to)
+                        format_precise_time(from),
+                        format_precise_time(to)
                     )
                 }
-                (_, Some((from, to))) if from == to => format!("the condition held at {} s", precise_seconds(from)),
+                (_, Some((from, to))) if from == to => format!("the condition held at {} s", format_precise_time(from)),
                 (_, Some((from, to))) => {
-                    format!("the condition held from {} to {} s", precise_seconds(from), precise_seconds(to))
+                    format!("the condition held from {} to {} s", format_precise_time(from), format_precise_time(to))
                 }
                 (Status::NotDue, None) => "the run ended first".to_owned(),
                 (_, None) => "the condition did not hold".to_owned(),
@@ -87,13 +87,15 @@ impl LabReport {
         let StepComparison { real, simulated } = comparison;
         let (style, verdict) = if comparison.agrees() { (GOOD, "agrees") } else { (BAD, "DISAGREES") };
         report.span(BOLD, format!("After {}: ", self.step_name(step))).line(style, verdict);
-        let mut outcomes: Vec<_> = simulated.outcomes.iter().collect();
-        outcomes.sort_by_key(|(outcome, runs)| (!real.outcomes.contains_key(outcome), Reverse(**runs)));
-        let listed = outcomes.iter().take(MAX_LISTED_OUTCOMES).map(|(outcome, runs)| (self.describe(outcome), **runs));
-        let others: u64 = outcomes.iter().skip(MAX_LISTED_OUTCOMES).map(|(_, runs)| **runs).sum();
-        let listed = listed.chain((others > 0).then(|| ("other outcomes".to_owned(), others)));
+        let mut outcomes: Vec<_> = simulated.runs_by_outcome.iter().collect();
+        outcomes.sort_by_key(|(outcome, runs)| (!real.runs_by_outcome.contains_key(outcome), Reverse(**runs)));
+        let listed =
+            outcomes.iter().take(MAX_LISTED_OUTCOMES).map(|(outcome, runs)| (self.describe_outcome(outcome), **runs));
+        let unlisted_runs: u64 = outcomes.iter().skip(MAX_LISTED_OUTCOMES).map(|(_, runs)| **runs).sum();
+        let listed = listed.chain((unlisted_runs > 0).then(|| ("other outcomes".to_owned(), unlisted_runs)));
         let simulated_rows = listed.map(|(outcome, runs)| format!("{outcome} ({runs} of {RUNS} runs)")).collect();
-        let real_rows: Vec<String> = real.outcomes.keys().map(|outcome| self.describe(outcome)).collect();
+        let real_rows: Vec<String> =
+            real.runs_by_outcome.keys().map(|outcome| self.describe_outcome(outcome)).collect();
         for (mut label, rows, summary) in [("real", real_rows, real), ("simulated", simulated_rows, simulated)] {
             for row in rows.into_iter().chain(format_delays(summary)) {
                 report.line(PLAIN, format!("  {:11}{row}", std::mem::take(&mut label)));
@@ -102,12 +104,13 @@ impl LabReport {
     }
 
     fn conclusion(&self) -> String {
-        let (total, disagreeing) = (self.comparisons.len(), self.comparisons.iter().filter(|it| !it.agrees()).count());
-        let range = format!("the range of {RUNS} simulated runs (±{} s)", seconds(TOLERANCE.0));
+        let (total, disagreeing_steps) =
+            (self.comparisons.len(), self.comparisons.iter().filter(|it| !it.agrees()).count());
+        let range = format!("the range of {RUNS} simulated runs (±{} s)", format_seconds(TOLERANCE.0));
         match &self.trial.failure {
             Some(failure) => format!("The real run did not finish: {failure}"),
-            None if disagreeing == 0 => format!("The real run is within {range}. It is only one sample."),
-            None => format!("The real run is outside {range} in {disagreeing} of {total} steps."),
+            None if disagreeing_steps == 0 => format!("The real run is within {range}. It is only one sample."),
+            None => format!("The real run is outside {range} in {disagreeing_steps} of {total} steps."),
         }
     }
 
@@ -119,12 +122,12 @@ impl LabReport {
         };
         let step = |(step, result): (&Step, &StepComparison)| {
             json!({
-                "at_ms": step.started.0 / 1_000, "actions": self.action_names(step), "agrees": result.agrees(),
+                "at_ms": step.started_at.0 / 1_000, "actions": self.action_names(step), "agrees": result.agrees(),
                 "real": self.summary_json(&result.real), "simulated": self.summary_json(&result.simulated),
             })
         };
-        let check = |(_, line, Check { status, due, held }): (_, String, Check)| {
-            let held = held.map(|(from, to)| [from.0 / 1_000, to.0 / 1_000]);
+        let check_json = |(_, line, Check { status, due, held_period }): (_, String, Check)| {
+            let held = held_period.map(|(from, to)| [from.0 / 1_000, to.0 / 1_000]);
             let status = status_name(status).replace(' ', "_");
             json!({ "expect": line, "status": status, "due_ms": due.0 / 1_000, "held_ms": held })
         };
@@ -141,17 +144,22 @@ impl LabReport {
                 "victories": Value::from_iter(simulated.into_iter().map(victory)),
             },
             "steps": Value::from_iter(self.steps().map(step)),
-            "expectations": Value::from_iter(self.checks().map(check)),
+            "expectations": Value::from_iter(self.checks().map(check_json)),
         })
     }
 
-    fn summary_json(&self, summary: &Summary) -> Value {
-        let outcomes = summary.outcomes.iter().map(|(outcome, runs)| {
+    fn summary_json(&self, summary: &VictorySummary) -> Value {
+        let outcomes = summary.runs_by_outcome.iter().map(|(outcome, runs)| {
             let (leader, quorum) = outcome.as_ref().map(|it| (self.plan.name(it.0), self.names(&it.1))).unzip();
             json!({ "leader": leader, "quorum": quorum, "runs": runs })
         });
-        let range = |index: usize| summary.delays.map(|it| [it[index].0, it[index].1].map(|delay| delay.0 / 1_000));
-        json!({ "outcomes": Value::from_iter(outcomes), "first_victory_ms": range(0), "last_victory_ms": range(1) })
+        let delay_range_ms =
+            |index: usize| summary.delay_ranges.map(|it| [it[index].0, it[index].1].map(|delay| delay.0 / 1_000));
+        json!({
+            "outcomes": Value::from_iter(outcomes),
+            "first_victory_ms": delay_range_ms(0),
+            "last_victory_ms": delay_range_ms(1),
+        })
     }
 
     /// Returns a scenario that plays the real run beside one simulated run. The seed is not tuned to make the two
@@ -174,27 +182,33 @@ impl LabReport {
         let introduction = "The same actions were applied to simulated and real monitors. The real run shows those \
             actions, and the states and votes in the logs. It shows no messages or timers.";
         let actions = steps.iter().filter(|step| step.due > Time::ZERO);
-        let actions = actions.map(|step| (step.finished, format!("Scenario action: {}.", self.step_name(step))));
+        let actions = actions.map(|step| (step.finished_at, format!("Scenario action: {}.", self.step_name(step))));
         let victories = compare::real_victories(real);
-        let serving = real.periods(|_, state| state.serving_leader().is_some());
+        let serving_periods = real.periods(|_, state| state.serving_leader().is_some());
         let victories = victories.iter().map(|Victory { at, epoch, leader, quorum }| {
             let (name, votes) = (self.plan.name(*leader), self.names(quorum).join(", "));
-            let rival = victories.iter().find(|other| other.epoch == *epoch && other.at < *at);
-            let rival = rival.map(|it| format!(" mon.{} had already won the same epoch.", self.plan.name(it.leader)));
+            let earlier_victory = victories.iter().find(|other| other.epoch == *epoch && other.at < *at);
+            let earlier_victory_text =
+                earlier_victory.map(|it| format!(" mon.{} had already won the same epoch.", self.plan.name(it.leader)));
             let text = format!(
                 "In the real run, mon.{name} won epoch {epoch} at {} s (votes: {votes}).",
-                precise_seconds(*at)
+                format_precise_time(*at)
             );
             // Delay the note until the peons have joined, unless playback would then miss a second leader.
-            let settled = serving.iter().map(|(from, _)| *from).find(|from| (*at..*at + TOLERANCE).contains(from));
-            let is_shown = |at: &Time| rival.is_none() && real.state_at(*at).monitor(*leader).epoch == *epoch;
-            (settled.filter(is_shown).unwrap_or(*at), text + &rival.unwrap_or_default())
+            let settled_at =
+                serving_periods.iter().map(|(from, _)| *from).find(|from| (*at..*at + TOLERANCE).contains(from));
+            let can_delay_to =
+                |at: &Time| earlier_victory_text.is_none() && real.state_at(*at).monitor(*leader).epoch == *epoch;
+            (settled_at.filter(can_delay_to).unwrap_or(*at), text + &earlier_victory_text.unwrap_or_default())
         });
         let notes = [(Time::ZERO, introduction.to_owned())].into_iter().chain(actions).chain(victories);
         // The recording has millisecond resolution. If several notes share a millisecond, keep the last.
         let notes = notes.take(limits::LINES_MAX - 1).chain([(real.end, self.conclusion())]);
-        let by_time = BTreeMap::from_iter(notes.map(|(at, text)| (Time::from_ms(at.0 / 1_000), text)));
-        by_time.into_iter().map(|(at, text)| Note { at, text: text.chars().take(limits::NOTE_MAX).collect() }).collect()
+        let notes_by_time = BTreeMap::from_iter(notes.map(|(at, text)| (Time::from_ms(at.0 / 1_000), text)));
+        notes_by_time
+            .into_iter()
+            .map(|(at, text)| Note { at, text: text.chars().take(limits::NOTE_MAX).collect() })
+            .collect()
     }
 
     fn steps(&self) -> impl Iterator<Item = (&Step, &StepComparison)> {
@@ -217,10 +231,10 @@ impl LabReport {
     }
 
     fn step_name(&self, step: &Step) -> String {
-        format!("`{}` at {} s", self.action_names(step).join("`, `"), seconds(step.started.0))
+        format!("`{}` at {} s", self.action_names(step).join("`, `"), format_seconds(step.started_at.0))
     }
 
-    fn describe(&self, outcome: &Outcome) -> String {
+    fn describe_outcome(&self, outcome: &Outcome) -> String {
         match outcome {
             Some((leader, quorum)) => {
                 format!("leader mon.{}, quorum {}", self.plan.name(*leader), self.names(quorum).join(" "))
@@ -239,8 +253,8 @@ const fn status_name(status: Status) -> &'static str {
     }
 }
 
-fn format_delays(summary: &Summary) -> Option<String> {
-    let [first, last] = summary.delays?.map(|(min, max)| match (seconds(min.0), seconds(max.0)) {
+fn format_delays(summary: &VictorySummary) -> Option<String> {
+    let [first, last] = summary.delay_ranges?.map(|(min, max)| match (format_seconds(min.0), format_seconds(max.0)) {
         (min, max) if min == max => min,
         (min, max) => format!("{min} to {max}"),
     });
@@ -251,10 +265,10 @@ fn format_delays(summary: &Summary) -> Option<String> {
     })
 }
 
-fn seconds(micros: u64) -> String {
+fn format_seconds(micros: u64) -> String {
     format!("{:.1}", micros as f64 / 1e6)
 }
 
-fn precise_seconds(at: Time) -> String {
+fn format_precise_time(at: Time) -> String {
     format!("{:.3}", (at.0 / 1_000) as f64 / 1e3)
 }

@@ -19,8 +19,8 @@ pub(super) const SETTLE_TIME: Span = Span::from_secs(2);
 pub(super) struct Step {
     /// The scheduled time, including `Trial::shift`.
     pub due: Time,
-    pub started: Time,
-    pub finished: Time,
+    pub started_at: Time,
+    pub finished_at: Time,
     pub actions: Vec<Action>,
 }
 
@@ -35,11 +35,11 @@ pub(super) struct Trial {
     pub warnings: Vec<String>,
 }
 
-pub(super) fn run(ceph: &Ceph, plan: &Plan, out: Option<&Path>) -> Result<Trial> {
-    let mut cluster = prepare(ceph, plan)?;
-    cluster.reset(plan.scenario.options, out)?;
+pub(super) fn run(ceph: &Ceph, plan: &Plan, out_dir: Option<&Path>) -> Result<Trial> {
+    let mut cluster = prepare_cluster(ceph, plan)?;
+    cluster.reset(plan.scenario.options, out_dir)?;
     let mut trial = Trial::default();
-    let failure = play(&mut cluster, plan, &mut trial).err().map(|error| error.to_string());
+    let failure = run_script(&mut cluster, plan, &mut trial).err().map(|error| error.to_string());
     let real = cluster.observe()?;
     if plan.scenario.strategy == Strategy::Connectivity && skips_first_pings(&real.version) {
         let warning = "unlike the simulator, this version of Ceph may not detect a failed link until it has held a \
@@ -50,7 +50,7 @@ pub(super) fn run(ceph: &Ceph, plan: &Plan, out: Option<&Path>) -> Result<Trial>
 }
 
 /// Creates the cluster and, unless the scenario says `cluster new`, lets it form a quorum once before the run.
-fn prepare<'a>(ceph: &'a Ceph, plan: &'a Plan) -> Result<Cluster<'a>> {
+fn prepare_cluster<'a>(ceph: &'a Ceph, plan: &'a Plan) -> Result<Cluster<'a>> {
     let _progress = Progress::start("Creating the cluster", None);
     let mut cluster = Cluster::create(ceph, plan)?;
     if plan.scenario.is_new() {
@@ -74,7 +74,7 @@ fn prepare<'a>(ceph: &'a Ceph, plan: &'a Plan) -> Result<Cluster<'a>> {
     Ok(cluster)
 }
 
-fn play(cluster: &mut Cluster<'_>, plan: &Plan, trial: &mut Trial) -> Result<()> {
+fn run_script(cluster: &mut Cluster<'_>, plan: &Plan, trial: &mut Trial) -> Result<()> {
     let progress = Progress::start("Running real monitors", Some(plan.end.0));
     let groups = plan.scenario.script.chunk_by(|a, b| a.at == b.at);
     let steps = groups.map(|group| (group[0].at, group.iter().map(|it| it.action.clone()).collect()));
@@ -85,15 +85,15 @@ fn play(cluster: &mut Cluster<'_>, plan: &Plan, trial: &mut Trial) -> Result<()>
             trial.shift = Span::from_ms(cluster.clock.now().since(at).0.div_ceil(1_000));
         }
         let due = at + trial.shift;
-        cluster.wait(due, |cluster| {
+        cluster.wait_until(due, |cluster| {
             progress.set(cluster.clock.now().0.saturating_sub(trial.shift.0));
             Ok(false)
         })?;
         if !actions.is_empty() {
-            let started = cluster.clock.now();
-            let applied = actions.iter().try_for_each(|action| cluster.apply(action));
-            trial.steps.push(Step { due, started, finished: cluster.clock.now(), actions });
-            applied?;
+            let started_at = cluster.clock.now();
+            let result = actions.iter().try_for_each(|action| cluster.apply(action));
+            trial.steps.push(Step { due, started_at, finished_at: cluster.clock.now(), actions });
+            result?;
         }
     }
     Ok(())
@@ -107,11 +107,11 @@ pub(super) fn quorum_timeout(plan: &Plan) -> Span {
 fn wait_for_quorum(cluster: &mut Cluster<'_>, members: &[MonId], timeout: Span) -> Result<()> {
     let has_settled = |cluster: &Cluster<'_>| {
         let real = cluster.observe()?;
-        let full_periods = real
+        let full_quorum_periods = real
             .periods(|_, state| state.serving_leader().is_some_and(|it| state.quorum_of(it).len() == members.len()));
-        Ok(matches!(full_periods.last(), Some((since, None)) if *since + SETTLE_TIME <= real.end))
+        Ok(matches!(full_quorum_periods.last(), Some((since, None)) if *since + SETTLE_TIME <= real.end))
     };
-    match cluster.wait(cluster.clock.now() + timeout, has_settled)? {
+    match cluster.wait_until(cluster.clock.now() + timeout, has_settled)? {
         true => Ok(()),
         false => Err(Error::new(format!("the monitors did not form a stable quorum within {timeout} s"))),
     }

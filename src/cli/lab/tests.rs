@@ -36,9 +36,10 @@ fn ids(ids: &[u8]) -> Vec<MonId> {
 }
 
 /// Builds a trial in which every action was applied on time.
-fn trial(plan: &Plan, real: RealRun) -> Trial {
+fn on_time_trial(plan: &Plan, real: RealRun) -> Trial {
     let steps = plan.scenario.script.iter();
-    let steps = steps.map(|it| Step { due: it.at, started: it.at, finished: it.at, actions: vec![it.action.clone()] });
+    let steps =
+        steps.map(|it| Step { due: it.at, started_at: it.at, finished_at: it.at, actions: vec![it.action.clone()] });
     Trial { real, steps: steps.collect(), ..Trial::default() }
 }
 
@@ -100,7 +101,8 @@ fn actions_wait_for_the_first_quorum_only_if_they_are_meant_to_follow_it() {
 fn only_known_options_reach_the_configuration() {
     let text = "title \"x\\nlog_file = secret\"\nmonitors 3\nedition modern\nstrategy connectivity\nfsid secret\n\
         mon a addr 192.0.2.1:6789 location secret\noption mon_lease 2500ms\noption mon_initial_members a,b";
-    let [custom, default] = [text, "monitors 3"].map(plan).map(|it| ceph::config(&it, it.scenario.options, "id", &[]));
+    let [custom, default] =
+        [text, "monitors 3"].map(plan).map(|it| ceph::format_config(&it, it.scenario.options, "id", &[]));
     assert_eq!(custom, default + "mon_lease = 2.5\nmon_initial_members = a,b\nmon_election_default_strategy = 3\n");
 }
 
@@ -119,7 +121,7 @@ fn connect(from: IpAddr, to: SocketAddr) -> io::Result<TcpStream> {
     stream.set_read_timeout(Some(Duration::from_secs(60))).map(|()| stream)
 }
 
-fn receive(stream: &mut TcpStream) -> io::Result<u8> {
+fn read_byte(stream: &mut TcpStream) -> io::Result<u8> {
     let mut byte = [0];
     stream.read_exact(&mut byte).map(|()| byte[0])
 }
@@ -132,28 +134,29 @@ fn the_relay_holds_the_data_of_a_cut_link_until_it_heals() -> io::Result<()> {
     assert_eq!(error.kind(), ErrorKind::ConnectionRefused);
 
     let listener = TcpListener::bind(a.private)?;
-    let attempt = |_| connect(b.public.ip(), a.public).inspect_err(|_| thread::sleep(Duration::from_millis(10))).ok();
-    let mut b_to_a = (0..6_000).find_map(attempt).expect("the relay listens once the monitor does");
+    let try_connect =
+        |_| connect(b.public.ip(), a.public).inspect_err(|_| thread::sleep(Duration::from_millis(10))).ok();
+    let mut b_to_a = (0..6_000).find_map(try_connect).expect("the relay listens once the monitor does");
     let mut a_to_b = listener.accept()?.0;
     assert!(relay.set_cut(a.mon, b.mon, true) && !relay.set_cut(b.mon, a.mon, true));
     b_to_a.write_all(&[1])?;
     a_to_b.write_all(&[2])?;
-    let mut during_cut = connect(b.public.ip(), a.public)?;
-    during_cut.write_all(&[3])?;
+    let mut stream_during_cut = connect(b.public.ip(), a.public)?;
+    stream_during_cut.write_all(&[3])?;
 
     // Only the lab's own addresses are served.
     assert_eq!(connect([127, 0, 0, 1].into(), a.public)?.read(&mut [0])?, 0);
     let mut c_to_a = connect(c.public.ip(), a.public)?;
     c_to_a.write_all(&[4])?;
-    assert_eq!(receive(&mut listener.accept()?.0)?, 4);
+    assert_eq!(read_byte(&mut listener.accept()?.0)?, 4);
     for stream in [&mut a_to_b, &mut b_to_a] {
         stream.set_nonblocking(true)?;
-        assert_eq!(receive(stream).expect_err("the link is cut").kind(), ErrorKind::WouldBlock);
+        assert_eq!(read_byte(stream).expect_err("the link is cut").kind(), ErrorKind::WouldBlock);
         stream.set_nonblocking(false)?;
     }
 
     assert!(relay.set_cut(b.mon, a.mon, false));
-    assert_eq!([receive(&mut a_to_b)?, receive(&mut b_to_a)?, receive(&mut listener.accept()?.0)?], [1, 2, 3]);
+    assert_eq!([read_byte(&mut a_to_b)?, read_byte(&mut b_to_a)?, read_byte(&mut listener.accept()?.0)?], [1, 2, 3]);
     drop(a_to_b);
     assert_eq!(b_to_a.read(&mut [0])?, 0);
     Ok(())
@@ -163,11 +166,11 @@ fn the_relay_holds_the_data_of_a_cut_link_until_it_heals() -> io::Result<()> {
 fn cut_link_trial(expectations: &str) -> (Plan, Trial) {
     let plan = plan(&format!("monitors 5\nat 10s cut 0 - 1\n{expectations}"));
     let applied = "v1 20.2.4 0 57350; 0 0 start; 0 1 start; 0 2 start; 0 3 start; 0 4 start; 10000 0 cut 1";
-    let path = |name| format!("{}/tests/data/lab/{}", env!("CARGO_MANIFEST_DIR"), logs::file_name(name));
-    let logs = ["a", "b", "c", "d", "e"].map(|name| fs::read(path(name)).expect("a log"));
+    let log_path = |name| format!("{}/tests/data/lab/{}", env!("CARGO_MANIFEST_DIR"), logs::file_name(name));
+    let logs = ["a", "b", "c", "d", "e"].map(|name| fs::read(log_path(name)).expect("a log"));
     let origin = Instant::parse("2026-12-28 09:51:57", 0).expect("a time").plus(153_500);
-    let real = logs::merge(RealRun::parse(applied, 5).expect("a recording"), &plan, &logs, origin);
-    let trial = trial(&plan, real.expect("readable logs"));
+    let real = logs::merge_events(RealRun::parse(applied, 5).expect("a recording"), &plan, &logs, origin);
+    let trial = on_time_trial(&plan, real.expect("readable logs"));
     (plan, trial)
 }
 
@@ -175,8 +178,9 @@ fn cut_link_trial(expectations: &str) -> (Plan, Trial) {
 fn real_logs_show_two_leaders_in_one_epoch() {
     let (plan, trial) = cut_link_trial("");
     let victories = compare::real_victories(&trial.real);
-    let listed: Vec<_> = victories.iter().map(|it| (it.at.0 / 1_000_000, it.epoch, plan.name(it.leader))).collect();
-    assert_eq!(listed[..4], [(0, 8, "a"), (23, 10, "b"), (26, 10, "a"), (31, 14, "a")]);
+    let victory_summaries: Vec<_> =
+        victories.iter().map(|it| (it.at.0 / 1_000_000, it.epoch, plan.name(it.leader))).collect();
+    assert_eq!(victory_summaries[..4], [(0, 8, "a"), (23, 10, "b"), (26, 10, "a"), (31, 14, "a")]);
     assert_eq!([&victories[1].quorum, &victories[2].quorum], [&ids(&[1, 2, 3, 4]), &ids(&[0, 2, 3, 4])]);
 
     let recording = real_recording(&trial.real, &plan.scenario);
@@ -208,7 +212,11 @@ fn expectation_checks_report_status_and_time() {
     ] {
         let (plan, trial) = cut_link_trial(&format!("expect {line}"));
         let check = expect::check(&plan.expects[0], &plan, &trial);
-        assert_eq!((check.status, check.held.map(|(from, _)| from.0 / 1_000_000)), (status, from_second), "{line}");
+        assert_eq!(
+            (check.status, check.held_period.map(|(from, _)| from.0 / 1_000_000)),
+            (status, from_second),
+            "{line}"
+        );
     }
     let (plan, trial) = cut_link_trial("expect at 20s leader 1");
     let shifted = Trial { shift: Span::from_secs(4), ..trial };
@@ -226,9 +234,9 @@ fn a_recorded_storm_agrees_and_its_replay_opens() {
 
     let player = Player::new(read(&report.replay().to_text()).expect("a valid scenario"));
     let comparison = Comparison::of(&player).expect("a comparison");
-    let untimed =
+    let untimed_events =
         |real: &RealRun| -> Vec<(MonId, RealEvent)> { real.events.iter().map(|it| (it.1, it.2.clone())).collect() };
-    assert_eq!(compared_real_run(&comparison).map(untimed), Some(untimed(&report.trial.real)));
+    assert_eq!(compared_real_run(&comparison).map(untimed_events), Some(untimed_events(&report.trial.real)));
     assert_eq!(comparison_warnings(&comparison), []);
 
     report.trial.failure = Some("mon.a exited unexpectedly".to_owned());
@@ -237,7 +245,8 @@ fn a_recorded_storm_agrees_and_its_replay_opens() {
 
 #[test]
 fn a_leader_quorum_or_delay_outside_the_simulated_range_disagrees() {
-    let start = "v1 20.2.4 0 40000; 0 0 start; 0 1 start; 0 2 start; 70 0 probing 0; 74 1 probing 0; 80 2 probing 0; \
+    let recording_prefix = "v1 20.2.4 0 40000; 0 0 start; 0 1 start; 0 2 start; 70 0 probing 0; 74 1 probing 0; \
+        80 2 probing 0; \
         300 0 victory 6 0 1 2; 12000 0 stop";
     for (victories, agrees) in [
         ("; 25000 1 victory 8 1 2", true),
@@ -250,7 +259,8 @@ fn a_leader_quorum_or_delay_outside_the_simulated_range_disagrees() {
         ("", false),
     ] {
         let plan = plan("monitors 3\nat 12s kill 0");
-        let trial = trial(&plan, RealRun::parse(&[start, victories].concat(), 3).expect("a recording"));
+        let trial =
+            on_time_trial(&plan, RealRun::parse(&[recording_prefix, victories].concat(), 3).expect("a recording"));
         let report = LabReport::new(plan, trial);
         assert_eq!((report.comparisons[0].agrees(), report.agrees()), (true, agrees), "{victories}");
     }
@@ -259,9 +269,11 @@ fn a_leader_quorum_or_delay_outside_the_simulated_range_disagrees() {
 /// In this recording, all five monitors became ready within 11 ms and elected a leader at once. Simulated monitors that
 /// boot in exactly that order need 5 s, so the comparison must vary the order.
 #[test]
-fn the_order_of_nearly_simultaneous_boots_varies() {
+fn simulated_runs_vary_the_order_of_nearly_simultaneous_boots() {
     let recording = "v1 16.2.15 0 12000; 1 0 start; 5 1 start; 9 2 start; 16 3 start; 20 4 start; 160 1 probing 0; \
         160 4 probing 0; 164 2 probing 0; 169 3 probing 0; 171 0 probing 0; 217 0 victory 10 0 1 2 3 4";
     let plan = plan("monitors 5");
-    assert!(compare::compare(&plan, &trial(&plan, RealRun::parse(recording, 5).expect("a recording")))[0].agrees());
+    assert!(
+        compare::compare(&plan, &on_time_trial(&plan, RealRun::parse(recording, 5).expect("a recording")))[0].agrees()
+    );
 }

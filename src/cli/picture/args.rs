@@ -79,7 +79,7 @@ pub(super) enum Theme {
 
 /// The kind of picture to draw. If the options request several, the earliest variant wins.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(super) enum PictureKind {
     Animation,
     Slides,
     Sequence,
@@ -90,19 +90,19 @@ pub(super) enum Kind {
 }
 
 impl Args {
-    pub(super) fn kind(&self) -> Kind {
+    pub(super) fn kind(&self) -> PictureKind {
         match self {
-            Self { moving: true, .. } | Self { for_page: true, .. } => Kind::Animation,
-            Self { steps: Some(_), .. } => Kind::Slides,
-            Self { sequence: true, .. } => Kind::Sequence,
-            _ if self.sample().is_some() => Kind::Sample,
-            Self { whole: true, .. } => Kind::Full,
-            Self { strip: true, .. } => Kind::Timeline,
-            _ => Kind::Cluster,
+            Self { moving: true, .. } | Self { for_page: true, .. } => PictureKind::Animation,
+            Self { steps: Some(_), .. } => PictureKind::Slides,
+            Self { sequence: true, .. } => PictureKind::Sequence,
+            _ if self.sample_name().is_some() => PictureKind::Sample,
+            Self { whole: true, .. } => PictureKind::Full,
+            Self { strip: true, .. } => PictureKind::Timeline,
+            _ => PictureKind::Cluster,
         }
     }
 
-    pub(super) fn sample(&self) -> Option<&str> {
+    pub(super) fn sample_name(&self) -> Option<&str> {
         self.scenario.to_str()?.strip_prefix("made-up:")
     }
 
@@ -112,8 +112,8 @@ impl Args {
 
     /// Returns a warning for each option that does not apply. These are not errors, because earlier releases accepted
     /// any combination.
-    pub(super) fn unused_options(&self) -> Vec<String> {
-        use Kind::{Animation, Cluster, Full, Sample, Sequence, Slides, Timeline};
+    pub(super) fn unused_option_warnings(&self) -> Vec<String> {
+        use PictureKind::{Animation, Cluster, Full, Sample, Sequence, Slides, Timeline};
         let kind = self.kind();
         let context = match kind {
             Animation if self.for_page => "with `--for-page`",
@@ -140,7 +140,7 @@ impl Args {
             ("--from", self.from.is_some(), matches!(kind, Animation | Slides | Sequence)),
             ("--to", self.to.is_some(), matches!(kind, Animation | Slides | Sequence)),
         ];
-        let unused = options.iter().filter(|(_, given, applies)| *given && !applies);
+        let unused = options.iter().filter(|(_, is_given, applies)| *is_given && !applies);
         let mut warnings: Vec<_> = unused.map(|(name, ..)| format!("`{name}` has no effect {context}")).collect();
         if self.monitors.is_some() && kind != Sample {
             warnings.push("`--monitors` has no effect: the scenario sets the number of monitors".into());

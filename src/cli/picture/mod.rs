@@ -16,28 +16,29 @@ use crate::error::{Error, Result};
 use crate::progress::Progress;
 use crate::{input, output};
 pub(crate) use args::Args;
-use args::Kind;
+use args::PictureKind;
 use render::Renderer;
 
 pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
-    args.unused_options().iter().for_each(output::warn);
-    let file = args.output.as_deref().filter(|path| path.as_os_str() != "-");
-    if let Some(file) = file {
-        output::check_svg_path(file, &args.scenario)?;
+    args.unused_option_warnings().iter().for_each(output::warn);
+    let output_path = args.output.as_deref().filter(|path| path.as_os_str() != "-");
+    if let Some(output_path) = output_path {
+        output::check_svg_path(output_path, &args.scenario)?;
     }
     let kind = args.kind();
-    let scenario = if kind == Kind::Sample { Scenario::of(0) } else { input::load_scenario(&args.scenario, lang)? };
+    let scenario =
+        if kind == PictureKind::Sample { Scenario::of(0) } else { input::load_scenario(&args.scenario, lang)? };
     let mut renderer = Renderer::new(&scenario, args, lang);
     let progress = Progress::start("Drawing", None);
-    if let (Kind::Slides, Some(folder)) = (kind, &args.steps) {
-        let slides = renderer.slides()?;
+    if let (PictureKind::Slides, Some(folder)) = (kind, &args.steps) {
+        let slides = renderer.render_slides()?;
         drop(progress);
         write_slides(folder, &slides)?;
     } else {
-        let svg = output::escape_lines(&renderer.picture()?) + "\n";
+        let svg = output::escape_lines(&renderer.render()?) + "\n";
         drop(progress);
-        match file {
-            Some(file) => output::write_file(file, svg)?,
+        match output_path {
+            Some(output_path) => output::write_file(output_path, svg)?,
             None => output::print_raw(svg.as_bytes())?,
         }
     }
@@ -46,17 +47,17 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
 }
 
 /// Renders the preview that the site shows for a built-in scenario until the simulator has loaded.
-pub(crate) fn preview(scenario: &Scenario, animated: bool) -> Result<String> {
-    Renderer::new(scenario, &Args { for_page: animated, ..Args::default() }, Lang::En).picture()
+pub(crate) fn render_preview(scenario: &Scenario, is_animated: bool) -> Result<String> {
+    Renderer::new(scenario, &Args { for_page: is_animated, ..Args::default() }, Lang::En).render()
 }
 
 fn write_slides(folder: &Path, slides: &[String]) -> Result<()> {
     fs::create_dir_all(folder).map_err(|error| Error::write(folder, error))?;
-    let mut names = Vec::new();
+    let mut slide_paths = Vec::new();
     for (index, svg) in slides.iter().enumerate() {
         let path = folder.join(format!("{:02}.svg", index + 1));
         output::write_file(&path, svg)?;
-        names.push(output::escape(&path.to_string_lossy()));
+        slide_paths.push(output::escape(&path.to_string_lossy()));
     }
-    output::print_raw((names.join("\n") + "\n").as_bytes())
+    output::print_raw((slide_paths.join("\n") + "\n").as_bytes())
 }

@@ -10,18 +10,18 @@ use monscope_core::view::film::{self, Shot};
 use monscope_core::view::still::{self, Picture, Still, Window};
 use monscope_core::view::{draw, timeline};
 
-use super::args::{Args, Kind, Theme};
+use super::args::{Args, PictureKind, Theme};
 use super::{scenes, theme};
 use crate::error::{Error, Result};
 use crate::run::simulation::limit_warning;
 
 /// The assumed font width, relative to the widest common font.
 const FONT_SCALE: f32 = 0.9;
-const IMAGE_SIZE: (f32, f32) = (864.0, 564.0);
+const DEFAULT_IMAGE_SIZE: (f32, f32) = (864.0, 564.0);
 /// The minimum height, which keeps the cluster legible when only a small width is given.
 const MIN_SCALED_HEIGHT: f32 = 280.0;
-const ANIMATION_WIDTH: u16 = 680;
-const SEQUENCE_WIDTH: u16 = 700;
+const DEFAULT_ANIMATION_WIDTH: u16 = 680;
+const DEFAULT_SEQUENCE_WIDTH: u16 = 700;
 const PREVIEW_WIDTH: u16 = 760;
 
 /// The maximum number of keyframes in an animation. Bounds memory use, because the position of every timer and message
@@ -41,18 +41,18 @@ impl<'a> Renderer<'a> {
     }
 
     /// Renders an animation, a sequence diagram or a static image as SVG.
-    pub fn picture(&mut self) -> Result<String> {
-        if self.args.kind() == Kind::Animation {
-            return self.animation();
+    pub fn render(&mut self) -> Result<String> {
+        if self.args.kind() == PictureKind::Animation {
+            return self.render_animation();
         }
-        if self.args.kind() == Kind::Sequence {
-            return self.sequence();
+        if self.args.kind() == PictureKind::Sequence {
+            return self.render_sequence();
         }
-        let image = self.image();
+        let image = self.render_image();
         Ok(self.to_svg(&image))
     }
 
-    pub fn slides(&mut self) -> Result<Vec<String>> {
+    pub fn render_slides(&mut self) -> Result<Vec<String>> {
         let shot = self.requested_shot()?;
         let slides = film::slides(self.scenario, &shot);
         if slides.is_empty() {
@@ -65,28 +65,30 @@ impl<'a> Renderer<'a> {
         draw::svg::file(&picture.shapes, picture.size, &picture.title, &theme::palette(self.args.is_dark()))
     }
 
-    fn image(&mut self) -> Picture {
+    fn render_image(&mut self) -> Picture {
         let (width, height) = match (self.args.size, self.args.width.map(f32::from)) {
             (Some((width, height)), _) => (width.into(), height.into()),
-            (None, Some(width)) => (width, (width * IMAGE_SIZE.1 / IMAGE_SIZE.0).round().max(MIN_SCALED_HEIGHT)),
-            (None, None) => IMAGE_SIZE,
+            (None, Some(width)) => {
+                (width, (width * DEFAULT_IMAGE_SIZE.1 / DEFAULT_IMAGE_SIZE.0).round().max(MIN_SCALED_HEIGHT))
+            }
+            (None, None) => DEFAULT_IMAGE_SIZE,
         };
         let frame = Still { width, height, text: FONT_SCALE, window: Window::default(), calm: false, lang: self.lang };
-        if let Some(name) = self.args.sample() {
+        if let Some(name) = self.args.sample_name() {
             return still::ring(&scenes::scene(name, self.args.monitors.unwrap_or(5)), &frame);
         }
         let at = self.args.at.unwrap_or_else(|| film::busiest(self.scenario));
         let mut player = Player::new(self.scenario.clone());
-        while player.next_at().is_some_and(|next| next <= at) {
+        while player.next_at().is_some_and(|next_time| next_time <= at) {
             player.go_on();
         }
         self.warnings.extend(limit_warning(&player, self.lang));
         player.advance_to(at);
         match self.args.kind() {
-            Kind::Full => still::picture(&player, &frame),
-            Kind::Timeline => draw_timeline(&player, &frame),
+            PictureKind::Full => still::picture(&player, &frame),
+            PictureKind::Timeline => draw_timeline(&player, &frame),
             _ if self.args.notes && player.note().is_some() => {
-                let animation = self.record(&Shot { width, height: Some(height), ..self.shot(at, at, at) });
+                let animation = self.record_animation(&Shot { width, height: Some(height), ..self.shot(at, at, at) });
                 Picture::new(animation.size, animation.title, animation.still)
             }
             _ => {
@@ -98,7 +100,7 @@ impl<'a> Renderer<'a> {
         }
     }
 
-    fn sequence(&mut self) -> Result<String> {
+    fn render_sequence(&mut self) -> Result<String> {
         let Args { from, to, width, .. } = *self.args;
         let start = from.unwrap_or(Time::ZERO);
         to.map_or(Ok(()), |to| check_period(start, to))?;
@@ -111,7 +113,7 @@ impl<'a> Renderer<'a> {
             return Err(Error::new(format!("there is no election {period}"))
                 .help("choose another period with `--from` and `--to`"));
         }
-        let width = f32::from(width.unwrap_or(SEQUENCE_WIDTH));
+        let width = f32::from(width.unwrap_or(DEFAULT_SEQUENCE_WIDTH));
         let options =
             SequenceOptions { width, text_scale: FONT_SCALE, lang: self.lang, is_touch: false, expanded: None };
         let layout = SequenceLayout::new(&sequence, &options);
@@ -121,7 +123,7 @@ impl<'a> Renderer<'a> {
         Ok(layout.to_svg(still::title(self.scenario, self.lang), self.lang, &theme::palette(self.args.is_dark())))
     }
 
-    fn animation(&mut self) -> Result<String> {
+    fn render_animation(&mut self) -> Result<String> {
         let mut shot = self.requested_shot()?;
         let lead_in =
             (self.args.for_page && self.args.from.is_none()).then(|| LeadIn::for_scenario(self.scenario)).flatten();
@@ -129,7 +131,7 @@ impl<'a> Renderer<'a> {
         if self.args.at.is_some_and(|at| at != shot.still) {
             self.warnings.push(format!("`--at` is outside the animation; using {} s", shot.still));
         }
-        self.check_length(&shot)?;
+        self.check_keyframe_limit(&shot)?;
         let (light, dark) = (theme::palette(false), theme::palette(true));
         let colors = match self.args.theme {
             _ if self.args.for_page => Colours::OfPage,
@@ -137,7 +139,7 @@ impl<'a> Renderer<'a> {
             Some(Theme::Light) => Colours::Own(&light, None),
             _ => Colours::Own(&light, Some(&dark)),
         };
-        let svg = draw::film::svg(&self.record(&shot), colors);
+        let svg = draw::film::svg(&self.record_animation(&shot), colors);
         // Tell the standalone page the story's opening time, so that it starts the preview there.
         Ok(match lead_in {
             Some(LeadIn { start, .. }) => svg.replacen('>', &format!(" data-lead-in=\"{}\">", start.0 / 1_000), 1),
@@ -145,7 +147,7 @@ impl<'a> Renderer<'a> {
         })
     }
 
-    fn record(&mut self, shot: &Shot) -> draw::film::Film {
+    fn record_animation(&mut self, shot: &Shot) -> draw::film::Film {
         let animation = film::film(self.scenario, shot);
         if self.args.size.is_some() && shot.height.is_some_and(|height| animation.size.1 > height) {
             self.warnings.push(format!("`--size` is too small; using a height of {} pixels", animation.size.1));
@@ -155,18 +157,18 @@ impl<'a> Renderer<'a> {
 
     /// Rejects an animation that would exceed `MAX_KEYFRAMES`. Counts them in a plain simulation, which is far cheaper
     /// than recording.
-    fn check_length(&mut self, shot: &Shot) -> Result<()> {
+    fn check_keyframe_limit(&mut self, shot: &Shot) -> Result<()> {
         let mut player = Player::new(self.scenario.clone());
-        let mut keyframes = 0;
-        while let Some(next) = player.next_at().filter(|next| *next <= shot.to) {
-            player.advance_to(next);
-            if next >= shot.from {
-                keyframes += self.scenario.monitors.len() + player.world().wire().in_flight();
+        let mut keyframe_count = 0;
+        while let Some(next_time) = player.next_at().filter(|next_time| *next_time <= shot.to) {
+            player.advance_to(next_time);
+            if next_time >= shot.from {
+                keyframe_count += self.scenario.monitors.len() + player.world().wire().in_flight();
             }
-            if keyframes > MAX_KEYFRAMES {
-                let (limit, last) = (MAX_KEYFRAMES / 1_000_000, next.0.saturating_sub(1) / 1_000);
+            if keyframe_count > MAX_KEYFRAMES {
+                let (limit, max_end_ms) = (MAX_KEYFRAMES / 1_000_000, next_time.0.saturating_sub(1) / 1_000);
                 return Err(Error::new(format!("the animation exceeds the limit of {limit} million keyframes"))
-                    .help(format!("use `--to {}s` or earlier, or a later `--from`", last as f64 / 1e3)));
+                    .help(format!("use `--to {}s` or earlier, or a later `--from`", max_end_ms as f64 / 1e3)));
             }
         }
         self.warnings.extend(limit_warning(&player, self.lang));
@@ -185,7 +187,7 @@ impl<'a> Renderer<'a> {
         let (width, height) = match (self.args.width, self.args.size) {
             (Some(width), _) => (width, None),
             (None, Some((width, height))) => (width, Some(height.into())),
-            (None, None) => (if for_page { PREVIEW_WIDTH } else { ANIMATION_WIDTH }, None),
+            (None, None) => (if for_page { PREVIEW_WIDTH } else { DEFAULT_ANIMATION_WIDTH }, None),
         };
         let width = width.into();
         Shot { from, to, still, notes, as_on_page: for_page, width, height, text: FONT_SCALE, lang: self.lang }

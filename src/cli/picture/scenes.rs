@@ -6,7 +6,7 @@ use monscope_core::view::{DeedScene, DownScene, FlightScene, MonScene, Scene, Ti
 
 const NOW: Time = Time(25_482_000);
 
-fn monitor(i: u8, state: StateName, epoch: u32) -> MonScene {
+fn monitor_scene(i: u8, state: StateName, epoch: u32) -> MonScene {
     let letter = if i < 26 { b'a' + i } else { b'A' + i - 26 };
     MonScene {
         id: MonId(i),
@@ -42,9 +42,9 @@ fn form_quorum(monitors: &mut [MonScene], leader: u8, quorum: RankSet, epoch: u3
     }
 }
 
-fn make_candidate(monitor: &mut MonScene, votes: &[u8], epoch: u32) {
+fn make_candidate(monitor: &mut MonScene, voter_ranks: &[u8], epoch: u32) {
     (monitor.state, monitor.epoch, monitor.electing_me) = (Some(StateName::Electing), Some(epoch), true);
-    monitor.acked_me = votes.iter().map(|v| Rank(*v)).collect();
+    monitor.acked_me = voter_ranks.iter().map(|v| Rank(*v)).collect();
     monitor.timer = timer(Timer::Election, 4_960, 5_000);
 }
 
@@ -60,76 +60,76 @@ fn kill(monitor: &mut MonScene) {
     monitor.down = Some(DownScene { since: Time::from_ms(12_000), killed: true });
 }
 
-fn add_message(scene: &mut Scene, kind: Kind, from: u8, to: u8, permille: u64, epoch: u32) {
+fn add_message(scene: &mut Scene, kind: Kind, from: u8, to: u8, progress_permille: u64, epoch: u32) {
     scene.flights.push(FlightScene {
         id: scene.flights.len() as u32,
         from: MonId(from),
         to: MonId(to),
         kind,
         epoch: Some(epoch),
-        sent: Time(NOW.0 - permille * 40),
-        due: Some(Time(NOW.0 + (1000 - permille) * 40)),
+        sent: Time(NOW.0 - progress_permille * 40),
+        due: Some(Time(NOW.0 + (1000 - progress_permille) * 40)),
         held_at: 0,
     });
 }
 
 /// Builds the scene named `kind`. An unknown name gives an election.
-pub fn scene(kind: &str, count: u8) -> Scene {
+pub fn scene(kind: &str, monitor_count: u8) -> Scene {
     let mut scene = Scene { now: NOW, ..Scene::default() };
-    scene.monitors = (0..count).map(|i| monitor(i, StateName::Probing, 4)).collect();
+    scene.monitors = (0..monitor_count).map(|i| monitor_scene(i, StateName::Probing, 4)).collect();
     match kind {
         "settled" => {
-            form_quorum(&mut scene.monitors, 0, RankSet::below(count.into()), 4);
+            form_quorum(&mut scene.monitors, 0, RankSet::below(monitor_count.into()), 4);
             scene.leader = Some(MonId(0));
         }
-        "partition" => build_partition(&mut scene, count),
-        "cut" => build_cut(&mut scene, count),
+        "partition" => build_partition(&mut scene, monitor_count),
+        "cut" => build_cut(&mut scene, monitor_count),
         "states" => build_states(&mut scene),
-        "unknown" => build_unknown(&mut scene, count),
-        _ => build_election(&mut scene, count),
+        "unknown" => build_unknown(&mut scene, monitor_count),
+        _ => build_election(&mut scene, monitor_count),
     }
     scene
 }
 
-fn build_partition(scene: &mut Scene, count: u8) {
-    let split = count * 2 / 5;
-    form_quorum(&mut scene.monitors, split, (split..count).map(Rank).collect(), 6);
+fn build_partition(scene: &mut Scene, monitor_count: u8) {
+    let minority_size = monitor_count * 2 / 5;
+    form_quorum(&mut scene.monitors, minority_size, (minority_size..monitor_count).map(Rank).collect(), 6);
     make_candidate(&mut scene.monitors[0], &[0, 1], 5);
-    (1..split).for_each(|i| defer_to(&mut scene.monitors[usize::from(i)], 0, 5));
-    scene.groups = vec![(0..split).map(MonId).collect(), (split..count).map(MonId).collect()];
-    for a in 0..split {
-        for b in split..count {
+    (1..minority_size).for_each(|i| defer_to(&mut scene.monitors[usize::from(i)], 0, 5));
+    scene.groups = vec![(0..minority_size).map(MonId).collect(), (minority_size..monitor_count).map(MonId).collect()];
+    for a in 0..minority_size {
+        for b in minority_size..monitor_count {
             scene.cuts.extend([(MonId(a), MonId(b)), (MonId(b), MonId(a))]);
         }
     }
-    scene.leader = Some(MonId(split));
+    scene.leader = Some(MonId(minority_size));
 }
 
-fn build_cut(scene: &mut Scene, count: u8) {
-    form_quorum(&mut scene.monitors, 0, RankSet::below(count.into()), 4);
+fn build_cut(scene: &mut Scene, monitor_count: u8) {
+    form_quorum(&mut scene.monitors, 0, RankSet::below(monitor_count.into()), 4);
     let (a, b, c) = (MonId(0), MonId(1), MonId(2));
     scene.cuts = vec![(a, b), (b, a), (c, a)];
-    if count > 3 {
+    if monitor_count > 3 {
         scene.monitors[3].paused = true;
     }
 }
 
 /// Simulates incomplete logs, in which some monitors are known only by name. One link drops large messages.
-fn build_unknown(scene: &mut Scene, count: u8) {
-    form_quorum(&mut scene.monitors, 0, RankSet::below(count.into()), 4);
+fn build_unknown(scene: &mut Scene, monitor_count: u8) {
+    form_quorum(&mut scene.monitors, 0, RankSet::below(monitor_count.into()), 4);
     for monitor in scene.monitors.iter_mut().skip(1).step_by(2) {
         (monitor.state, monitor.epoch, monitor.timer, monitor.leader) = (None, None, None, None);
         monitor.quorum = RankSet::EMPTY;
     }
-    scene.monitors[usize::from(count) - 1].epoch = None;
+    scene.monitors[usize::from(monitor_count) - 1].epoch = None;
     let large_kinds = 1 << Kind::Begin as u32 | 1 << Kind::Sync as u32;
     scene.filters = vec![(MonId(0), MonId(2), large_kinds), (MonId(2), MonId(0), large_kinds)];
 }
 
 fn build_states(scene: &mut Scene) {
-    let count = scene.monitors.len();
-    let quorum = RankSet::below(count);
-    form_quorum(&mut scene.monitors[..count.min(2)], 0, quorum, 4);
+    let monitor_count = scene.monitors.len();
+    let quorum = RankSet::below(monitor_count);
+    form_quorum(&mut scene.monitors[..monitor_count.min(2)], 0, quorum, 4);
     for (i, monitor) in scene.monitors.iter_mut().enumerate().skip(2) {
         match i % 7 {
             2 => make_candidate(monitor, &[2, 3], 5),
@@ -147,7 +147,7 @@ fn build_states(scene: &mut Scene) {
     }
 }
 
-fn build_election(scene: &mut Scene, count: u8) {
+fn build_election(scene: &mut Scene, monitor_count: u8) {
     kill(&mut scene.monitors[0]);
     scene.unwritable_since = Some(Time(NOW.0 - 40_000));
     scene.because = Some(DeedScene {
@@ -156,10 +156,10 @@ fn build_election(scene: &mut Scene, count: u8) {
         by: By::User,
         unwritable: Span::from_ms(12_500),
     });
-    for i in 1..count {
+    for i in 1..monitor_count {
         make_candidate(&mut scene.monitors[usize::from(i)], &[i], 9);
     }
-    if count >= 5 {
+    if monitor_count >= 5 {
         make_candidate(&mut scene.monitors[3], &[3], 7);
         defer_to(&mut scene.monitors[4], 2, 9);
         add_message(scene, Kind::Propose, 1, 4, 860, 9);
@@ -170,13 +170,14 @@ fn build_election(scene: &mut Scene, count: u8) {
         add_message(scene, Kind::Ack, 4, 2, 40, 9);
         add_message(scene, Kind::Ack, 4, 3, 510, 7);
     }
-    if count > 5 {
+    if monitor_count > 5 {
         make_candidate(&mut scene.monitors[1], &[1, 2, 4, 6], 9);
-        (5..count).for_each(|i| defer_to(&mut scene.monitors[usize::from(i)], 1, 9));
-        for i in 2..count {
-            let (permille, kind) = (u64::from(i) * 137 % 900 + 50, if i % 2 == 0 { Kind::Ack } else { Kind::Propose });
-            add_message(scene, kind, i, 1 + i % 3, permille, 9);
-            add_message(scene, Kind::Propose, i, (i * 7 + 3) % count, 1000 - permille, 9);
+        (5..monitor_count).for_each(|i| defer_to(&mut scene.monitors[usize::from(i)], 1, 9));
+        for i in 2..monitor_count {
+            let (progress_permille, kind) =
+                (u64::from(i) * 137 % 900 + 50, if i % 2 == 0 { Kind::Ack } else { Kind::Propose });
+            add_message(scene, kind, i, 1 + i % 3, progress_permille, 9);
+            add_message(scene, Kind::Propose, i, (i * 7 + 3) % monitor_count, 1000 - progress_permille, 9);
         }
         scene.flights.retain(|f| f.from != f.to);
     }

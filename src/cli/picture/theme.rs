@@ -6,25 +6,25 @@ use monscope_page::THEME_CSS;
 /// Returns the default value of a CSS custom property in the theme's style sheet.
 fn default_value(name: &str) -> &'static str {
     let prefix = format!("--{name}: var(--monscope-{name},");
-    let declared = THEME_CSS.split_once(&prefix).and_then(|(_, rest)| rest.split_once(");"));
-    declared.unwrap_or_else(|| panic!("the style sheet does not define --{name}")).0.trim()
+    let declaration = THEME_CSS.split_once(&prefix).and_then(|(_, rest)| rest.split_once(");"));
+    declaration.unwrap_or_else(|| panic!("the style sheet does not define --{name}")).0.trim()
 }
 
 /// Returns the default value of a color property in the light or dark theme.
-pub fn colour(name: &str, dark: bool) -> &'static str {
+pub fn colour(name: &str, is_dark: bool) -> &'static str {
     let value = default_value(name);
     let Some(pair) = value.strip_prefix("light-dark(") else {
         let alias = value.trim_start_matches("var(--").trim_end_matches(')');
-        return colour(alias, dark);
+        return colour(alias, is_dark);
     };
-    let (light, dark_value) = pair.split_once(',').expect("a colour for each theme");
-    if dark { dark_value.trim_end_matches(')').trim() } else { light }
+    let (light_value, dark_value) = pair.split_once(',').expect("a colour for each theme");
+    if is_dark { dark_value.trim_end_matches(')').trim() } else { light_value }
 }
 
 /// Returns the colors and font of the light or dark theme.
-pub fn palette(dark: bool) -> Palette {
+pub fn palette(is_dark: bool) -> Palette {
     Palette {
-        colours: HUES.map(|hue| colour(hue, dark).to_owned()).to_vec(),
+        colours: HUES.map(|hue| colour(hue, is_dark).to_owned()).to_vec(),
         font: default_value("font").split_whitespace().collect::<Vec<_>>().join(" "),
     }
 }

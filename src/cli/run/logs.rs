@@ -26,17 +26,17 @@ pub(super) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     }
     let mut options = Options::new(&input.evidence, lang);
     options.zone = zone;
-    print(&input, &options, args.format).map(|()| status)
+    print_report(&input, &options, args.format).map(|()| status)
 }
 
-fn print(input: &Reading, options: &Options, format: Format) -> Result<()> {
+fn print_report(input: &Reading, options: &Options, format: Format) -> Result<()> {
     let [report] = full_reports(input, options, [options.install.method]);
     match format {
         Format::Json => {
             let mut out = BufWriter::new(io::stdout().lock());
             let mut lines = log_lines(&report, &input.run, options);
-            let written = lines.try_for_each(|line| out.write_all(output::escape_lines(&line).as_bytes()));
-            output::check_stdout_write(written.and_then(|()| out.flush()))
+            let write_result = lines.try_for_each(|line| out.write_all(output::escape_lines(&line).as_bytes()));
+            output::check_stdout_write(write_result.and_then(|()| out.flush()))
         }
         Format::Text => report::print(&report, options.lang),
     }

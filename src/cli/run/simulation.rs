@@ -40,9 +40,9 @@ pub(super) fn play<E>(
     mut observe: impl FnMut(&Player, &[Event]) -> Result<(), E>,
 ) -> Result<Outcome, E> {
     while player.next_at().is_some_and(|at| at <= until) {
-        let previous = player.world().last_event();
+        let previous_event_id = player.world().last_event();
         player.go_on();
-        observe(player, player.known_between(previous, player.world().last_event()))?;
+        observe(player, player.known_between(previous_event_id, player.world().last_event()))?;
         progress.set(player.now().0);
     }
     // Advancing a stopped simulation would judge later expectations against a frozen cluster.
@@ -50,7 +50,8 @@ pub(super) fn play<E>(
         player.advance_to(until);
     }
     let rows = player.score().rows().iter();
-    let rows = rows.map(|(expect, met)| (player.scenario().expect_line(expect), status(player, expect, *met, until)));
+    let rows = rows
+        .map(|(expect, met)| (player.scenario().expect_line(expect), expectation_status(player, expect, *met, until)));
     let warnings = limit_warning(player, lang).into_iter().collect();
     Ok(Outcome { expectations: rows.collect(), end: player.now(), warnings })
 }
@@ -62,7 +63,7 @@ pub(super) fn replay(scenario: Scenario, until: Time, lang: Lang) -> Player {
     player
 }
 
-fn status(player: &Player, expect: &Expect, met: Met, until: Time) -> Status {
+fn expectation_status(player: &Player, expect: &Expect, met: Met, until: Time) -> Status {
     match met {
         _ if expect.when.time() > until => Status::NotDue,
         Met::Yes => Status::Met,
@@ -72,8 +73,9 @@ fn status(player: &Player, expect: &Expect, met: Met, until: Time) -> Status {
         // The player evaluates expectations only when time advances, which it does not if the last event is exactly at
         // `until`.
         Met::Open => {
-            let is_true = expect.what.iter().all(|condition| holds(condition, until, player.world(), &Trace::off()));
-            if is_true == expect.never { Status::Failed } else { Status::Met }
+            let conditions_hold =
+                expect.what.iter().all(|condition| holds(condition, until, player.world(), &Trace::off()));
+            if conditions_hold == expect.never { Status::Failed } else { Status::Met }
         }
     }
 }
@@ -97,13 +99,13 @@ impl Outcome {
         self.warnings.iter().for_each(output::warn);
         for (expect, status) in &self.expectations {
             let message = |phrase: Phrase| phrase.with("expect", expect.as_str());
-            let skipped = || message(Phrase::CliExpectSkipped).with("at", self.end.to_string()).text(lang);
+            let skipped_message = || message(Phrase::CliExpectSkipped).with("at", self.end.to_string()).text(lang);
             match status {
                 Status::Met => {}
                 Status::Failed => output::error(message(Phrase::CliExpectFailed).text(lang)),
                 Status::Void => output::warn(message(Phrase::CliExpectVoid).text(lang)),
-                Status::NotDue => output::warn(skipped()),
-                Status::NotReached => output::error(skipped()),
+                Status::NotDue => output::warn(skipped_message()),
+                Status::NotReached => output::error(skipped_message()),
             }
         }
     }

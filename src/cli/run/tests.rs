@@ -20,12 +20,12 @@ fn player() -> Player {
 
 /// A writer that accepts a fixed number of bytes, then fails with a broken pipe.
 struct LimitedPipe {
-    remaining: usize,
+    remaining_bytes: usize,
 }
 
 impl Write for LimitedPipe {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        self.remaining = self.remaining.checked_sub(bytes.len()).ok_or(io::ErrorKind::BrokenPipe)?;
+        self.remaining_bytes = self.remaining_bytes.checked_sub(bytes.len()).ok_or(io::ErrorKind::BrokenPipe)?;
         Ok(bytes.len())
     }
 
@@ -44,7 +44,7 @@ fn output_is_streamed_during_the_run() {
         until,
         Lang::En,
         &Progress::hidden(),
-        &mut LimitedPipe { remaining: 100_000 },
+        &mut LimitedPipe { remaining_bytes: 100_000 },
     );
     assert!(result.is_err(), "it ends with its reader");
     assert!(player.now() < Time::from_ms(100_000), "{}", player.now());
@@ -59,18 +59,18 @@ fn every_event_is_printed() {
         .expect("memory takes all");
     assert!(!outcome.passed(), "mon.b never leads");
     let text = String::from_utf8(out).expect("JSON is UTF-8");
-    let events = player.world().last_event() as usize;
-    assert!(player.events().len() < events, "not all are kept");
+    let event_count = player.world().last_event() as usize;
+    assert!(player.events().len() < event_count, "not all are kept");
     let mut lines = text.lines();
-    for id in 1..=events {
+    for id in 1..=event_count {
         let line = lines.next().expect("a line an event");
         assert!(line.starts_with(&format!("{{\"id\":{id},")), "{line}");
     }
-    let rest: Vec<&str> = lines.collect();
-    assert_eq!(rest.len(), 2, "what was expected, and the snapshot");
-    assert_eq!(rest[0], r#"{"expect":"expect at 9s leader 1","met":false}"#);
+    let trailing_lines: Vec<&str> = lines.collect();
+    assert_eq!(trailing_lines.len(), 2, "what was expected, and the snapshot");
+    assert_eq!(trailing_lines[0], r#"{"expect":"expect at 9s leader 1","met":false}"#);
     // The page's export produces the same lines.
     let last_chunk = player.lines().last().expect("the last piece");
-    let last = last_chunk.lines().last().expect("the last event");
-    assert!(text.contains(last), "{last}");
+    let last_line = last_chunk.lines().last().expect("the last event");
+    assert!(text.contains(last_line), "{last_line}");
 }

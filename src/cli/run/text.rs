@@ -26,22 +26,25 @@ const MAX_ROWS: usize = 40;
 #[derive(Default)]
 struct Timeline {
     rows: VecDeque<(Time, Style, String)>,
-    omitted: u64,
+    omitted_rows: u64,
 }
 
 impl Timeline {
     fn push(&mut self, at: Time, style: Style, text: String) {
         if self.rows.len() == MAX_ROWS {
             self.rows.remove(MAX_ROWS / 2);
-            self.omitted += 1;
+            self.omitted_rows += 1;
         }
         self.rows.push_back((at, style, text));
     }
 
     fn write(&self, report: &mut Report, lang: Lang) {
         for (index, (at, style, text)) in self.rows.iter().enumerate() {
-            if index == MAX_ROWS / 2 && self.omitted > 0 {
-                report.line(PLAIN, format!("{:>12}  {}", "...", Phrase::CliOmitted.with("n", self.omitted).text(lang)));
+            if index == MAX_ROWS / 2 && self.omitted_rows > 0 {
+                report.line(
+                    PLAIN,
+                    format!("{:>12}  {}", "...", Phrase::CliOmitted.with("n", self.omitted_rows).text(lang)),
+                );
             }
             report.span(PLAIN, format!("{:10.3} s  ", at.0 as f64 / 1e6)).line(*style, text);
         }
@@ -51,20 +54,20 @@ impl Timeline {
 pub(super) fn summarize(player: &mut Player, until: Time, lang: Lang, progress: &Progress) -> (Outcome, Report) {
     let mut timeline = Timeline::default();
     let mut leader = None;
-    let mut skewed = Vec::new();
+    let mut skewed_mons = Vec::new();
     let Ok(mut outcome) = simulation::play(player, until, lang, progress, |player, events| {
         for action in events.iter().filter_map(|event| player.action(event)) {
             timeline.push(action.at, PLAIN, Names { player, lang }.did(action));
         }
         if leader != player.world().serving() {
             leader = player.world().serving();
-            timeline.push(player.now(), if leader.is_some() { GOOD } else { BAD }, describe(player, lang));
+            timeline.push(player.now(), if leader.is_some() { GOOD } else { BAD }, describe_state(player, lang));
         }
-        for check in events.iter().filter(|event| event.kind == EventKind::Timecheck) {
-            if !check.skewed().eq(skewed.iter().copied()) {
-                skewed = check.skewed().collect();
-                let style = if skewed.is_empty() { GOOD } else { WARNING };
-                timeline.push(check.at, style, log::timecheck(player, check, lang).text());
+        for timecheck in events.iter().filter(|event| event.kind == EventKind::Timecheck) {
+            if !timecheck.skewed().eq(skewed_mons.iter().copied()) {
+                skewed_mons = timecheck.skewed().collect();
+                let style = if skewed_mons.is_empty() { GOOD } else { WARNING };
+                timeline.push(timecheck.at, style, log::timecheck(player, timecheck, lang).text());
             }
         }
         Ok::<(), Infallible>(())
@@ -77,14 +80,15 @@ pub(super) fn summarize(player: &mut Player, until: Time, lang: Lang, progress: 
         report.line(PLAIN, lang.say(Phrase::CliSimulated));
     }
     timeline.write(report.newline(), lang);
-    let end = Phrase::CliEnd.with("at", player.now().to_string()).with("state", describe(player, lang));
+    let end = Phrase::CliEnd.with("at", player.now().to_string()).with("state", describe_state(player, lang));
     report.newline().line(BOLD, end.text(lang));
     let world = player.world();
     let totals = Phrase::CliTotals.with("n", u64::from(world.victories())).with("span", lang.span(world.unwritable()));
     report.line(PLAIN, totals.text(lang));
     if !outcome.expectations.is_empty() {
-        let count = |wanted| outcome.expectations.iter().filter(|(_, status)| *status == wanted).count() as u64;
-        let (met, failed) = (count(Status::Met), count(Status::Failed));
+        let count_with_status =
+            |wanted| outcome.expectations.iter().filter(|(_, status)| *status == wanted).count() as u64;
+        let (met, failed) = (count_with_status(Status::Met), count_with_status(Status::Failed));
         let skipped = outcome.expectations.len() as u64 - met - failed;
         let tally = Phrase::CliExpectations.with("met", met).with("failed", failed).with("skipped", skipped);
         report.line(if outcome.passed() { PLAIN } else { BAD }, tally.text(lang));
@@ -95,32 +99,32 @@ pub(super) fn summarize(player: &mut Player, until: Time, lang: Lang, progress: 
 
 /// Appends the outcomes of both runs of a comparison, at the last time that both reached. Returns the comparison's
 /// warnings.
-fn write_comparison(report: &mut Report, first: &Player, lang: Lang) -> Vec<String> {
-    let Some(comparison) = Comparison::of(first) else { return Vec::new() };
-    let end = if comparison.includes(first.now()) { first.now() } else { comparison.end() };
-    let second = simulation::replay(comparison.second().clone(), end, lang);
-    let truncated_first =
-        (second.now() < first.now()).then(|| simulation::replay(first.scenario().clone(), second.now(), lang));
-    let first = truncated_first.as_ref().unwrap_or(first);
+fn write_comparison(report: &mut Report, first_run: &Player, lang: Lang) -> Vec<String> {
+    let Some(comparison) = Comparison::of(first_run) else { return Vec::new() };
+    let end = if comparison.includes(first_run.now()) { first_run.now() } else { comparison.end() };
+    let second_run = simulation::replay(comparison.second().clone(), end, lang);
+    let truncated_first = (second_run.now() < first_run.now())
+        .then(|| simulation::replay(first_run.scenario().clone(), second_run.now(), lang));
+    let first_run = truncated_first.as_ref().unwrap_or(first_run);
     let Difference { sentence, rows } = match compared_real_run(&comparison) {
-        Some(real) => real_difference(first, real, lang),
-        None => Difference::of(first, &second, lang),
+        Some(real) => real_difference(first_run, real, lang),
+        None => Difference::of(first_run, &second_run, lang),
     };
     report.newline();
     if truncated_first.is_some() {
-        report.line(PLAIN, Strings::CompareCliEnd.with("at", second.now().to_string()).text(lang));
+        report.line(PLAIN, Strings::CompareCliEnd.with("at", second_run.now().to_string()).text(lang));
     }
     report.line(BOLD, sentence);
     for row in &rows {
         let line = Phrase::CompareCliRow.with("run", &row.label).with("leader", &row.leader);
         report.line(PLAIN, line.with("n", u64::from(row.elections)).with("span", blocked_text(row, lang)).text(lang));
     }
-    let limit = simulation::limit_warning(&second, lang)
+    let limit_warning = simulation::limit_warning(&second_run, lang)
         .map(|warning| Strings::CompareCliSecondRun.with("run", &rows[1].label).with("warning", warning));
-    comparison_warnings(&comparison).iter().chain(&limit).map(|warning| warning.text(lang)).collect()
+    comparison_warnings(&comparison).iter().chain(&limit_warning).map(|warning| warning.text(lang)).collect()
 }
 
-fn describe(player: &Player, lang: Lang) -> String {
+fn describe_state(player: &Player, lang: Lang) -> String {
     let verdict = verdict(&gather(player), player.now(), lang);
     let state =
         Phrase::CliState.with("headline", verdict.headline.text().trim_end()).with("detail", verdict.line.text());

@@ -30,7 +30,7 @@ pub(crate) fn execute(parent: &Path, site: Site, figures_only: bool) -> Result<(
     if !figures_only {
         output::note("to embed the full application, use <mon-scope>; see README.txt in the folder");
     }
-    note_web_server();
+    print_web_server_advice();
     Ok(())
 }
 
@@ -43,12 +43,12 @@ pub(super) fn write_site(folder: &Path, site: Site, figures_only: bool) -> Resul
         for (name, contents) in files {
             output::write_file(&folder.join(name), contents)?;
         }
-        let missing = Preview::all().filter(|preview| files.iter().all(|(name, _)| *name != preview.path()));
-        previews::write(folder, &missing.collect::<Vec<_>>())?;
+        let missing_previews = Preview::all().filter(|preview| files.iter().all(|(name, _)| *name != preview.path()));
+        previews::write(folder, &missing_previews.collect::<Vec<_>>())?;
         files.iter().map(|(name, _)| *name).collect()
     };
     if !site.optimized
-        && let Err(error) = optimize(folder, &names)
+        && let Err(error) = run_wasm_opt(folder, &names)
     {
         output::warn(format!("cannot run `wasm-opt`, so the files work but are larger than necessary: {error}"));
         output::help("install it with `npm install --global binaryen`, then run this command again");
@@ -56,13 +56,13 @@ pub(super) fn write_site(folder: &Path, site: Site, figures_only: bool) -> Resul
     Ok(())
 }
 
-pub(super) fn note_web_server() {
+pub(super) fn print_web_server_advice() {
     output::note("your pages need a web server; if opened from disk, they cannot start the simulator");
     output::help("to preview them, run `python3 -m http.server --bind 127.0.0.1` in their folder");
     output::help("when you publish them, enable gzip or Brotli compression for .wasm files");
 }
 
-fn optimize(folder: &Path, names: &[&str]) -> io::Result<()> {
+fn run_wasm_opt(folder: &Path, names: &[&str]) -> io::Result<()> {
     let _progress = Progress::start("Running wasm-opt", None);
     // npm's wasm-opt uses one core, so start all processes before waiting for any.
     let children: Vec<_> = names

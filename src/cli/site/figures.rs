@@ -30,13 +30,13 @@ pub(super) fn write_element(folder: &Path, site: Site) -> Result<()> {
             .help("to update it, omit `--figures`; the full application includes figures")
             .help("if your pages use only figures, delete the folder and run this command again"));
     }
-    copy(folder, site, &ELEMENT_FILES)?;
+    copy_site_files(folder, site, &ELEMENT_FILES)?;
     output::write_file(&folder.join("site.js"), "export const hasPage = false;\n")
 }
 
 /// Adds the files for Markdown sites and bundlers.
 pub(super) fn write_package(folder: &Path, site: Site) -> Result<()> {
-    copy(folder, site, &["fences.js", "figure.d.ts", "figure.jsx", "monscope.d.ts"])?;
+    copy_site_files(folder, site, &["fences.js", "figure.d.ts", "figure.jsx", "monscope.d.ts"])?;
     // Use the full package's file name, so that a site's configuration works with either package.
     output::write_file(&folder.join("monscope-blocks.js"), site.file("figure-blocks.js")?)?;
 
@@ -46,6 +46,6 @@ pub(super) fn write_package(folder: &Path, site: Site) -> Result<()> {
     output::write_file(&folder.join("package.json"), lines.collect::<String>())
 }
 
-fn copy(folder: &Path, site: Site, names: &[&str]) -> Result<()> {
+fn copy_site_files(folder: &Path, site: Site, names: &[&str]) -> Result<()> {
     names.iter().try_for_each(|name| output::write_file(&folder.join(name), site.file(name)?))
 }

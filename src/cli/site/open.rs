@@ -36,7 +36,7 @@ pub(crate) fn execute(args: &Args, site: Site, lang: Option<Lang>) -> Result<Exi
     // Report a build without the page now, before waiting for standard input.
     site.files()?;
     let mut query = Vec::new();
-    let files = match args.inputs.iter().find_map(|path| input::built_in(path)) {
+    let files = match args.inputs.iter().find_map(|path| input::find_built_in(path)) {
         Some(entry) if args.inputs.len() > 1 => {
             return Err(Error::new(format!("the scenario `{}` cannot be opened with other inputs", entry.slug)));
         }
@@ -44,7 +44,7 @@ pub(crate) fn execute(args: &Args, site: Site, lang: Option<Lang>) -> Result<Exi
             query.push(format!("scenario={}", entry.slug));
             Vec::new()
         }
-        None => load(&args.inputs, lang.unwrap_or_default())?,
+        None => load_inputs(&args.inputs, lang.unwrap_or_default())?,
     };
     Server::bind(site, args.port, args.no_browser)?.serve(query, files, lang, output::print_line)
 }
@@ -64,9 +64,9 @@ impl Server {
     /// Serves a scenario and opens it in the browser, pausing at each note. The URL goes to standard error, because
     /// standard output may contain JSON.
     pub fn show_scenario(self, name: &str, text: String, lang: Option<Lang>) -> Result<ExitCode> {
-        let file = UserFile { path: name.into(), buffered: Some(text.into()) };
+        let file = UserFile { path: name.into(), pipe_contents: Some(text.into()) };
         self.serve(vec!["notes=wait".to_owned()], vec![file], lang, |message| {
-            output::detail(message);
+            output::print_detail(message);
             Ok(())
         })
     }
@@ -76,7 +76,7 @@ impl Server {
         mut query: Vec<String>,
         files: Vec<UserFile>,
         lang: Option<Lang>,
-        announce: fn(String) -> Result<()>,
+        print_url: fn(String) -> Result<()>,
     ) -> Result<ExitCode> {
         query.extend(lang.map(|lang| format!("lang={}", lang.tag())));
         let query = if query.is_empty() { String::new() } else { format!("?{}", query.join("&")) };
@@ -86,7 +86,7 @@ impl Server {
 
         let start_error = |error| Error::new(format!("cannot start the server: {error}"));
         let url = format!("http://{}/{query}{fragment}", self.listener.local_addr().map_err(start_error)?);
-        announce(format!("Serving monscope at {url} (press Ctrl-C to stop)"))?;
+        print_url(format!("Serving monscope at {url} (press Ctrl-C to stop)"))?;
         if !self.no_browser
             && let Err(error) = open::that_detached(&url)
         {
@@ -99,35 +99,36 @@ impl Server {
 }
 
 /// Loads the inputs and validates them as the page will, so that errors are reported in the terminal.
-fn load(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
+fn load_inputs(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
     let mut files = Vec::new();
     let mut has_logs = false;
     let mut errors = Vec::new();
     let paths: Vec<PathBuf> = inputs.iter().flat_map(|path| input::expand_folder(path, &mut errors)).collect();
-    let fatal = if paths.is_empty() { errors.pop() } else { None };
+    let fatal_error = if paths.is_empty() { errors.pop() } else { None };
     errors.iter().for_each(|error| _ = error.report());
-    fatal.map_or(Ok(()), Err)?;
+    fatal_error.map_or(Ok(()), Err)?;
     for path in paths {
         let buffered = buffer_pipe(&path, lang)?;
         has_logs |= match &buffered {
             Some(bytes) => is_log(bytes),
             None => input::is_log(&path)?,
         };
-        files.push(UserFile { path, buffered: buffered.map(Into::into) });
+        files.push(UserFile { path, pipe_contents: buffered.map(Into::into) });
     }
     if has_logs {
         return Ok(files);
     }
-    let contents =
-        |file: &UserFile| file.buffered.as_ref().map_or_else(|| input::read(&file.path, lang), |it| Ok(it.to_vec()));
+    let read_contents = |file: &UserFile| {
+        file.pipe_contents.as_ref().map_or_else(|| input::read(&file.path, lang), |it| Ok(it.to_vec()))
+    };
     let mut reader = Reader::default();
     for file in files.iter().filter(|_| files.len() > 1) {
         reader.begin(&input::label(&file.path));
-        reader.feed(&contents(file)?);
+        reader.feed(&read_contents(file)?);
     }
     if let Some(first) = files.first().filter(|_| !finish_reading(reader).cluster.is_ok_and(|it| it.is_status())) {
         let label = input::label(&first.path);
-        let document = input::parse(&contents(first)?, &label, lang)?;
+        let document = input::parse(&read_contents(first)?, &label, lang)?;
         if !document.is_status() {
             input::print_warnings(&document.scenario, &label, lang);
         }
@@ -139,7 +140,7 @@ fn load(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
 }
 
 fn buffer_pipe(path: &Path, lang: Lang) -> Result<Option<Vec<u8>>> {
-    input::prompt(path, "a scenario, status output or a log");
+    input::prompt_if_interactive(path, "a scenario, status output or a log");
     input::file_size(path).is_none().then(|| input::read(path, lang)).transpose()
 }
 

@@ -32,8 +32,8 @@ impl Preview {
 
     pub fn render(self) -> Result<String> {
         match self {
-            Self::Animation(entry) => picture::preview(&entry.scenario(), true),
-            Self::Image(entry) => picture::preview(&entry.scenario(), false),
+            Self::Animation(entry) => picture::render_preview(&entry.scenario(), true),
+            Self::Image(entry) => picture::render_preview(&entry.scenario(), false),
             Self::Text(entry) => Ok(entry.text.to_owned()),
         }
     }
@@ -47,16 +47,16 @@ pub(crate) fn write_all(folder: &Path) -> Result<()> {
 /// take most of the time.
 pub(super) fn write(folder: &Path, previews: &[Preview]) -> Result<()> {
     let progress = Progress::start("Drawing previews", Some(previews.len() as u64));
-    let next = AtomicUsize::new(0);
-    let work = || loop {
-        let index = next.fetch_add(1, Ordering::Relaxed);
+    let next_index = AtomicUsize::new(0);
+    let drain_queue = || loop {
+        let index = next_index.fetch_add(1, Ordering::Relaxed);
         let Some(preview) = previews.get(index) else { return Ok(()) };
         output::write_file(&folder.join(preview.path()), preview.render()?)?;
         progress.set(index as u64);
     };
     thread::scope(|scope| {
-        let cores = thread::available_parallelism().map_or(1, usize::from);
-        let workers: Vec<_> = (0..cores).map(|_| scope.spawn(work)).collect();
+        let core_count = thread::available_parallelism().map_or(1, usize::from);
+        let workers: Vec<_> = (0..core_count).map(|_| scope.spawn(drain_queue)).collect();
         workers.into_iter().try_for_each(|worker| worker.join().unwrap_or_else(|cause| panic::resume_unwind(cause)))
     })
 }

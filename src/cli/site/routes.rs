@@ -30,7 +30,7 @@ const MIME_TEXT: &str = "text/plain; charset=utf-8";
 pub(super) struct UserFile {
     pub path: PathBuf,
     /// The contents of a pipe. A regular file is read on each request instead, so reloading the page shows edits.
-    pub buffered: Option<Bytes>,
+    pub pipe_contents: Option<Bytes>,
 }
 
 pub(super) struct Routes {
@@ -42,44 +42,46 @@ pub(super) struct Routes {
 impl Routes {
     pub async fn respond(&self, request: &Request<Incoming>) -> Response {
         if !has_local_host(request) {
-            return failure(StatusCode::FORBIDDEN, "the Host header must be 127.0.0.1 or localhost");
+            return error_response(StatusCode::FORBIDDEN, "the Host header must be 127.0.0.1 or localhost");
         }
         if !matches!(*request.method(), Method::GET | Method::HEAD) {
-            let mut response = failure(StatusCode::METHOD_NOT_ALLOWED, "method not allowed");
+            let mut response = error_response(StatusCode::METHOD_NOT_ALLOWED, "method not allowed");
             response.headers_mut().insert(header::ALLOW, HeaderValue::from_static("GET, HEAD"));
             return response;
         }
         let path = percent_decode_str(request.uri().path()).decode_utf8_lossy();
         let path = path.trim_start_matches('/');
         let response = match path.strip_prefix("open/").and_then(|rest| rest.split_once('/')) {
-            Some((token, index)) if token == self.token => self.user_file(index).await,
-            Some(_) => Some(failure(StatusCode::NOT_FOUND, "this link has expired; use the latest URL from monscope")),
-            None => self.site_file(if path.is_empty() { "index.html" } else { path }).await,
+            Some((token, index)) if token == self.token => self.serve_user_file(index).await,
+            Some(_) => {
+                Some(error_response(StatusCode::NOT_FOUND, "this link has expired; use the latest URL from monscope"))
+            }
+            None => self.serve_site_file(if path.is_empty() { "index.html" } else { path }).await,
         };
-        response.unwrap_or_else(|| failure(StatusCode::NOT_FOUND, "not found"))
+        response.unwrap_or_else(|| error_response(StatusCode::NOT_FOUND, "not found"))
     }
 
-    async fn site_file(&self, path: &str) -> Option<Response> {
+    async fn serve_site_file(&self, path: &str) -> Option<Response> {
         if let Some((_, contents)) = self.site.iter().find(|(name, _)| *name == path) {
-            return Some(success(content_type(path), full_body(*contents)));
+            return Some(ok_response(content_type(path), full_body(*contents)));
         }
         let preview = Preview::all().find(|preview| preview.path() == path)?;
         Some(match tokio::task::spawn_blocking(move || preview.render()).await {
-            Ok(Ok(contents)) => success(content_type(path), full_body(contents)),
-            _ => failure(StatusCode::INTERNAL_SERVER_ERROR, "cannot draw this preview"),
+            Ok(Ok(contents)) => ok_response(content_type(path), full_body(contents)),
+            _ => error_response(StatusCode::INTERNAL_SERVER_ERROR, "cannot draw this preview"),
         })
     }
 
-    async fn user_file(&self, index: &str) -> Option<Response> {
+    async fn serve_user_file(&self, index: &str) -> Option<Response> {
         let mut response = if index.is_empty() {
-            success(MIME_JSON, full_body(serde_json::Value::from(self.file_names()).to_string()))
+            ok_response(MIME_JSON, full_body(serde_json::Value::from(self.file_names()).to_string()))
         } else {
             let file = self.files.get(index.parse::<usize>().ok()?)?;
-            match &file.buffered {
-                Some(bytes) => success(MIME_BINARY, full_body(bytes.clone())),
+            match &file.pipe_contents {
+                Some(bytes) => ok_response(MIME_BINARY, full_body(bytes.clone())),
                 None => match tokio::fs::File::open(&file.path).await {
-                    Ok(file) => success(MIME_BINARY, stream(file)),
-                    Err(error) => failure(StatusCode::NOT_FOUND, &format!("{}: {error}", file.path.display())),
+                    Ok(file) => ok_response(MIME_BINARY, streaming_body(file)),
+                    Err(error) => error_response(StatusCode::NOT_FOUND, &format!("{}: {error}", file.path.display())),
                 },
             }
         };
@@ -91,8 +93,9 @@ impl Routes {
     fn file_names(&self) -> Vec<String> {
         let paths = || self.files.iter().map(|file| file.path.as_path());
         let mut folders = paths().take(1).flat_map(|first| first.ancestors().skip(1));
-        let common = folders.find(|folder| paths().all(|path| path.starts_with(folder))).unwrap_or(Path::new(""));
-        paths().map(|path| input::label(path.strip_prefix(common).unwrap_or(path)).into_owned()).collect()
+        let common_folder =
+            folders.find(|folder| paths().all(|path| path.starts_with(folder))).unwrap_or(Path::new(""));
+        paths().map(|path| input::label(path.strip_prefix(common_folder).unwrap_or(path)).into_owned()).collect()
     }
 }
 
@@ -121,7 +124,7 @@ fn full_body(contents: impl Into<Bytes>) -> Body {
 }
 
 /// Streams a file in chunks, because logs can be larger than memory.
-fn stream(mut file: tokio::fs::File) -> Body {
+fn streaming_body(mut file: tokio::fs::File) -> Body {
     let (mut sender, body) = Channel::new(1);
     tokio::spawn(async move {
         loop {
@@ -137,15 +140,15 @@ fn stream(mut file: tokio::fs::File) -> Body {
     Either::Right(body)
 }
 
-fn success(content_type: &'static str, body: Body) -> Response {
+fn ok_response(content_type: &'static str, body: Body) -> Response {
     let mut response = Response::new(body);
     response.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static(content_type));
     response.headers_mut().insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
     response
 }
 
-fn failure(status: StatusCode, message: &str) -> Response {
-    let mut response = success(MIME_TEXT, full_body(format!("{message}\n")));
+fn error_response(status: StatusCode, message: &str) -> Response {
+    let mut response = ok_response(MIME_TEXT, full_body(format!("{message}\n")));
     *response.status_mut() = status;
     response
 }

@@ -28,7 +28,7 @@ pub(crate) fn execute(parent: &Path, site: Site, figures_only: bool) -> Result<(
          sys.path.insert(0, os.path.abspath({import_path}))\n\
          extensions = [\"{PACKAGE_NAME}\"]  # or add it to your list\n"
     );
-    embed::note_web_server();
+    embed::print_web_server_advice();
     Ok(())
 }
 

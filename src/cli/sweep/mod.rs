@@ -61,10 +61,10 @@ enum Format {
 }
 
 pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
-    let fail = |error: Said| Error::new(error.text(lang));
+    let to_error = |error: Said| Error::new(error.text(lang));
     let scenario = input::load_scenario(&args.input, lang)?;
     let spec = SweepSpec { vary: args.vary.clone(), runs: args.runs, until: args.until };
-    let sweep = Arc::new(Sweep::new(&scenario, &spec).map_err(fail)?);
+    let sweep = Arc::new(Sweep::new(&scenario, &spec).map_err(to_error)?);
     if let Some(path) = &args.plot {
         check_plot_path(path, &args.input)?;
     }
@@ -79,21 +79,21 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     }
     sweep_warnings(&sweep).iter().for_each(|warning| output::warn(warning.text(lang)));
 
-    let tallies = measure(&sweep, &workers).map_err(fail)?;
+    let tallies = measure(&sweep, &workers).map_err(to_error)?;
     let title = if scenario.title.is_empty() { &input::label(&args.input) } else { lang.told(&scenario.title) };
     let results = Results { title, sweep: &sweep, tallies };
     if results.is_partial() {
         output::warn(results.with_counts(Phrase::CliSweepInterrupted).text(lang));
     }
-    if results.runs() > 0 {
+    if results.finished_runs() > 0 {
         match args.format {
             Format::Table => table::report(&results, lang).print()?,
-            Format::Csv => output::print_raw(records::csv(&results).as_bytes())?,
-            Format::Json => output::print_raw(records::json(&results).as_bytes())?,
+            Format::Csv => output::print_raw(records::format_csv(&results).as_bytes())?,
+            Format::Json => output::print_raw(records::format_json(&results).as_bytes())?,
         }
         result_warnings(&sweep, &results.tallies).iter().for_each(|warning| output::warn(warning.text(lang)));
         if let Some(path) = &args.plot {
-            output::write_file(path, plot::svg(&results, lang))?;
+            output::write_file(path, plot::render_svg(&results, lang))?;
         }
     }
     Ok(ExitCode::from(if results.is_partial() { INTERRUPTED_STATUS } else { 0 }))
@@ -110,8 +110,8 @@ fn check_plot_path(path: &Path, scenario: &Path) -> Result<()> {
 /// Reports the settings that a varied value requires, and that the sweep has therefore changed in all variants.
 fn note_implied_settings(scenario: &Scenario, sweep: &Sweep, lang: Lang) {
     let Some(variant) = sweep.variants().first() else { return };
-    let varies = |setting: &str| variant.values.iter().any(|(name, _)| name == setting);
-    if varies("strategy") && scenario.edition != Edition::Modern {
+    let is_varied = |setting: &str| variant.values.iter().any(|(name, _)| name == setting);
+    if is_varied("strategy") && scenario.edition != Edition::Modern {
         output::note(lang.say(Phrase::CliSweepModern));
     }
     if variant.scenario.network.session == Session::Messenger && scenario.network.session != Session::Messenger {
@@ -125,8 +125,8 @@ fn measure(sweep: &Arc<Sweep>, workers: &Workers) -> std::result::Result<Vec<Tal
     let (runs, sweep) = (sweep.runs(), Arc::clone(sweep));
     let mut tallies = vec![Tally::default(); sweep.variants().len()];
     for batch in workers.batches(runs, move |runs| measure_batch(&sweep, &runs)) {
-        for (tally, added) in tallies.iter_mut().zip(batch?) {
-            tally.merge(&added);
+        for (tally, partial_tally) in tallies.iter_mut().zip(batch?) {
+            tally.merge(&partial_tally);
             progress.set(tally.runs.into());
         }
     }
@@ -134,10 +134,11 @@ fn measure(sweep: &Arc<Sweep>, workers: &Workers) -> std::result::Result<Vec<Tal
 }
 
 fn measure_batch(sweep: &Sweep, runs: &Range<u32>) -> std::result::Result<Vec<Tally>, Said> {
-    let measure_variant = |variant| {
-        let tallies = runs.clone().into_par_iter().map(|run| sweep.measure(variant, run..run + 1));
-        tallies.try_reduce(Tally::default, |mut tally, added| {
-            tally.merge(&added);
+    let measure_variant = |variant_index| {
+        let tallies =
+            runs.clone().into_par_iter().map(|run_index| sweep.measure(variant_index, run_index..run_index + 1));
+        tallies.try_reduce(Tally::default, |mut tally, partial_tally| {
+            tally.merge(&partial_tally);
             Ok(tally)
         })
     };
@@ -157,17 +158,17 @@ impl Results<'_> {
     }
 
     /// The names of the varied settings.
-    fn settings(&self) -> impl Iterator<Item = String> {
+    fn varied_settings(&self) -> impl Iterator<Item = String> {
         self.sweep.variants().iter().take(1).flat_map(|variant| &variant.values).map(|(name, _)| name.clone())
     }
 
     /// The number of finished runs of each variant.
-    fn runs(&self) -> u32 {
+    fn finished_runs(&self) -> u32 {
         self.tallies.first().map_or(0, |tally| tally.runs)
     }
 
     fn is_partial(&self) -> bool {
-        self.runs() < self.sweep.runs()
+        self.finished_runs() < self.sweep.runs()
     }
 
     fn has_lower_bounds(&self) -> bool {
@@ -179,17 +180,17 @@ impl Results<'_> {
     fn subtitles(&self, lang: Lang) -> Vec<String> {
         let phrase = if self.is_partial() { Phrase::CliSweepPartial } else { Phrase::CliSweepRuns };
         let runs = self.with_counts(phrase).with("until", values::format_seconds(self.sweep.until())).text(lang);
-        let scope = omits_second_run(self.sweep).then(|| lang.say(Strings::SweepFirstRunOnly).to_owned());
-        [runs].into_iter().chain(scope).collect()
+        let scope_note = omits_second_run(self.sweep).then(|| lang.say(Strings::SweepFirstRunOnly).to_owned());
+        [runs].into_iter().chain(scope_note).collect()
     }
 
     fn with_counts(&self, phrase: Phrase) -> Said {
-        phrase.with("done", u64::from(self.runs())).with("runs", u64::from(self.sweep.runs()))
+        phrase.with("done", u64::from(self.finished_runs())).with("runs", u64::from(self.sweep.runs()))
     }
 }
 
 /// The name of each final leader, and the number of runs that end with it.
-fn leaders<'a>(variant: &'a Variant, tally: &'a Tally) -> impl Iterator<Item = (&'a str, u32)> {
+fn final_leaders<'a>(variant: &'a Variant, tally: &'a Tally) -> impl Iterator<Item = (&'a str, u32)> {
     tally.leaders().map(|(mon, runs)| (variant.scenario.monitors[mon.index()].name.as_str(), runs))
 }
 

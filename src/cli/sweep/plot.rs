@@ -16,7 +16,7 @@ const MARGIN: f32 = 20.0;
 const TITLE_BASELINE: f32 = 32.0;
 const LINE_HEIGHT: f32 = 20.0;
 const ROW_HEIGHT: f32 = 156.0;
-const BAR_HEIGHT: f32 = 66.0;
+const MAX_BAR_HEIGHT: f32 = 66.0;
 const MAX_TICKS: u64 = 8;
 
 /// The names of the theme colors that the plot uses. Each name is also the CSS class that applies that fill.
@@ -57,7 +57,7 @@ const COLUMNS: [Column; 2] = [
     },
 ];
 
-pub(super) fn svg(results: &Results<'_>, lang: Lang) -> String {
+pub(super) fn render_svg(results: &Results<'_>, lang: Lang) -> String {
     let mut subtitles: Vec<_> = results.subtitles(lang).iter().map(|line| line.replace('`', "")).collect();
     if results.has_lower_bounds() {
         subtitles.push([Strings::SweepLowerBound, Strings::SweepHollowBars].map(|it| lang.say(it)).join(" "));
@@ -65,19 +65,19 @@ pub(super) fn svg(results: &Results<'_>, lang: Lang) -> String {
     let baseline = |line: usize| TITLE_BASELINE + LINE_HEIGHT * line as f32;
     let mut plot = Plot { body: String::new(), header_height: baseline(subtitles.len()) + 14.0, lang };
     let height = plot.row_top(results.tallies.len()) + 6.0;
-    plot.rect("panel", [0.0, 0.0, WIDTH, height]);
+    plot.draw_rect("panel", [0.0, 0.0, WIDTH, height]);
     plot.text("ink title", (MARGIN, TITLE_BASELINE), &shorten_title(results.title));
     for (index, subtitle) in subtitles.iter().enumerate() {
         plot.text("ink-2", (MARGIN, baseline(index + 1)), subtitle);
     }
     let mut description = subtitles;
-    for (row, (variant, tally)) in results.rows().enumerate() {
+    for (row_index, (variant, tally)) in results.rows().enumerate() {
         let heading = heading(variant, tally, lang);
-        plot.text("ink heading", (MARGIN, plot.row_top(row) + 16.0), &heading);
+        plot.text("ink heading", (MARGIN, plot.row_top(row_index) + 16.0), &heading);
         let summary = |it: &Column| format!("{}: {}", lang.say(it.label), it.summary((it.measurement)(tally), lang));
         description.extend([heading].into_iter().chain(COLUMNS.iter().map(summary)));
     }
-    COLUMNS.iter().for_each(|column| plot.column(column, &results.tallies));
+    COLUMNS.iter().for_each(|column| plot.draw_column(column, &results.tallies));
     let description: Vec<_> = description.iter().filter(|line| !line.is_empty()).map(|line| escape_xml(line)).collect();
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"monscope-plot\" role=\"img\" xml:lang=\"{}\" \
@@ -87,7 +87,7 @@ pub(super) fn svg(results: &Results<'_>, lang: Lang) -> String {
         escape_xml(&theme::palette(false).font),
         escape_xml(results.title),
         description.join("\n"),
-        style(),
+        style_sheet(),
         plot.body,
     )
 }
@@ -110,15 +110,16 @@ fn shorten_title(title: &str) -> String {
 
 /// Returns the plot's CSS. The plot has its own background, so it is legible even if the page's theme differs from the
 /// system's.
-fn style() -> String {
-    let fills = |dark| HUES.map(|hue| format!(".monscope-plot .{hue}{{fill:{}}}", theme::colour(hue, dark))).concat();
+fn style_sheet() -> String {
+    let fill_rules =
+        |dark| HUES.map(|hue| format!(".monscope-plot .{hue}{{fill:{}}}", theme::colour(hue, dark))).concat();
     format!(
         ".monscope-plot .title{{font-size:17px;font-weight:600}}\
          .monscope-plot .heading{{font-size:13px;font-weight:600}}\
          .monscope-plot .middle{{text-anchor:middle}}.monscope-plot .end{{text-anchor:end}}\n\
          {}\n@media (prefers-color-scheme:dark){{{}}}\n",
-        fills(false),
-        fills(true),
+        fill_rules(false),
+        fill_rules(true),
     )
 }
 
@@ -138,48 +139,55 @@ struct Plot {
 }
 
 impl Plot {
-    fn row_top(&self, row: usize) -> f32 {
-        self.header_height + ROW_HEIGHT * row as f32
+    fn row_top(&self, row_index: usize) -> f32 {
+        self.header_height + ROW_HEIGHT * row_index as f32
     }
 
     /// Draws a column of histograms, which share both axes.
-    fn column(&mut self, column: &Column, tallies: &[Tally]) {
+    fn draw_column(&mut self, column: &Column, tallies: &[Tally]) {
         let distributions = || tallies.iter().map(column.measurement);
         let axis = HistogramAxis::fitting(distributions(), column.max_bins);
         let bins = distributions().flat_map(|distribution| distribution.histogram(axis.bin_width));
-        let peak = bins.map(|bin| bin.count).max().unwrap_or(1);
-        let x = |value: u64| column.left + column.width * value as f32 / axis.end() as f32;
+        let max_count = bins.map(|bin| bin.count).max().unwrap_or(1);
+        let value_to_x = |value: u64| column.left + column.width * value as f32 / axis.end() as f32;
         let bar_width = column.width / axis.bins as f32;
         // A bar that holds a single value is labeled at its center.
         let tick_offset = if axis.bin_width == 1 { bar_width / 2.0 } else { 0.0 };
-        for (row, distribution) in distributions().enumerate() {
-            let top = self.row_top(row) + 44.0;
-            let base = top + BAR_HEIGHT;
+        for (row_index, distribution) in distributions().enumerate() {
+            let top = self.row_top(row_index) + 44.0;
+            let axis_y = top + MAX_BAR_HEIGHT;
             self.text("ink-2 end", (column.left + column.width, top - 8.0), &column.summary(distribution, self.lang));
             for bin in distribution.histogram(axis.bin_width) {
                 // Bars have a minimum height, so that a single run in the tail remains visible.
-                let cut_off = cut_off_runs(distribution, bin.from..bin.from + axis.bin_width);
-                let height = (BAR_HEIGHT * bin.count as f32 / peak as f32).max(if cut_off > 0 { 4.0 } else { 2.0 });
-                self.rect(column.hue, [x(bin.from) + 0.5, base - height, bar_width - 1.0, height]);
-                if cut_off > 0 {
-                    let hollow_height = (height * cut_off as f32 / bin.count as f32 - 2.0).max(1.0);
-                    self.rect("panel", [x(bin.from) + 1.5, base - height + 1.0, bar_width - 3.0, hollow_height]);
+                let cut_off_count = cut_off_runs(distribution, bin.from..bin.from + axis.bin_width);
+                let height = (MAX_BAR_HEIGHT * bin.count as f32 / max_count as f32).max(if cut_off_count > 0 {
+                    4.0
+                } else {
+                    2.0
+                });
+                self.draw_rect(column.hue, [value_to_x(bin.from) + 0.5, axis_y - height, bar_width - 1.0, height]);
+                if cut_off_count > 0 {
+                    let hollow_height = (height * cut_off_count as f32 / bin.count as f32 - 2.0).max(1.0);
+                    self.draw_rect(
+                        "panel",
+                        [value_to_x(bin.from) + 1.5, axis_y - height + 1.0, bar_width - 3.0, hollow_height],
+                    );
                 }
             }
-            self.rect("edge", [column.left - 1.0, top, 1.0, BAR_HEIGHT]);
-            self.text("ink-2 end", (column.left - 6.0, top + 8.0), &peak.to_string());
-            self.text("ink end", (column.left - 6.0, base - 28.0), self.lang.say(Phrase::CliSweepRunsAxis));
-            self.text("ink-2 end", (column.left - 6.0, base), "0");
-            self.rect("edge", [column.left - 1.0, base, column.width + 1.0, 1.0]);
+            self.draw_rect("edge", [column.left - 1.0, top, 1.0, MAX_BAR_HEIGHT]);
+            self.text("ink-2 end", (column.left - 6.0, top + 8.0), &max_count.to_string());
+            self.text("ink end", (column.left - 6.0, axis_y - 28.0), self.lang.say(Phrase::CliSweepRunsAxis));
+            self.text("ink-2 end", (column.left - 6.0, axis_y), "0");
+            self.draw_rect("edge", [column.left - 1.0, axis_y, column.width + 1.0, 1.0]);
             for tick in axis.ticks(MAX_TICKS) {
-                self.rect("edge", [x(tick) + tick_offset - 1.0, base, 1.0, 5.0]);
-                self.text("ink-2 middle", (x(tick) + tick_offset, base + 17.0), &(column.format_tick)(tick));
+                self.draw_rect("edge", [value_to_x(tick) + tick_offset - 1.0, axis_y, 1.0, 5.0]);
+                self.text("ink-2 middle", (value_to_x(tick) + tick_offset, axis_y + 17.0), &(column.format_tick)(tick));
             }
-            self.text("ink middle", (column.left + column.width / 2.0, base + 34.0), self.lang.say(column.label));
+            self.text("ink middle", (column.left + column.width / 2.0, axis_y + 34.0), self.lang.say(column.label));
         }
     }
 
-    fn rect(&mut self, class: &str, bounds: [f32; 4]) {
+    fn draw_rect(&mut self, class: &str, bounds: [f32; 4]) {
         let [x, y, width, height] = bounds.map(tenths);
         self.body += &format!("<rect class=\"{class}\" x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\"/>\n");
     }

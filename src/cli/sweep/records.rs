@@ -4,17 +4,18 @@ use monscope_core::experiment::{Distribution, Tally, Variant};
 use monscope_core::internal::lower_bounds;
 use serde_json::{Map, json};
 
-use super::{Results, leaders};
+use super::{Results, final_leaders};
 use crate::output::escape;
 
 const CSV_COLUMNS: &str = "runs,unrecovered,unwritable_ms_min,unwritable_ms_median,unwritable_ms_p95,\
     unwritable_ms_max,elections_min,elections_median,elections_p95,elections_max,leaders,partial,\
     unwritable_lower_bounds";
 
-pub(super) fn json(results: &Results<'_>) -> String {
-    let line = |(variant, tally): (&Variant, &Tally)| {
+pub(super) fn format_json(results: &Results<'_>) -> String {
+    let format_record = |(variant, tally): (&Variant, &Tally)| {
         let vary: Map<_, _> = variant.values.iter().map(|(name, value)| (name.clone(), json!(value))).collect();
-        let leaders: Map<_, _> = leaders(variant, tally).map(|(name, runs)| (name.to_owned(), json!(runs))).collect();
+        let leaders: Map<_, _> =
+            final_leaders(variant, tally).map(|(name, runs)| (name.to_owned(), json!(runs))).collect();
         let record = json!({
             "vary": vary,
             "runs": tally.runs,
@@ -27,20 +28,20 @@ pub(super) fn json(results: &Results<'_>) -> String {
         });
         escape(&record.to_string()) + "\n"
     };
-    results.rows().map(line).collect()
+    results.rows().map(format_record).collect()
 }
 
-pub(super) fn csv(results: &Results<'_>) -> String {
-    let numbers = |distribution: &Distribution| {
+pub(super) fn format_csv(results: &Results<'_>) -> String {
+    let quantile_fields = |distribution: &Distribution| {
         distribution.quantiles().into_iter().flat_map(|it| [it.min, it.median, it.p95, it.max].map(|n| n.to_string()))
     };
-    let mut lines = vec![results.settings().chain([CSV_COLUMNS.to_owned()]).collect::<Vec<_>>()];
+    let mut lines = vec![results.varied_settings().chain([CSV_COLUMNS.to_owned()]).collect::<Vec<_>>()];
     for (variant, tally) in results.rows() {
-        let leaders: Vec<_> = leaders(variant, tally).map(|(name, runs)| format!("{name}={runs}")).collect();
-        let mut fields: Vec<_> = variant.values.iter().map(|(_, value)| csv_text(value)).collect();
+        let leaders: Vec<_> = final_leaders(variant, tally).map(|(name, runs)| format!("{name}={runs}")).collect();
+        let mut fields: Vec<_> = variant.values.iter().map(|(_, value)| escape_csv_field(value)).collect();
         fields.extend([tally.runs.to_string(), tally.unrecovered().to_string()]);
-        fields.extend(numbers(&tally.unwritable_ms).chain(numbers(&tally.elections)));
-        fields.extend([csv_text(&leaders.join(" ")), results.is_partial().to_string()]);
+        fields.extend(quantile_fields(&tally.unwritable_ms).chain(quantile_fields(&tally.elections)));
+        fields.extend([escape_csv_field(&leaders.join(" ")), results.is_partial().to_string()]);
         fields.push(lower_bound_names(tally).join(" "));
         lines.push(fields);
     }
@@ -54,21 +55,21 @@ fn lower_bound_names(tally: &Tally) -> Vec<&'static str> {
 }
 
 /// Escapes a CSV field. A leading apostrophe keeps spreadsheets from evaluating it as a formula.
-fn csv_text(text: &str) -> String {
-    let guard = if text.trim_start().starts_with(['=', '+', '-', '@']) { "'" } else { "" };
-    let text = format!("{guard}{}", escape(text));
+fn escape_csv_field(text: &str) -> String {
+    let formula_guard = if text.trim_start().starts_with(['=', '+', '-', '@']) { "'" } else { "" };
+    let text = format!("{formula_guard}{}", escape(text));
     if text.contains([',', ';', '"']) { format!("\"{}\"", text.replace('"', "\"\"")) } else { text }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::csv_text;
+    use super::escape_csv_field;
 
     #[test]
     fn csv_fields_are_quoted_and_formulas_escaped() {
-        assert_eq!(csv_text("2s"), "2s");
-        assert_eq!(csv_text("-a=3"), "'-a=3");
-        assert_eq!(csv_text("=SUM(1,\"2\")"), "\"'=SUM(1,\"\"2\"\")\"");
-        assert_eq!(csv_text("a\n=1"), "a\\u000a=1");
+        assert_eq!(escape_csv_field("2s"), "2s");
+        assert_eq!(escape_csv_field("-a=3"), "'-a=3");
+        assert_eq!(escape_csv_field("=SUM(1,\"2\")"), "\"'=SUM(1,\"\"2\"\")\"");
+        assert_eq!(escape_csv_field("a\n=1"), "a\\u000a=1");
     }
 }

@@ -38,10 +38,15 @@ impl Report {
 pub fn add_next_steps(run: &mut Run, install: &Install) {
     let Run { findings, monitors, .. } = run;
     for finding in findings {
-        let (Some(first), Some(last)) = (finding.monitors.first(), finding.monitors.last()) else { continue };
-        let subject = if finding.kind == Kind::BrokenLink { last } else { first };
-        let (Some(first), Some(subject)) = (monitors.get(*first), monitors.get(*subject)) else { continue };
-        let Some((text, commands)) = first_step(finding.kind, install.method, &subject.name, &first.name) else {
+        let (Some(first_monitor), Some(last_monitor)) = (finding.monitors.first(), finding.monitors.last()) else {
+            continue;
+        };
+        let subject = if finding.kind == Kind::BrokenLink { last_monitor } else { first_monitor };
+        let (Some(first_monitor), Some(subject)) = (monitors.get(*first_monitor), monitors.get(*subject)) else {
+            continue;
+        };
+        let Some((text, commands)) = first_step(finding.kind, install.method, &subject.name, &first_monitor.name)
+        else {
             continue;
         };
         let target = Target::new(install, &subject.name, None, subject.address.as_deref());

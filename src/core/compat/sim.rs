@@ -67,7 +67,7 @@ impl World {
 
     #[deprecated(note = "use `unwritable`, which includes the time until a failure is detected")]
     pub fn leaderless(&self) -> Span {
-        self.leaderless.total(self.now())
+        self.leaderless_outages.total(self.now())
     }
 }
 

@@ -10,7 +10,7 @@ use crate::sim::EventId;
 use crate::text::{Lang, PHRASES, Phrase, Said, parse_catalog};
 use crate::view::why::{Why, explain_with};
 use crate::view::wording::branches::{ENGLISH_CATALOG, Entry};
-use crate::view::wording::template::styled;
+use crate::view::wording::template::collect_styled_line;
 use crate::view::wording::{Line, Tone, hundredths, tenths, thousandths};
 
 thread_local! {
@@ -110,7 +110,7 @@ pub fn fill(template: &str, values: &[(&'static str, Val<'_>)]) -> Line {
         };
         message = message.with(name, text);
     }
-    styled(tone, |emit| message.substitute(template, Lang::En, emit))
+    collect_styled_line(tone, |emit| message.substitute(template, Lang::En, emit))
 }
 
 impl Lang {
@@ -133,7 +133,7 @@ pub const EN: &str = ENGLISH_CATALOG;
 
 /// Reads branch texts as `(branch id, suffix, text)`, from a catalog or from lines in the released format:
 /// `ID Sentence. | HEADING // TEST → EFFECT | Story.`
-fn branch_texts(text: &str) -> impl Iterator<Item = (&str, &str, &str)> {
+fn parse_branch_texts(text: &str) -> impl Iterator<Item = (&str, &str, &str)> {
     parse_catalog(text).flat_map(|entry| match entry.map_err(|line| line.split_once(' ')) {
         Ok((id, text)) => {
             let (id, suffix) = id.split_at(id.find('.').unwrap_or(id.len()));
@@ -159,7 +159,7 @@ fn branch_texts(text: &str) -> impl Iterator<Item = (&str, &str, &str)> {
 #[doc(hidden)]
 #[deprecated(note = "use `Lang::branch`")]
 pub fn sentences(text: &str) -> impl Iterator<Item = (&str, &str)> {
-    branch_texts(text).filter_map(|(id, suffix, text)| suffix.is_empty().then_some((id, text)))
+    parse_branch_texts(text).filter_map(|(id, suffix, text)| suffix.is_empty().then_some((id, text)))
 }
 
 #[doc(hidden)]
@@ -179,7 +179,8 @@ pub struct Reference {
 
 impl Reference {
     pub fn new(text: String) -> Self {
-        let texts = branch_texts(&text).map(|(id, suffix, text)| ([id, suffix].concat(), text.to_owned())).collect();
+        let texts =
+            parse_branch_texts(&text).map(|(id, suffix, text)| ([id, suffix].concat(), text.to_owned())).collect();
         Self { texts, has_source: !text.is_empty() }
     }
 

@@ -38,19 +38,19 @@ pub struct TourStep {
     pub speed_milli: u32,
 }
 
-const fn stop(
+const fn tour_step(
     caption: Phrase,
     part: Part,
     pace: Pace,
-    (from, preview, to): (u64, u64, u64),
+    (from_ms, preview_ms, to_ms): (u64, u64, u64),
     speed_milli: u32,
 ) -> TourStep {
     TourStep {
         says: caption,
         part,
         pace,
-        section: (Time::from_ms(from), Time::from_ms(to)),
-        still: Time::from_ms(preview),
+        section: (Time::from_ms(from_ms), Time::from_ms(to_ms)),
+        still: Time::from_ms(preview_ms),
         speed_milli,
     }
 }
@@ -61,23 +61,23 @@ pub const LEADER: MonId = MonId(0);
 
 /// The tour's stops, in order. Times are in simulated milliseconds.
 pub const STOPS: [TourStep; 9] = [
-    stop(Phrase::TourMonitors, Part::Stage, Pace::Loops, (1_000, 2_000, 5_900), 1_000),
-    stop(Phrase::TourQuorum, Part::Verdict, Pace::Loops, (5_990, 6_020, 6_180), 2_000),
-    stop(Phrase::TourLeader, Part::Leader, Pace::Loops, (9_110, 9_130, 9_210), 20),
-    stop(Phrase::TourDeath, Part::Leader, Pace::Waits, (12_000, 12_000, 19_170), 2_000),
-    stop(Phrase::TourVotes, Part::Flight, Pace::Loops, (19_235, 19_290, 19_365), 1_000),
-    stop(Phrase::TourVictory, Part::Verdict, Pace::Once, (24_200, 24_260, 24_400), 500),
-    stop(Phrase::TourWhy, Part::Why, Pace::Once, (24_400, 24_400, 24_400), 1_000),
-    stop(Phrase::TourTime, Part::Time, Pace::Once, (11_500, 19_290, 24_400), 5_000),
-    stop(Phrase::TourYou, Part::Stage, Pace::Free, (26_000, 26_000, 26_000), 1_000),
+    tour_step(Phrase::TourMonitors, Part::Stage, Pace::Loops, (1_000, 2_000, 5_900), 1_000),
+    tour_step(Phrase::TourQuorum, Part::Verdict, Pace::Loops, (5_990, 6_020, 6_180), 2_000),
+    tour_step(Phrase::TourLeader, Part::Leader, Pace::Loops, (9_110, 9_130, 9_210), 20),
+    tour_step(Phrase::TourDeath, Part::Leader, Pace::Waits, (12_000, 12_000, 19_170), 2_000),
+    tour_step(Phrase::TourVotes, Part::Flight, Pace::Loops, (19_235, 19_290, 19_365), 1_000),
+    tour_step(Phrase::TourVictory, Part::Verdict, Pace::Once, (24_200, 24_260, 24_400), 500),
+    tour_step(Phrase::TourWhy, Part::Why, Pace::Once, (24_400, 24_400, 24_400), 1_000),
+    tour_step(Phrase::TourTime, Part::Time, Pace::Once, (11_500, 19_290, 24_400), 5_000),
+    tour_step(Phrase::TourYou, Part::Stage, Pace::Free, (26_000, 26_000, 26_000), 1_000),
 ];
 
 /// Returns the first gallery scenario with only its first action and one commit, so that the user can kill the leader.
 fn scenario() -> Scenario {
-    let first = gallery::first();
+    let first_scenario = gallery::first();
     let commit = Scripted { at: Time::from_ms(6_000), action: Action::Commit { count: 1, mon: None }, by: By::Author };
-    let script = first.script.iter().take(1).cloned().chain([commit]);
-    Scenario { script: script.collect(), notes: Vec::new(), expects: Vec::new(), ..first }
+    let script = first_scenario.script.iter().take(1).cloned().chain([commit]);
+    Scenario { script: script.collect(), notes: Vec::new(), expects: Vec::new(), ..first_scenario }
 }
 
 /// Returns a player at the start of the stop at `index`, with that stop's events already simulated. Returns `None`

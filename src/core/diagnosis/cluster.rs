@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use super::conflict::{self, Conflict};
 use super::monitor::{Monitor, is_cleared, latest};
-use super::quorum::{self, Claim, Inputs, QuorumState, Verdict};
+use super::quorum::{self, Inputs, QuorumClaim, QuorumState, Verdict};
 use crate::input::cluster::{choose_monmap, is_unrelated};
 use crate::input::logs::{Instant, Kind};
-use crate::input::observation::{Fact, Message, Monmap, Observation, unnamed_rank};
+use crate::input::observation::{Fact, Message, Monmap, Observation, parse_placeholder};
 
 /// The maximum number of monitors tracked. Corrupt input could otherwise name arbitrarily many.
 const MAX_MONITORS: usize = 64;
@@ -32,10 +32,11 @@ impl<'a> Cluster<'a> {
         let mut names: Vec<&str> = Vec::new();
         let members = monmap.iter().flat_map(|monmap| &monmap.members).map(|member| &member.name);
         let (foreign, related): (Vec<_>, Vec<_>) = observations.iter().partition(|it| is_unrelated(it, monmap));
-        let mentioned: BTreeSet<&String> = related.iter().flat_map(|observation| &observation.monitors).collect();
-        let foreign: BTreeSet<&String> = foreign.iter().flat_map(|observation| &observation.monitors).collect();
-        let unrelated = foreign.difference(&mentioned).take(MAX_MONITORS).map(|name| (*name).clone()).collect();
-        for name in members.chain(mentioned) {
+        let related_names: BTreeSet<&String> = related.iter().flat_map(|observation| &observation.monitors).collect();
+        let foreign_names: BTreeSet<&String> = foreign.iter().flat_map(|observation| &observation.monitors).collect();
+        let unrelated =
+            foreign_names.difference(&related_names).take(MAX_MONITORS).map(|name| (*name).clone()).collect();
+        for name in members.chain(related_names) {
             if !names.contains(&name.as_str()) && names.len() < MAX_MONITORS {
                 names.push(name);
             }
@@ -43,27 +44,30 @@ impl<'a> Cluster<'a> {
         let mut monitors: Vec<Monitor<'a>> = names.into_iter().map(|name| Monitor::new(name, observations)).collect();
         let monitor_conflicts = monitors.iter().filter_map(conflict::find_for_monitor);
         let conflicts: Vec<Conflict<'a>> =
-            cluster_conflict(observations, monmap).into_iter().chain(monitor_conflicts).collect();
+            find_cluster_conflict(observations, monmap).into_iter().chain(monitor_conflicts).collect();
         conflict::discard_disputed_replies(&conflicts, &mut monitors);
         let logs_end =
             observations.iter().filter(|it| !it.is(Message::ClientTimeout)).filter_map(Observation::at).max();
         let names = monitors.iter().map(|monitor| monitor.name);
-        let standalone = names.filter(|name| !quorum::own_cluster_evidence(name, observations).is_empty()).collect();
-        let verdict =
-            quorum::decide(&Inputs { observations, monitors: &monitors, monmap, logs_end, standalone }, conflicts);
+        let standalone_monitors =
+            names.filter(|name| !quorum::own_cluster_evidence(name, observations).is_empty()).collect();
+        let verdict = quorum::determine_verdict(
+            &Inputs { observations, monitors: &monitors, monmap, logs_end, standalone_monitors },
+            conflicts,
+        );
         conflict::discard_disputed_replies(&verdict.conflicts, &mut monitors);
         let claim = verdict.last_quorum.as_ref().filter(|claim| verdict.is_current && !claim.members.is_empty());
         for monitor in &mut monitors {
             monitor.in_quorum = match claim {
                 Some(claim) if !monitor.name.is_empty() => Some(claim.contains(monitor.name)),
-                _ => own_membership(monitor, observations),
+                _ => in_quorum_by_own_evidence(monitor, observations),
             };
         }
         Self { observations, monmap, monitors, unrelated, verdict, logs_end }
     }
 
     /// Returns the current quorum, if its members are known.
-    pub fn quorum(&self) -> Option<&Claim<'a>> {
+    pub fn quorum(&self) -> Option<&QuorumClaim<'a>> {
         self.verdict.last_quorum.as_ref().filter(|claim| self.verdict.is_current && !claim.members.is_empty())
     }
 
@@ -71,7 +75,7 @@ impl<'a> Cluster<'a> {
         self.verdict.state == QuorumState::Shown
     }
 
-    pub fn size(&self) -> Option<usize> {
+    pub fn monmap_size(&self) -> Option<usize> {
         self.verdict
             .last_quorum
             .as_ref()
@@ -81,7 +85,9 @@ impl<'a> Cluster<'a> {
 
     /// Whether a monitor is in the monmap. `None` if the monmap or the monitor's name is unknown.
     pub fn is_member(&self, name: &str) -> Option<bool> {
-        self.monmap.filter(|_| !name.is_empty() && unnamed_rank(name).is_none()).map(|it| it.member(name).is_some())
+        self.monmap
+            .filter(|_| !name.is_empty() && parse_placeholder(name).is_none())
+            .map(|it| it.member(name).is_some())
     }
 
     /// Returns whether the monmap can be assumed current. It cannot if it comes only from out-of-quorum monitors, which
@@ -104,24 +110,24 @@ impl<'a> Cluster<'a> {
     /// Returns the disallowed leaders and the output that lists them. Only output with the current monmap is
     /// considered.
     pub fn barred_leaders(&self) -> Option<(&'a Observation, &'a [String])> {
-        let chosen = self.monmap?;
-        let barred = |observation: &'a Observation| {
+        let current_monmap = self.monmap?;
+        let read_disallowed = |observation: &'a Observation| {
             let monmap = observation.monmap()?;
-            let is_current = (chosen.epoch.is_none() || monmap.epoch == chosen.epoch)
-                && monmap.members.iter().all(|member| chosen.member(&member.name).is_some());
+            let is_current = (current_monmap.epoch.is_none() || monmap.epoch == current_monmap.epoch)
+                && monmap.members.iter().all(|member| current_monmap.member(&member.name).is_some());
             Some((monmap.epoch, (observation, monmap.barred_leaders.as_deref().filter(|_| is_current)?)))
         };
-        self.observations.iter().filter_map(barred).max_by_key(|(epoch, _)| *epoch).map(|(_, barred)| barred)
+        self.observations.iter().filter_map(read_disallowed).max_by_key(|(epoch, _)| *epoch).map(|(_, barred)| barred)
     }
 
     /// Returns the quorum members that are not known to be disallowed leaders, in rank order.
-    pub fn eligible_leaders(&self, quorum: &Claim<'a>) -> Vec<&'a str> {
-        let barred = self.barred_leaders().map_or(&[][..], |(_, barred)| barred);
-        quorum.members.iter().filter(|member| !barred.contains(member)).map(String::as_str).collect()
+    pub fn eligible_leaders(&self, quorum: &QuorumClaim<'a>) -> Vec<&'a str> {
+        let disallowed = self.barred_leaders().map_or(&[][..], |(_, disallowed)| disallowed);
+        quorum.members.iter().filter(|member| !disallowed.contains(member)).map(String::as_str).collect()
     }
 
     /// Whether the input shows stretch mode, in which connection scores decide the leader.
-    pub fn is_stretched(&self) -> bool {
+    pub fn is_stretch_mode(&self) -> bool {
         self.observations.iter().any(|it| it.fact == Fact::StretchMode || it.is(Message::NoLocation))
     }
 
@@ -148,7 +154,7 @@ impl<'a> Cluster<'a> {
 }
 
 /// Returns a conflict if the input describes two clusters, since it is unclear which one to diagnose.
-fn cluster_conflict<'a>(observations: &'a [Observation], chosen: Option<&'a Monmap>) -> Option<Conflict<'a>> {
+fn find_cluster_conflict<'a>(observations: &'a [Observation], chosen: Option<&'a Monmap>) -> Option<Conflict<'a>> {
     let source = observations
         .iter()
         .find(|it| it.monmap().zip(chosen).is_some_and(|(other, chosen)| std::ptr::eq(other, chosen)))?;
@@ -158,26 +164,31 @@ fn cluster_conflict<'a>(observations: &'a [Observation], chosen: Option<&'a Monm
             && obs.monitors.len() > 1
             && fsids.is_some_and(|(other, chosen)| other != chosen)
     };
-    let mut others = observations.iter().filter(|it| is_unrelated(it, chosen) || is_other_quorum(it));
-    others.find_map(|other| Conflict::between_clusters(source, other))
+    let mut foreign_observations = observations.iter().filter(|it| is_unrelated(it, chosen) || is_other_quorum(it));
+    foreign_observations.find_map(|other| Conflict::between_clusters(source, other))
 }
 
 /// Whether a monitor is in quorum according to its own evidence. Used if no quorum lists its members.
-fn own_membership(monitor: &Monitor<'_>, observations: &[Observation]) -> Option<bool> {
+fn in_quorum_by_own_evidence(monitor: &Monitor<'_>, observations: &[Observation]) -> Option<bool> {
     if monitor.is_stopped() || monitor.out_of_quorum_state().is_some() {
         return Some(false);
     }
-    let notice = latest(monitor.messages(&[Message::OutOfQuorum, Message::BackInQuorum]).into_iter());
-    let is_superseded = |notice: &Observation| {
-        is_cleared(observations, notice, "MON_DOWN")
-            || monitor.last_joined.is_some_and(|election| election.is_after(notice))
+    let health_notice = latest(monitor.messages(&[Message::OutOfQuorum, Message::BackInQuorum]).into_iter());
+    let is_superseded = |health_notice: &Observation| {
+        is_cleared(observations, health_notice, "MON_DOWN")
+            || monitor.last_joined.is_some_and(|election| election.is_after(health_notice))
     };
     // The log of a killed monitor simply ends, with the monitor still in quorum.
-    let losses = monitor.observations.iter().filter(|it| matches!(it.fact, Fact::Incident(Kind::Stop | Kind::Lost)));
-    match monitor.state().filter(|(state_obs, _)| !losses.clone().any(|loss| loss.is_after(state_obs))) {
-        Some((state_obs, state)) if state.in_quorum() && notice.is_none_or(|notice| !notice.is_after(state_obs)) => {
+    let departures =
+        monitor.observations.iter().filter(|it| matches!(it.fact, Fact::Incident(Kind::Stop | Kind::Lost)));
+    match monitor.state().filter(|(state_obs, _)| !departures.clone().any(|loss| loss.is_after(state_obs))) {
+        Some((state_obs, state))
+            if state.in_quorum() && health_notice.is_none_or(|health_notice| !health_notice.is_after(state_obs)) =>
+        {
             Some(true)
         }
-        _ => notice.filter(|notice| !is_superseded(notice)).map(|notice| notice.is(Message::BackInQuorum)),
+        _ => health_notice
+            .filter(|health_notice| !is_superseded(health_notice))
+            .map(|health_notice| health_notice.is(Message::BackInQuorum)),
     }
 }

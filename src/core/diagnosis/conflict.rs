@@ -4,7 +4,7 @@
 //! epochs. Otherwise either may be newer, so healthy output beside a failure does not prove that there is a quorum.
 
 use super::monitor::Monitor;
-use super::quorum::Claim;
+use super::quorum::QuorumClaim;
 use super::wording::name;
 use crate::input::observation::{Answer, Fact, Message, Observation};
 use crate::text::{Phrase, Said, Strings};
@@ -12,7 +12,7 @@ use crate::text::{Phrase, Said, Strings};
 /// Two observations that cannot both be current.
 pub(super) struct Conflict<'a> {
     /// The monitor whose state is in doubt.
-    pub disputed: Option<&'a str>,
+    pub disputed_monitor: Option<&'a str>,
     subject: &'a str,
     text: Phrase,
     /// The conflicting observations, with the healthy one first.
@@ -21,7 +21,7 @@ pub(super) struct Conflict<'a> {
 
 impl<'a> Conflict<'a> {
     fn new(text: Phrase, subject: &'a str, sides: [&'a Observation; 2]) -> Option<Self> {
-        (sides[0].source.file != sides[1].source.file).then_some(Self { disputed: None, subject, text, sides })
+        (sides[0].source.file != sides[1].source.file).then_some(Self { disputed_monitor: None, subject, text, sides })
     }
 
     /// Creates a conflict between status output from two different clusters.
@@ -54,7 +54,9 @@ impl<'a> Conflict<'a> {
 
 /// Removes the replies of disputed monitors, so that no finding rests on either side of a conflict.
 pub(super) fn discard_disputed_replies(conflicts: &[Conflict<'_>], monitors: &mut [Monitor<'_>]) {
-    for monitor in monitors.iter_mut().filter(|monitor| conflicts.iter().any(|it| it.disputed == Some(monitor.name))) {
+    for monitor in
+        monitors.iter_mut().filter(|monitor| conflicts.iter().any(|it| it.disputed_monitor == Some(monitor.name)))
+    {
         monitor.observations.retain(|it| !is_reply(it));
     }
 }
@@ -83,7 +85,7 @@ fn supersedes(later: &Observation, earlier: &Observation) -> bool {
     later.source.file == earlier.source.file && later.source.line > earlier.source.line
 }
 
-fn answer(observation: &Observation) -> Option<&Answer> {
+fn status_answer(observation: &Observation) -> Option<&Answer> {
     if let Fact::Answer(answer) = &observation.fact { Some(answer) } else { None }
 }
 
@@ -91,9 +93,9 @@ fn answer(observation: &Observation) -> Option<&Answer> {
 /// epoch.
 pub(super) fn find_for_monitor<'a>(monitor: &Monitor<'a>) -> Option<Conflict<'a>> {
     let replies = last_replies(monitor);
-    let conflict = |first: &'a Observation, second: &'a Observation| {
-        let first_answer = answer(first)?;
-        let text = match answer(second) {
+    let find_conflict = |first: &'a Observation, second: &'a Observation| {
+        let first_answer = status_answer(first)?;
+        let text = match status_answer(second) {
             None => Strings::ConflictFailed,
             Some(second_answer)
                 if first_answer.state.in_quorum()
@@ -104,73 +106,80 @@ pub(super) fn find_for_monitor<'a>(monitor: &Monitor<'a>) -> Option<Conflict<'a>
             }
             Some(_) => return None,
         };
-        Some(Conflict { disputed: Some(monitor.name), ..Conflict::new(text, monitor.name, [first, second])? })
+        Some(Conflict { disputed_monitor: Some(monitor.name), ..Conflict::new(text, monitor.name, [first, second])? })
     };
-    replies.iter().find_map(|first| replies.iter().find_map(|second| conflict(first, second)))
+    replies.iter().find_map(|first| replies.iter().find_map(|second| find_conflict(first, second)))
 }
 
 /// Returns the conflicts with `quorum`, the newest of the `claims` in status output.
 pub(super) fn find_for_quorum<'a>(
-    quorum: &Claim<'a>,
-    claims: &[Claim<'a>],
+    quorum: &QuorumClaim<'a>,
+    claims: &[QuorumClaim<'a>],
     monitors: &[Monitor<'a>],
     observations: &'a [Observation],
 ) -> Vec<Conflict<'a>> {
-    let reported = quorum.observation;
+    let quorum_observation = quorum.observation;
     let is_last_in_file = |obs: &Observation| !claims.iter().any(|claim| supersedes(claim.observation, obs));
-    let is_unordered = |epoch: Option<u64>| epoch.zip(quorum.epoch).is_none();
-    let failures = monitors.iter().filter(|it| last_replies(it).into_iter().any(is_negative)).count();
+    let is_order_unknown = |epoch: Option<u64>| epoch.zip(quorum.epoch).is_none();
+    let failure_count =
+        monitors.iter().filter(|it| last_replies(it).into_iter().any(is_failed_or_out_of_quorum)).count();
     let is_member = |monitor: &&Monitor<'a>| match quorum.size {
         // Output without a member list is assumed to include every monitor if it is healthy, or if at least half of the
         // monitors have failed.
-        _ if quorum.members.is_empty() => is_healthy(quorum, observations) || 2 * failures >= monitors.len(),
+        _ if quorum.members.is_empty() => is_healthy(quorum, observations) || 2 * failure_count >= monitors.len(),
         size if monitor.name.is_empty() => size == Some(quorum.members.len()),
         _ => quorum.contains(monitor.name),
     };
     let members: Vec<&Monitor<'a>> = monitors.iter().filter(is_member).collect();
     let member_conflicts = members.iter().filter_map(|monitor| {
         last_replies(monitor).into_iter().filter(|it| is_last_in_file(it)).find_map(|reply| {
-            let text = match answer(reply) {
+            let text = match status_answer(reply) {
                 None => Strings::ConflictMemberFailed,
-                Some(status) if !status.state.in_quorum() && is_unordered(status.epoch) => Strings::ConflictLeft,
+                Some(status) if !status.state.in_quorum() && is_order_unknown(status.epoch) => Strings::ConflictLeft,
                 Some(_) => return None,
             };
-            let disputed = is_failure(reply).then_some(monitor.name);
-            Some(Conflict { disputed, ..Conflict::new(text, monitor.name, [reported, reply])? })
+            let disputed_monitor = is_failure(reply).then_some(monitor.name);
+            Some(Conflict { disputed_monitor, ..Conflict::new(text, monitor.name, [quorum_observation, reply])? })
         })
     });
-    let mut rivals = claims.iter().filter(|other| {
+    let mut conflicting_claims = claims.iter().filter(|other| {
         !other.members.is_empty()
-            && (!other.has_same_members(quorum) || leader(other).zip(leader(quorum)).is_some_and(|(a, b)| a != b))
-            && (is_unordered(other.epoch) || other.epoch == quorum.epoch)
+            && (!other.has_same_members(quorum)
+                || known_leader(other).zip(known_leader(quorum)).is_some_and(|(a, b)| a != b))
+            && (is_order_unknown(other.epoch) || other.epoch == quorum.epoch)
             && is_last_in_file(other.observation)
     });
-    let rival = rivals.find_map(|other| Conflict::new(Strings::ConflictQuorums, "", [reported, other.observation]));
+    let quorum_conflict = conflicting_claims
+        .find_map(|other| Conflict::new(Strings::ConflictQuorums, "", [quorum_observation, other.observation]));
     // Ignore timestamped timeouts, which are past log entries. The exception is the `ceph` command's own "timed out"
     // error, which also has a timestamp.
     let is_timeout = |obs: &&Observation| {
         let is_error = obs.is(Message::ClientTimeout) && (obs.period.is_none() || obs.source.summary == "timed out");
         (is_error || obs.fact == Fact::NoAnswer && obs.monitors.is_empty()) && is_last_in_file(obs)
     };
-    let timeout = observations
+    let timeout_conflict = observations
         .iter()
         .filter(is_timeout)
-        .find_map(|it| Conflict::new(Strings::ConflictTimeout, "", [reported, it]));
-    member_conflicts.chain(rival).chain(timeout).chain(find_in_logs(quorum, &members, observations)).collect()
+        .find_map(|it| Conflict::new(Strings::ConflictTimeout, "", [quorum_observation, it]));
+    member_conflicts
+        .chain(quorum_conflict)
+        .chain(timeout_conflict)
+        .chain(find_in_logs(quorum, &members, observations))
+        .collect()
 }
 
-fn is_negative(reply: &Observation) -> bool {
-    answer(reply).is_none_or(|answer| !answer.state.in_quorum())
+fn is_failed_or_out_of_quorum(reply: &Observation) -> bool {
+    status_answer(reply).is_none_or(|answer| !answer.state.in_quorum())
 }
 
-fn is_healthy(quorum: &Claim<'_>, observations: &[Observation]) -> bool {
+fn is_healthy(quorum: &QuorumClaim<'_>, observations: &[Observation]) -> bool {
     let file = quorum.observation.source.file;
     observations
         .iter()
         .any(|it| it.source.file == file && it.is_health_output() && it.source.text.contains("HEALTH_OK"))
 }
 
-fn leader<'a>(claim: &Claim<'a>) -> Option<&'a str> {
+fn known_leader<'a>(claim: &QuorumClaim<'a>) -> Option<&'a str> {
     let is_classic = claim.observation.monmap().is_some_and(|monmap| monmap.is_classic);
     claim.leader.or(claim.members.first().filter(|_| is_classic).map(String::as_str))
 }
@@ -178,24 +187,24 @@ fn leader<'a>(claim: &Claim<'a>) -> Option<&'a str> {
 /// Returns a conflict if the logs contradict the quorum in status output. Status output is normally assumed to be newer
 /// than the logs, except if they show that quorum ending, or end without a quorum.
 fn find_in_logs<'a>(
-    quorum: &Claim<'a>,
+    quorum: &QuorumClaim<'a>,
     members: &[&Monitor<'a>],
     observations: &'a [Observation],
 ) -> Option<Conflict<'a>> {
-    let mut elections = observations.iter().filter(|it| it.period.is_some()).filter_map(Claim::from_observation);
+    let mut elections = observations.iter().filter(|it| it.period.is_some()).filter_map(QuorumClaim::from_observation);
     let last_election = elections.rfind(|it| matches!(it.observation.fact, Fact::Election(_)));
     let epochs = quorum.epoch.zip(last_election.as_ref().and_then(|election| election.epoch));
-    if epochs.is_some_and(|(status, logged)| status > logged) {
+    if epochs.is_some_and(|(status_epoch, logged_epoch)| status_epoch > logged_epoch) {
         return None;
     }
-    let departure = |monitor: &&Monitor<'a>| {
-        let logged = monitor.as_logged();
-        let stuck_evidence = logged.stuck_state().map(|(state_obs, _)| state_obs);
-        let evidence = logged.stop_evidence().first().copied().or(stuck_evidence)?;
+    let find_departure = |monitor: &&Monitor<'a>| {
+        let logged_monitor = monitor.as_logged();
+        let stuck_evidence = logged_monitor.stuck_state().map(|(state_obs, _)| state_obs);
+        let evidence = logged_monitor.stop_evidence().first().copied().or(stuck_evidence)?;
         let is_after_election = last_election.as_ref().is_none_or(|election| evidence.is_after(election.observation));
         is_after_election.then_some((monitor.name, evidence, stuck_evidence.is_some()))
     };
-    let departures: Vec<_> = members.iter().filter_map(departure).collect();
+    let departures: Vec<_> = members.iter().filter_map(find_departure).collect();
     let lacks_majority = 2 * departures.len() >= quorum.members.len().max(members.len()).max(2);
     let (name, evidence, _) =
         departures.iter().find(|(.., is_stuck)| epochs.is_some() || lacks_majority || *is_stuck)?;

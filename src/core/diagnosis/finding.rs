@@ -7,8 +7,8 @@ use serde::{Deserialize, Serialize};
 use super::Cause;
 use super::cluster::Cluster;
 use super::report::Options;
-use super::rules::{Condition, Confidence, Detection, Match, Role, Scope, Severity, Step};
-use super::wording::{duration, names};
+use super::rules::{Confidence, Detection, Match, Role, Scope, Severity, Step, StepCondition};
+use super::wording::{format_duration, names};
 use crate::input::logs::{Kind, When};
 use crate::input::observation::{Fact, Message, Observation, Period, StepResult};
 use crate::shell::{Command, Target};
@@ -44,8 +44,8 @@ impl Finding {
     /// The title as a sentence.
     pub(crate) fn title_sentence(&self) -> Said {
         let mut title = self.title.clone();
-        if let Some(first) = title.get_mut(..1).filter(|_| !self.title.starts_with("mon.")) {
-            first.make_ascii_uppercase();
+        if let Some(first_letter) = title.get_mut(..1).filter(|_| !self.title.starts_with("mon.")) {
+            first_letter.make_ascii_uppercase();
         }
         Phrase::ReportSentence.with("text", title)
     }
@@ -129,13 +129,13 @@ pub(super) struct FindingWriter<'a> {
 }
 
 impl FindingWriter<'_> {
-    pub fn finding(&self, (rule, detection): &Match<'_>) -> Finding {
-        let plural = rule.plural.filter(|_| detection.monitors.len() > 1);
+    pub fn render_finding(&self, (rule, detection): &Match<'_>) -> Finding {
+        let plural_title = rule.plural_title.filter(|_| detection.monitors.len() > 1);
         let render = |phrase: Phrase| {
             let time = detection.last_seen.map(|at| at.in_zone(self.options.zone)).unwrap_or_default();
             let text = phrase.with("mons", names(&detection.monitors)).with("time", time);
             detection
-                .values
+                .template_args
                 .iter()
                 .fold(text, |text, (name, value)| text.with(name, value.clone()))
                 .text(self.options.lang)
@@ -155,7 +155,7 @@ impl FindingWriter<'_> {
                 .filter(|name| !name.is_empty())
                 .map(|name| (*name).to_owned())
                 .collect(),
-            title: render(detection.title.or(plural).unwrap_or(rule.title)),
+            title: render(detection.title.or(plural_title).unwrap_or(rule.title)),
             likely: remarks
                 .reduce(|first, second| Phrase::ReportSentences.with("first", first).with("second", second).text(lang)),
             when: self.occurrence(detection),
@@ -210,24 +210,25 @@ impl FindingWriter<'_> {
     /// Returns when and how often a finding occurred, based on its strongest timestamped evidence and all other
     /// evidence of the same kind.
     fn occurrence(&self, detection: &Detection<'_>) -> Option<Occurrence> {
-        let first = detection.evidence.iter().find(|it| it.period.is_some())?;
-        let is_same_kind = |other: &&&Observation| match (&first.fact, &other.fact) {
+        let strongest = detection.evidence.iter().find(|it| it.period.is_some())?;
+        let is_same_kind = |other: &&&Observation| match (&strongest.fact, &other.fact) {
             (Fact::Message(a, _), Fact::Message(b, _)) => a == b,
             (a, b) => discriminant(a) == discriminant(b),
         };
         let same_kind = || detection.evidence.iter().filter(is_same_kind);
         let period = same_kind().filter_map(|it| it.period).reduce(Period::union)?;
         // A single election is dated by its end.
-        let is_one_election = matches!(first.fact, Fact::Election(_)) && same_kind().count() == 1;
+        let is_one_election = matches!(strongest.fact, Fact::Election(_)) && same_kind().count() == 1;
         let period = if is_one_election { Period::at(period.last) } else { period };
         let counts = same_kind().map(|it| it.count);
-        let count = if matches!(first.fact, Fact::Incident(_)) { counts.sum() } else { counts.max()? };
-        let mean_us = (count > 2).then(|| period.micros() / i64::from(count - 1)).filter(|mean| *mean >= 1_000_000);
+        let count = if matches!(strongest.fact, Fact::Incident(_)) { counts.sum() } else { counts.max()? };
+        let mean_interval_us =
+            (count > 2).then(|| period.duration_us() / i64::from(count - 1)).filter(|mean| *mean >= 1_000_000);
         let [from, to] = [period.first, period.last].map(|at| at.in_zone(self.options.zone));
-        let text: Said = match mean_us {
+        let text: Said = match mean_interval_us {
             _ if from == to => Phrase::verbatim("{from}").into(),
             Some(mean) => {
-                Phrase::ReportRepeated.with("count", u64::from(count)).with("span", duration(mean as f64 / 1e6))
+                Phrase::ReportRepeated.with("count", u64::from(count)).with("span", format_duration(mean as f64 / 1e6))
             }
             None => Phrase::ReportPeriod.into(),
         };
@@ -235,7 +236,7 @@ impl FindingWriter<'_> {
             first: period.first.to_string(),
             last: period.last.to_string(),
             count,
-            period_ms: mean_us.map(|mean| mean.unsigned_abs() / 1_000),
+            period_ms: mean_interval_us.map(|mean| mean.unsigned_abs() / 1_000),
             text: text.with("from", from).with("to", to).text(self.options.lang),
             span: When { from: period.first, to: period.last },
         })
@@ -246,49 +247,55 @@ impl FindingWriter<'_> {
         let has_quorum = self.cluster.has_quorum()
             && self.cluster.quorum().is_some_and(|quorum| !quorum.is_logged())
             && !self.cluster.monitors.iter().any(|monitor| monitor.in_quorum == Some(true) && monitor.is_stopped());
-        let address = |name: &str| self.cluster.address(name);
+        let address_of = |name: &str| self.cluster.address(name);
         let render = |step: &Step| {
             let mut step = *step;
             let [mut monitors, mut peers] = [monitors, peers].map(<[&str]>::to_vec);
             let applies = match step.condition {
-                Condition::Always => true,
-                Condition::WithQuorum => has_quorum,
-                Condition::WithoutQuorum => !has_quorum,
-                Condition::ShortenedIfKnown(text) => {
-                    let is_known = |name: &&str| step.commands.iter().all(|command| self.has_result(*command, name));
-                    if !monitors.is_empty() && monitors.iter().all(is_known) {
+                StepCondition::Always => true,
+                StepCondition::WithQuorum => has_quorum,
+                StepCondition::WithoutQuorum => !has_quorum,
+                StepCondition::ShortenedIfKnown(text) => {
+                    let has_all_output =
+                        |name: &&str| step.commands.iter().all(|command| self.has_command_output(*command, name));
+                    if !monitors.is_empty() && monitors.iter().all(has_all_output) {
                         (step.text, step.commands) = (text, &[]);
                     }
                     true
                 }
-                Condition::UnlessKnown => {
+                StepCondition::UnlessKnown => {
                     let targets =
                         if monitors.is_empty() || step.scope == Scope::Peers { &mut peers } else { &mut monitors };
-                    let is_general = targets.is_empty();
-                    targets.retain(|name| !step.commands.iter().all(|command| self.has_result(*command, name)));
-                    !targets.is_empty() || is_general && !step.commands.iter().all(|it| self.has_result(*it, ""))
+                    let is_cluster_wide = targets.is_empty();
+                    targets.retain(|name| !step.commands.iter().all(|command| self.has_command_output(*command, name)));
+                    !targets.is_empty()
+                        || is_cluster_wide && !step.commands.iter().all(|it| self.has_command_output(*it, ""))
                 }
             };
-            applies.then(|| next_step(&step, &monitors, &peers, self.cluster.fsid(), &address, self.options))
+            applies.then(|| render_step(&step, &monitors, &peers, self.cluster.fsid(), &address_of, self.options))
         };
         steps.iter().filter_map(render).collect()
     }
 
     /// Whether the input already has the output of a command for this monitor.
-    fn has_result(&self, command: Command, name: &str) -> bool {
+    fn has_command_output(&self, command: Command, name: &str) -> bool {
         self.cluster.observations.iter().any(|obs| match (command, &obs.fact) {
             (Command::MonStatus, Fact::Answer(_)) | (Command::ServiceStatus, Fact::Process { .. }) => {
                 obs.is_about(name)
             }
             // Require a log that spans some time, because a single line is only an excerpt.
-            (Command::ReadLog, Fact::Log) => obs.is_about(name) && obs.period.is_some_and(|period| period.micros() > 0),
+            (Command::ReadLog, Fact::Log) => {
+                obs.is_about(name) && obs.period.is_some_and(|period| period.duration_us() > 0)
+            }
             (Command::DiskSpace, Fact::StepResult(StepResult::DiskSpace)) => obs.is_about(name),
             (Command::PlacementGroups, Fact::StepResult(StepResult::CleanPlacementGroups)) => true,
             // Require log lines after the command, which may have been pasted without its output.
             (Command::Journal, Fact::StepResult(StepResult::Journal)) if obs.is_about(name) => {
-                let logged =
+                let log_lines =
                     self.cluster.observations.iter().filter(|line| line.is_about(name) && line.period.is_some());
-                logged.map(|line| &line.source).any(|line| line.file == obs.source.file && line.line > obs.source.line)
+                log_lines
+                    .map(|line| &line.source)
+                    .any(|line| line.file == obs.source.file && line.line > obs.source.line)
             }
             (Command::ConnectionScores, Fact::Ping { .. }) => true,
             (Command::HealthDetail, Fact::Message(Message::OtherCheck, Some(code))) => {
@@ -299,25 +306,25 @@ impl FindingWriter<'_> {
     }
 }
 
-pub(super) fn next_step<'a>(
+pub(super) fn render_step<'a>(
     step: &Step,
     monitors: &[&str],
     peers: &[&str],
     fsid: Option<&str>,
-    address: &dyn Fn(&str) -> Option<&'a str>,
+    address_of: &dyn Fn(&str) -> Option<&'a str>,
     options: &Options,
 ) -> NextStep {
     // A finding about the whole cluster applies its steps to any monitor.
     let subjects = if monitors.is_empty() { peers } else { monitors };
     let targets = match step.scope {
         Scope::Monitors => subjects,
-        Scope::Last => &subjects[subjects.len().saturating_sub(1)..],
+        Scope::LastMonitor => &subjects[subjects.len().saturating_sub(1)..],
         Scope::Peers => peers,
     };
     let targets = if targets.is_empty() { &[""] } else { targets };
     let mut commands: Vec<String> = Vec::new();
     for name in targets {
-        let target = Target::new(&options.install, name, fsid, address(name));
+        let target = Target::new(&options.install, name, fsid, address_of(name));
         for line in step.commands.iter().flat_map(|command| command.lines(&target)) {
             if !commands.contains(&line) {
                 commands.push(line);

@@ -8,7 +8,7 @@ const SECOND_US: i64 = 1_000_000;
 /// How long a monitor must probe or elect to be considered stuck. A healthy monitor needs a few seconds at most.
 const MIN_STUCK_US: i64 = 20 * SECOND_US;
 /// The longest time for which a monitor keeps logging after a fatal error.
-const MAX_EXIT_US: i64 = 30 * SECOND_US;
+const MAX_EXIT_DELAY_US: i64 = 30 * SECOND_US;
 /// The longest time between the log lines of one startup.
 const MAX_STARTUP_US: i64 = 2 * SECOND_US;
 /// The number of final errors that are attributed to an exit. Earlier errors get a separate finding.
@@ -60,11 +60,12 @@ impl<'a> Monitor<'a> {
             Fact::Election(_) | Fact::Quorum(_) => false,
             _ => obs.is_about(name),
         };
-        let joined = all_observations.iter().filter(|it| matches!(it.fact, Fact::Election(_)) && it.is_about(name));
+        let joined_elections =
+            all_observations.iter().filter(|it| matches!(it.fact, Fact::Election(_)) && it.is_about(name));
         Self {
             name,
             observations: all_observations.iter().filter(is_subject).collect(),
-            last_joined: latest(joined),
+            last_joined: latest(joined_elections),
             in_quorum: None,
         }
     }
@@ -75,7 +76,7 @@ impl<'a> Monitor<'a> {
         Self { observations, in_quorum: None, ..*self }
     }
 
-    pub fn find(&self, is_wanted: impl Fn(&Fact) -> bool) -> Option<&'a Observation> {
+    pub fn find_latest(&self, is_wanted: impl Fn(&Fact) -> bool) -> Option<&'a Observation> {
         latest(self.observations.iter().copied().filter(|it| is_wanted(&it.fact)))
     }
 
@@ -90,16 +91,17 @@ impl<'a> Monitor<'a> {
             Fact::Answer(answer) => Some((*obs, answer)),
             _ => None,
         });
-        answers.reduce(|best, next| {
-            let is_newer = next.0.is_after(best.0) || !best.0.is_after(next.0) && next.1.epoch > best.1.epoch;
-            if is_newer { next } else { best }
+        answers.reduce(|newest, candidate| {
+            let is_newer =
+                candidate.0.is_after(newest.0) || !newest.0.is_after(candidate.0) && candidate.1.epoch > newest.1.epoch;
+            if is_newer { candidate } else { newest }
         })
     }
 
     /// Returns the last state that the monitor logged since it started.
     pub fn logged_state(&self) -> Option<(&'a Observation, State)> {
-        let start = self.find(|fact| matches!(fact, Fact::Message(Message::Started, _)));
-        let observation = self.find(|fact| matches!(fact, Fact::State(_)));
+        let start = self.find_latest(|fact| matches!(fact, Fact::Message(Message::Started, _)));
+        let observation = self.find_latest(|fact| matches!(fact, Fact::State(_)));
         let observation = observation.filter(|state_obs| start.is_none_or(|start| !start.is_after(state_obs)))?;
         let Fact::State(state) = observation.fact else { return None };
         Some((observation, state))
@@ -111,7 +113,7 @@ impl<'a> Monitor<'a> {
     }
 
     pub fn log_end(&self) -> Option<Instant> {
-        self.find(|fact| *fact == Fact::Log)?.at()
+        self.find_latest(|fact| *fact == Fact::Log)?.at()
     }
 
     /// Returns the last logged state, if it is an out-of-quorum state that has lasted longer than an election takes.
@@ -123,7 +125,7 @@ impl<'a> Monitor<'a> {
         let end = if state == State::Electing { period.last } else { self.log_end().unwrap_or(period.last) };
         // A slow-ops warning also shows that the monitor is stuck, because Ceph reports operations as slow only after
         // 30 s.
-        let has_slow_ops = (state != State::Electing || period.micros() >= MIN_STUCK_US / 2 - SECOND_US)
+        let has_slow_ops = (state != State::Electing || period.duration_us() >= MIN_STUCK_US / 2 - SECOND_US)
             && self.messages(&[Message::SlowOps]).iter().any(|it| it.at() >= Some(period.first));
         let has_rejoined = self.last_joined.is_some_and(|election| election.at() >= Some(period.last));
         ((end.since(period.first) >= MIN_STUCK_US || has_slow_ops) && !has_rejoined).then_some((observation, state))
@@ -162,15 +164,15 @@ impl<'a> Monitor<'a> {
         }
         // Status output has no timestamp. Treat it as newer than the message, unless its position in the same file
         // shows otherwise.
-        let answer = self.find(|fact| matches!(fact, Fact::Answer(_)));
+        let answer = self.find_latest(|fact| matches!(fact, Fact::Answer(_)));
         let has_restarted = start.filter(|start| start.is_after(message)).is_some_and(|start| {
             state.is_some_and(|(state_obs, _)| state_obs.is_after(start))
                 || self.messages(FATAL_MESSAGES).iter().any(|it| it.is_after(start))
         });
-        answer.is_some_and(|running| !message.is_after(running) || message.at().is_some())
+        answer.is_some_and(|status_obs| !message.is_after(status_obs) || message.at().is_some())
             || has_restarted
             || self.has_service_recovered(message)
-            || state.is_some_and(|(state_obs, _)| state_obs.at().is_some() && is_later(state_obs, MAX_EXIT_US))
+            || state.is_some_and(|(state_obs, _)| state_obs.at().is_some() && is_later(state_obs, MAX_EXIT_DELAY_US))
     }
 
     /// Whether the service started successfully after `failure`. The journal records every exit, but often nothing
@@ -182,24 +184,24 @@ impl<'a> Monitor<'a> {
             |obs: &Observation| obs.source.file == start.source.file && obs.source.line < start.source.line;
         start.is_after(failure)
             && self.messages(FATAL_MESSAGES).into_iter().all(precedes_start)
-            && self.find(|fact| *fact == Fact::Process { is_running: false }).is_none()
+            && self.find_latest(|fact| *fact == Fact::Process { is_running: false }).is_none()
     }
 
     /// Returns the evidence that the process is not running. Empty if it may be running.
     pub fn stop_evidence(&self) -> Vec<&'a Observation> {
         let answer = self.answer().map(|(observation, _)| observation);
-        let process = self.find(|fact| matches!(fact, Fact::Process { .. }));
+        let process = self.find_latest(|fact| matches!(fact, Fact::Process { .. }));
         let mut evidence = self.messages(&[Message::SocketRefused]);
         evidence.extend(process.filter(|it| it.fact == Fact::Process { is_running: false }));
         evidence.retain(|it| answer.is_none_or(|answer| it.is_after(answer)));
         if process.is_none_or(|it| it.fact != Fact::Process { is_running: true }) {
             // A second process that finds the store or the port taken leaves the first one running.
             let is_second_process = |obs: &&Observation| obs.is(Message::StoreLocked) || obs.is(Message::AddressInUse);
-            let fatal = self
+            let fatal_messages = self
                 .messages(FATAL_MESSAGES)
                 .into_iter()
                 .filter(|it| !is_second_process(it) && !self.is_superseded(it));
-            evidence.extend(fatal);
+            evidence.extend(fatal_messages);
         }
         evidence
     }
@@ -219,7 +221,7 @@ impl<'a> Monitor<'a> {
 }
 
 pub(super) fn latest<'a>(observations: impl Iterator<Item = &'a Observation>) -> Option<&'a Observation> {
-    observations.reduce(|best, next| if best.is_after(next) { best } else { next })
+    observations.reduce(|newest, candidate| if newest.is_after(candidate) { newest } else { candidate })
 }
 
 /// Whether a later log line says that the health check `code` has cleared.

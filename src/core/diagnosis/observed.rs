@@ -36,26 +36,27 @@ pub(crate) struct ObservedMonitor {
 /// The monitors that the input names, members of the monmap first.
 pub(crate) fn monitors(evidence: &Evidence, findings: &[Finding]) -> Vec<ObservedMonitor> {
     let cluster = Cluster::new(&evidence.observations);
-    let named = cluster.monitors.iter().filter(|monitor| !monitor.name.is_empty());
-    named.map(|monitor| observe(monitor, &cluster, findings)).collect()
+    let named_monitors = cluster.monitors.iter().filter(|monitor| !monitor.name.is_empty());
+    named_monitors.map(|monitor| observe(monitor, &cluster, findings)).collect()
 }
 
 /// Whether the input also has answers from another cluster.
-pub(crate) fn has_unrelated(evidence: &Evidence) -> bool {
+pub(crate) fn has_unrelated_monitors(evidence: &Evidence) -> bool {
     !Cluster::new(&evidence.observations).unrelated.is_empty()
 }
 
 fn is_disputed(monitor: &Monitor<'_>, cluster: &Cluster<'_>) -> bool {
-    cluster.verdict.conflicts.iter().any(|conflict| conflict.disputed == Some(monitor.name))
+    cluster.verdict.conflicts.iter().any(|conflict| conflict.disputed_monitor == Some(monitor.name))
 }
 
 /// The last logged state, unless newer evidence may have superseded it.
 fn current_logged_state(monitor: &Monitor<'_>, cluster: &Cluster<'_>) -> Option<State> {
     let (state_obs, state) = monitor.logged_state()?;
-    let lag = cluster.logs_end.zip(monitor.log_end().or(state_obs.at())).map_or(0, |(end, log_end)| end.since(log_end));
-    let is_current = lag <= MAX_LOG_LAG_US
+    let lag_us =
+        cluster.logs_end.zip(monitor.log_end().or(state_obs.at())).map_or(0, |(end, log_end)| end.since(log_end));
+    let is_current = lag_us <= MAX_LOG_LAG_US
         && !cluster.observations.iter().any(|it| it.is_status() || it.fact == Fact::NoAnswer)
-        && monitor.in_quorum.is_none_or(|is_in| is_in == state.in_quorum());
+        && monitor.in_quorum.is_none_or(|is_in_quorum| is_in_quorum == state.in_quorum());
     (is_current || monitor.out_of_quorum_state().is_some() && !cluster.has_outdated_log(monitor)).then_some(state)
 }
 
@@ -73,16 +74,16 @@ fn observe(monitor: &Monitor<'_>, cluster: &Cluster<'_>, findings: &[Finding]) -
     let (state, is_inferred, epoch) = match (quorum, answer) {
         _ if is_disputed => (None, false, None),
         // In stretch mode, the lowest rank need not lead.
-        (Some(quorum), _) if quorum.leader.is_none() && cluster.is_stretched() => {
+        (Some(quorum), _) if quorum.leader.is_none() && cluster.is_stretch_mode() => {
             (answer.map(|answer| answer.state).filter(|state| state.in_quorum()), false, quorum.epoch)
         }
         (Some(quorum), _) => {
             // If the leader is not named, assume the lowest rank, as the report's notes state.
             let is_leader = quorum.leader.unwrap_or(&quorum.members[0]) == monitor.name;
             let state = if is_leader { State::Leader } else { State::Peon };
-            let is_named = quorum.leader.is_some() && (is_leader || !quorum.is_logged());
+            let is_role_listed = quorum.leader.is_some() && (is_leader || !quorum.is_logged());
             let own_state = if quorum.is_logged() { monitor.state().map(|it| it.1) } else { answer.map(|it| it.state) };
-            let is_reported = is_named || own_state == Some(state);
+            let is_reported = is_role_listed || own_state == Some(state);
             (Some(state), !is_reported, quorum.epoch)
         }
         _ if monitor.is_stopped() => (Some(State::Down), false, None),
@@ -94,12 +95,15 @@ fn observe(monitor: &Monitor<'_>, cluster: &Cluster<'_>, findings: &[Finding]) -
     let has_answered_probe = answers.any(|(_, it)| it.state == State::Probing && is_listed(&it.reached));
     // A monitor's own log does not prove that it is still in a quorum.
     let is_outdated = state.is_none() && cluster.quorum().is_none() && monitor.logged_state().is_some();
-    let in_quorum = monitor.in_quorum.filter(|is_in| !(*is_in && is_outdated)).or(has_answered_probe.then_some(false));
+    let in_quorum = monitor
+        .in_quorum
+        .filter(|is_in_quorum| !(*is_in_quorum && is_outdated))
+        .or(has_answered_probe.then_some(false));
     let is_running = has_answered_probe
         || in_quorum == Some(true)
-        || monitor.find(|fact| *fact == Fact::Process { is_running: true }).is_some()
+        || monitor.find_latest(|fact| *fact == Fact::Process { is_running: true }).is_some()
         || findings.iter().any(|finding| implies_running(finding) && is_listed(&finding.monitors));
-    let probing = answer.filter(|_| state == Some(State::Probing));
+    let probing_answer = answer.filter(|_| state == Some(State::Probing));
     ObservedMonitor {
         name: monitor.name.to_owned(),
         is_member: cluster.is_member(monitor.name) != Some(false),
@@ -110,14 +114,14 @@ fn observe(monitor: &Monitor<'_>, cluster: &Cluster<'_>, findings: &[Finding]) -
         in_quorum: in_quorum.filter(|_| !is_disputed),
         epoch,
         has_answered: answer.is_some(),
-        reached: probing.map(|answer| answer.reached.clone()).unwrap_or_default(),
+        reached: probing_answer.map(|answer| answer.reached.clone()).unwrap_or_default(),
     }
 }
 
 /// Builds the monitor's row in the report's monitor list.
 pub(super) fn status(monitor: &Monitor<'_>, writer: &FindingWriter<'_>, findings: &[Finding]) -> MonitorStatus {
     let lang = writer.options.lang;
-    let (text, source) = describe(&observe(monitor, writer.cluster, findings), monitor, writer);
+    let (text, source) = describe_state(&observe(monitor, writer.cluster, findings), monitor, writer);
     MonitorStatus {
         name: monitor.name.to_owned(),
         label: name(monitor.name).text(lang),
@@ -128,7 +132,7 @@ pub(super) fn status(monitor: &Monitor<'_>, writer: &FindingWriter<'_>, findings
 }
 
 /// Describes a monitor's state, and returns the observation that shows it.
-fn describe<'a>(
+fn describe_state<'a>(
     observed: &ObservedMonitor,
     monitor: &Monitor<'a>,
     writer: &FindingWriter<'a>,
@@ -140,8 +144,8 @@ fn describe<'a>(
     if observed.state == Some(State::Down) {
         return (Phrase::StatusStopped.into(), monitor.stop_evidence().first().copied());
     }
-    let is_in_status = observed.in_quorum == Some(true) && quorum.is_some_and(|quorum| !quorum.is_logged());
-    let own_state = monitor.state().filter(|_| observed.has_answered || !is_in_status);
+    let is_in_reported_quorum = observed.in_quorum == Some(true) && quorum.is_some_and(|quorum| !quorum.is_logged());
+    let own_state = monitor.state().filter(|_| observed.has_answered || !is_in_reported_quorum);
     if let Some((state_obs, state)) = own_state.filter(|(_, state)| observed.state == Some(*state)) {
         let text = match state_obs.period.filter(|_| !observed.has_answered) {
             Some(period) if monitor.stuck_state().is_some() => {
@@ -152,8 +156,8 @@ fn describe<'a>(
         };
         return (text.with("state", state.name()), Some(state_obs));
     }
-    if let Some(silence) = monitor.find(|fact| *fact == Fact::NoAnswer).filter(|_| observed.state.is_none()) {
-        return (Phrase::StatusSilent.into(), Some(silence));
+    if let Some(no_answer) = monitor.find_latest(|fact| *fact == Fact::NoAnswer).filter(|_| observed.state.is_none()) {
+        return (Phrase::StatusSilent.into(), Some(no_answer));
     }
     let phrase = match observed.in_quorum {
         _ if !observed.is_member => Phrase::StatusNoMember,
@@ -168,6 +172,6 @@ fn describe<'a>(
         let text = Strings::StatusWas.with("status", phrase).with("state", state.name());
         return (text.with("time", at.in_zone(zone)), Some(state_obs));
     }
-    let process = monitor.find(|fact| *fact == Fact::Process { is_running: true });
+    let process = monitor.find_latest(|fact| *fact == Fact::Process { is_running: true });
     (phrase.into(), quorum.map(|quorum| quorum.observation).or(process))
 }

@@ -4,8 +4,8 @@ use serde::Serialize;
 
 use super::conflict::{self, Conflict};
 use super::monitor::{Monitor, is_cleared, latest};
-pub(super) use crate::input::cluster::Claim;
-use crate::input::cluster::{StatusClaims, is_own_cluster};
+pub(super) use crate::input::cluster::QuorumClaim;
+use crate::input::cluster::{StatusClaims, is_stray_solo_monmap};
 use crate::input::logs::Instant;
 use crate::input::observation::{Election, Fact, Message, Monmap, Observation, Period};
 use crate::input::timeline::Change;
@@ -41,17 +41,17 @@ pub enum QuorumState {
 pub(super) struct Verdict<'a> {
     pub state: QuorumState,
     /// The newest quorum. It may have ended.
-    pub last_quorum: Option<Claim<'a>>,
+    pub last_quorum: Option<QuorumClaim<'a>>,
     /// Whether `last_quorum` still describes the current membership.
     pub is_current: bool,
     /// The elections of a storm that lasts until the logs end.
     pub storm: Vec<&'a Observation>,
     /// The monitors that are known to be stopped or out of quorum.
-    pub lost: Vec<&'a str>,
+    pub lost_monitors: Vec<&'a str>,
     /// The running monitors whose logs end without a quorum, and the time at which the last of them lost it.
     pub outage: Option<(Vec<&'a str>, Instant)>,
     /// A monitor's own state, if that is the only evidence of the quorum.
-    pub witness: Option<(&'a Observation, State)>,
+    pub in_quorum_evidence: Option<(&'a Observation, State)>,
     /// Contradictions in the evidence. If there are any, `state` is `Unknown`.
     pub conflicts: Vec<Conflict<'a>>,
 }
@@ -62,17 +62,19 @@ pub(super) struct Inputs<'a, 'b> {
     pub monmap: Option<&'a Monmap>,
     pub logs_end: Option<Instant>,
     /// Monitors that lead a one-member cluster of their own.
-    pub standalone: Vec<&'a str>,
+    pub standalone_monitors: Vec<&'a str>,
 }
 
 /// Determines the quorum state. `conflicts` holds the conflicts found so far.
-pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a>>) -> Verdict<'a> {
-    let logged = inputs.logged_claim();
-    let is_outdated = |status: &Claim<'_>| {
-        logged.as_ref().is_some_and(|logged| logged.epoch.zip(status.epoch).is_some_and(|(log, status)| log > status))
+pub(super) fn determine_verdict<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a>>) -> Verdict<'a> {
+    let logged_claim = inputs.logged_claim();
+    let is_outdated = |status: &QuorumClaim<'_>| {
+        logged_claim.as_ref().is_some_and(|logged| {
+            logged.epoch.zip(status.epoch).is_some_and(|(log_epoch, status_epoch)| log_epoch > status_epoch)
+        })
     };
-    let status = inputs.status().newest().filter(|status| !is_outdated(status));
-    let mut storm = inputs.storm();
+    let status = inputs.status_claims().newest().filter(|status| !is_outdated(status));
+    let mut storm = inputs.find_storm();
     if let Some(stable) = status.as_ref().filter(|status| status.age_secs >= Some(MIN_STABLE_SECS)) {
         // Without an epoch, the stable quorum could predate the storm.
         let election = storm.last().filter(|_| stable.epoch.is_none());
@@ -81,20 +83,22 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a
     }
     // Do not look for conflicts during an election storm, when outputs differ because the quorum keeps changing.
     if let Some(status) = status.as_ref().filter(|_| storm.is_empty()) {
-        let claims: Vec<Claim<'a>> = inputs.status().iter().collect();
+        let claims: Vec<QuorumClaim<'a>> = inputs.status_claims().iter().collect();
         conflicts.extend(conflict::find_for_quorum(status, &claims, inputs.monitors, inputs.observations));
     }
-    let mut last_quorum = status.filter(|status| !status.members.is_empty() || logged.is_none() || !storm.is_empty());
-    let has_status = inputs.status().newest().is_some_and(|status| inputs.is_still_valid(&status));
-    last_quorum = last_quorum.or(logged).map(|claim| inputs.status().complete(claim));
-    let size = last_quorum.as_ref().and_then(|claim| claim.size).or(inputs.monmap.map(|monmap| monmap.members.len()));
+    let mut last_quorum =
+        status.filter(|status| !status.members.is_empty() || logged_claim.is_none() || !storm.is_empty());
+    let has_status = inputs.status_claims().newest().is_some_and(|status| inputs.is_still_valid(&status));
+    last_quorum = last_quorum.or(logged_claim).map(|claim| inputs.status_claims().fill_in_details(claim));
+    let monmap_size =
+        last_quorum.as_ref().and_then(|claim| claim.size).or(inputs.monmap.map(|monmap| monmap.members.len()));
 
     let is_current = conflicts.is_empty() && last_quorum.as_ref().is_some_and(|claim| inputs.is_still_valid(claim));
     let is_member = |monitor: &&Monitor<'_>| inputs.monmap.is_none_or(|monmap| monmap.member(monitor.name).is_some());
     let is_out = |monitor: &&Monitor<'_>| {
         monitor.is_stopped() || monitor.out_of_quorum_state().is_some() || inputs.logged_outage(monitor).is_some()
     };
-    let lost: Vec<&str> = inputs
+    let lost_monitors: Vec<&str> = inputs
         .monitors
         .iter()
         .filter(is_member)
@@ -102,10 +106,11 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a
         .map(|it| it.name)
         .filter(|name| !name.is_empty())
         .collect();
-    let lacks_majority =
-        |claim: &Claim<'_>| !claim.members.is_empty() && size.is_some_and(|size| claim.members.len() <= size / 2);
+    let lacks_majority = |claim: &QuorumClaim<'_>| {
+        !claim.members.is_empty() && monmap_size.is_some_and(|monmap_size| claim.members.len() <= monmap_size / 2)
+    };
 
-    let witness = inputs.witness().filter(|_| last_quorum.is_none());
+    let in_quorum_evidence = inputs.in_quorum_evidence().filter(|_| last_quorum.is_none());
     let state = match &last_quorum {
         _ if !conflicts.is_empty() => QuorumState::Unknown,
         _ if !storm.is_empty() => QuorumState::Unstable,
@@ -113,8 +118,8 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a
         Some(claim) if is_current && (!claim.is_logged() || has_status || inputs.has_own_log(claim)) => {
             QuorumState::Shown
         }
-        _ if size.is_some_and(|size| lost.len() >= size.div_ceil(2)) => QuorumState::Lost,
-        None if witness.is_some_and(|(state_obs, _)| inputs.is_recent(state_obs.at())) => QuorumState::Shown,
+        _ if monmap_size.is_some_and(|monmap_size| lost_monitors.len() >= monmap_size.div_ceil(2)) => QuorumState::Lost,
+        None if in_quorum_evidence.is_some_and(|(state_obs, _)| inputs.is_recent(state_obs.at())) => QuorumState::Shown,
         _ => QuorumState::Unknown,
     };
     let is_current = match state {
@@ -123,16 +128,17 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a
         _ => is_current,
     };
     let outages = inputs.monitors.iter().filter_map(|it| Some((it.name, inputs.logged_outage(it)?.first)));
-    let (outside, starts): (Vec<&str>, Vec<Instant>) = outages.filter(|(name, _)| lost.contains(name)).unzip();
-    let outage = starts.into_iter().max().map(|since| (outside, since));
+    let (outage_monitors, outage_starts): (Vec<&str>, Vec<Instant>) =
+        outages.filter(|(name, _)| lost_monitors.contains(name)).unzip();
+    let outage = outage_starts.into_iter().max().map(|since| (outage_monitors, since));
     Verdict {
         outage,
-        witness,
+        in_quorum_evidence,
         state,
-        last_quorum: last_quorum.map(|claim| Claim { size, ..claim }),
+        last_quorum: last_quorum.map(|claim| QuorumClaim { size: monmap_size, ..claim }),
         is_current,
         storm,
-        lost,
+        lost_monitors,
         conflicts,
     }
 }
@@ -140,8 +146,9 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a
 /// Returns the status outputs and log lines in which the monitor `name` leads its own one-member cluster.
 pub(super) fn own_cluster_evidence<'a>(name: &str, observations: &'a [Observation]) -> Vec<&'a Observation> {
     let is_evidence = |observation: &&Observation| {
-        let Some(monmap) =
-            observation.monmap().filter(|monmap| monmap.member(name).is_some() && is_own_cluster(monmap, observations))
+        let Some(monmap) = observation
+            .monmap()
+            .filter(|monmap| monmap.member(name).is_some() && is_stray_solo_monmap(monmap, observations))
         else {
             return false;
         };
@@ -161,31 +168,31 @@ pub(super) fn own_cluster_evidence<'a>(name: &str, observations: &'a [Observatio
 }
 
 impl<'a> Inputs<'a, '_> {
-    fn status(&self) -> StatusClaims<'a> {
+    fn status_claims(&self) -> StatusClaims<'a> {
         StatusClaims { observations: self.observations, monmap: self.monmap }
     }
 
     fn elections(&self) -> impl DoubleEndedIterator<Item = &'a Observation> {
         let is_standalone =
-            |obs: &Observation| matches!(&obs.monitors[..], [member] if self.standalone.contains(&member.as_str()));
+            |obs: &Observation| obs.monitors.len() == 1 && self.standalone_monitors.contains(&obs.monitors[0].as_str());
         self.observations.iter().filter(move |it| matches!(it.fact, Fact::Election(_)) && !is_standalone(it))
     }
 
-    fn logged_claim(&self) -> Option<Claim<'a>> {
+    fn logged_claim(&self) -> Option<QuorumClaim<'a>> {
         let election =
-            self.elections().filter(|it| !it.monitors.is_empty()).filter_map(Claim::from_observation).next_back();
+            self.elections().filter(|it| !it.monitors.is_empty()).filter_map(QuorumClaim::from_observation).next_back();
         let health =
             latest(self.observations.iter().filter(|it| it.period.is_some() && matches!(it.fact, Fact::Quorum(_))));
         let health = health
             .filter(|health| !is_cleared(self.observations, health, "MON_DOWN"))
-            .and_then(Claim::from_observation);
+            .and_then(QuorumClaim::from_observation);
         match (election, health) {
             (Some(election), Some(health)) => {
-                let lag = health.observation.at()?.since(election.observation.at()?);
+                let health_lag_us = health.observation.at()?.since(election.observation.at()?);
                 if election.has_same_members(&health) {
-                    Some(Claim { size: health.size.filter(|_| lag >= 0), ..election })
+                    Some(QuorumClaim { size: health.size.filter(|_| health_lag_us >= 0), ..election })
                 } else {
-                    Some(if lag > MAX_HEALTH_LAG_US { health } else { election })
+                    Some(if health_lag_us > MAX_HEALTH_LAG_US { health } else { election })
                 }
             }
             (election, health) => election.or(health),
@@ -193,39 +200,43 @@ impl<'a> Inputs<'a, '_> {
     }
 
     /// Whether nothing newer contradicts the claim.
-    fn is_still_valid(&self, claim: &Claim<'_>) -> bool {
-        let reported = claim.observation;
+    fn is_still_valid(&self, claim: &QuorumClaim<'_>) -> bool {
+        let claim_observation = claim.observation;
         let members = || self.monitors.iter().filter(|monitor| claim.contains(monitor.name));
         let has_left =
             |monitor: &Monitor<'_>| monitor.answer().is_some_and(|(observation, _)| claim.is_ended_by(observation));
         let mut timeouts = self.observations.iter().filter(|it| it.is(Message::ClientTimeout));
-        let has_timed_out = timeouts.any(|it| it.is_after(reported) || claim.is_logged() && it.period.is_none());
-        if members().any(has_left) || has_timed_out && reported.reporter.as_ref().is_none_or(|_| claim.is_logged()) {
+        let has_timed_out =
+            timeouts.any(|it| it.is_after(claim_observation) || claim.is_logged() && it.period.is_none());
+        if members().any(has_left)
+            || has_timed_out && claim_observation.reporter.as_ref().is_none_or(|_| claim.is_logged())
+        {
             return false;
         }
         if claim.is_logged() {
-            return !members().any(|monitor| monitor.is_stopped() || left_after(monitor, claim))
-                && !self.elections().any(|it| it.is_after(reported) && self.is_rival(it, claim));
+            return !members().any(|monitor| monitor.is_stopped() || has_left_since(monitor, claim))
+                && !self.elections().any(|it| it.is_after(claim_observation) && self.may_replace_quorum(it, claim));
         }
         // A leader goes on reporting its quorum for ten seconds after its peons have died.
         let is_dead = |monitor: &&Monitor<'_>| {
-            monitor.stop_evidence().iter().any(|stop| stop.period.is_none() && !reported.is_after(stop))
+            monitor.stop_evidence().iter().any(|stop| stop.period.is_none() && !claim_observation.is_after(stop))
         };
         let out_of_quorum = self.monitors.iter().filter(|it| it.answer().is_some_and(|(_, it)| !it.state.in_quorum()));
-        let size = claim.size.or(self.monmap.map(|monmap| monmap.members.len())).unwrap_or(claim.members.len());
+        let monmap_size = claim.size.or(self.monmap.map(|monmap| monmap.members.len())).unwrap_or(claim.members.len());
         // A log pasted after the status may still be older, but then it is unlikely to show every member failing.
-        let has_failed = |monitor: &Monitor<'_>| monitor.stop_evidence().iter().any(|stop| stop.is_after(reported));
+        let has_failed =
+            |monitor: &Monitor<'_>| monitor.stop_evidence().iter().any(|stop| stop.is_after(claim_observation));
         match members().filter(is_dead).count() {
-            _ if claim.members.is_empty() => size == 0 || out_of_quorum.count() < size.div_ceil(2),
+            _ if claim.members.is_empty() => monmap_size == 0 || out_of_quorum.count() < monmap_size.div_ceil(2),
             _ if members().all(has_failed) => false,
             0 => true,
-            dead => claim.members.len() - dead > size / 2,
+            dead_count => claim.members.len() - dead_count > monmap_size / 2,
         }
     }
 
     /// Whether a later election may have replaced the quorum. Elections called by monitors outside it may have no
     /// effect.
-    fn is_rival(&self, election: &Observation, claim: &Claim<'_>) -> bool {
+    fn may_replace_quorum(&self, election: &Observation, claim: &QuorumClaim<'_>) -> bool {
         let is_in_quorum = |monitor: &Monitor<'_>| {
             monitor.logged_state().is_some_and(|(state_obs, state)| state.in_quorum() && state_obs.at() > election.at())
         };
@@ -235,7 +246,7 @@ impl<'a> Inputs<'a, '_> {
 
     /// Returns whether a member's own log extends to the time at which the quorum formed. The cluster log is not
     /// enough: it is written only with a quorum, so it cannot show that the quorum ended.
-    fn has_own_log(&self, claim: &Claim<'_>) -> bool {
+    fn has_own_log(&self, claim: &QuorumClaim<'_>) -> bool {
         // Allow 1 ms of slack, because the timeline adds microseconds to order events that have the same timestamp.
         let formed_at = claim.observation.at().map(|at| at.plus(-SECOND_US / 1_000));
         self.monitors.iter().any(|it| claim.contains(it.name) && it.log_end() >= formed_at)
@@ -247,8 +258,8 @@ impl<'a> Inputs<'a, '_> {
 
     /// The period at the end of the logs in which the monitor is running without a quorum.
     fn logged_outage(&self, monitor: &Monitor<'_>) -> Option<Period> {
-        let outage = monitor.find(|fact| *fact == Fact::Change(Change::NoQuorum));
-        let outage = outage.filter(|it| it.period.is_some_and(|period| period.micros() >= MIN_OUTAGE_US));
+        let outage = monitor.find_latest(|fact| *fact == Fact::Change(Change::NoQuorum));
+        let outage = outage.filter(|it| it.period.is_some_and(|period| period.duration_us() >= MIN_OUTAGE_US));
         let period = outage.or_else(|| Some(monitor.stuck_state()?.0))?.period?;
         let has_rejoined = monitor.state().is_some_and(|(state_obs, state)| {
             state.in_quorum() && state_obs.at().is_none_or(|at| at.since(period.first) > SECOND_US)
@@ -257,11 +268,11 @@ impl<'a> Inputs<'a, '_> {
     }
 
     /// The newest line that shows a monitor in a quorum, unless that quorum may have ended since.
-    fn witness(&self) -> Option<(&'a Observation, State)> {
+    fn in_quorum_evidence(&self) -> Option<(&'a Observation, State)> {
         let is_candidate = |monitor: &&Monitor<'a>| {
             monitor.log_end().is_some()
                 && !monitor.is_stopped()
-                && monitor.find(|fact| matches!(fact, Fact::Answer(_) | Fact::NoAnswer)).is_none()
+                && monitor.find_latest(|fact| matches!(fact, Fact::Answer(_) | Fact::NoAnswer)).is_none()
         };
         let states = self.monitors.iter().filter(is_candidate).filter_map(Monitor::logged_state);
         let (state_obs, state) =
@@ -279,17 +290,17 @@ impl<'a> Inputs<'a, '_> {
         (state_obs.period.is_some() && !has_ended).then_some((state_obs, state))
     }
 
-    fn storm(&self) -> Vec<&'a Observation> {
+    fn find_storm(&self) -> Vec<&'a Observation> {
         let mut storm: Vec<&Observation> = Vec::new();
         let mut next_start = self.logs_end;
         for election in self.elections().rev() {
             let is_requested = matches!(election.fact, Fact::Election(Election { is_requested: true, .. }));
             // A long election without a winner is an outage, not a storm.
-            let is_close = election
+            let is_near_next = election
                 .period
                 .zip(next_start)
                 .is_some_and(|(period, next_start)| next_start.since(period.first) <= MAX_STORM_GAP_US);
-            if is_requested || !is_close {
+            if is_requested || !is_near_next {
                 break;
             }
             next_start = election.period.map(|period| period.first);
@@ -306,7 +317,7 @@ impl<'a> Inputs<'a, '_> {
     }
 }
 
-fn left_after(monitor: &Monitor<'_>, claim: &Claim<'_>) -> bool {
+fn has_left_since(monitor: &Monitor<'_>, claim: &QuorumClaim<'_>) -> bool {
     // Only the winner logs a victory, so a former leader's log just shows it as a peon.
     let has_left = |state: State| state == State::Probing || state == State::Peon && claim.leader == Some(monitor.name);
     let state = monitor.stuck_state().or(monitor.logged_state().filter(|(_, state)| has_left(*state)));

@@ -6,7 +6,7 @@ use super::Cause;
 use super::cluster::Cluster;
 use super::conflict::Conflict;
 use super::events::Event;
-use super::finding::{Finding, FindingWriter, NextStep, Quote, next_step};
+use super::finding::{Finding, FindingWriter, NextStep, Quote, render_step};
 use super::observed;
 use super::prediction::{self, Prediction};
 use super::quorum::QuorumState;
@@ -96,12 +96,12 @@ pub fn diagnose(evidence: &Evidence, options: &Options) -> Report {
 
 /// Runs the rules once, and returns a report for each installation method.
 pub fn diagnose_for<const N: usize>(evidence: &Evidence, options: &Options, methods: [Method; N]) -> [Report; N] {
-    build(evidence, options, methods, &|_| {})
+    build_reports(evidence, options, methods, &|_| {})
 }
 
 /// Like [`diagnose_for`], but also adds the logs' events, the predictions, and notes on assumptions.
 pub fn full_reports<const N: usize>(input: &Reading, options: &Options, methods: [Method; N]) -> [Report; N] {
-    build(&input.evidence, options, methods, &|report| {
+    build_reports(&input.evidence, options, methods, &|report| {
         let scenario = input.cluster.as_ref().ok().map(|document| &document.scenario);
         report.add_predictions_and_assumptions(&input.evidence, &input.run, scenario, options.lang);
         if input.evidence.is_anonymized {
@@ -112,17 +112,17 @@ pub fn full_reports<const N: usize>(input: &Reading, options: &Options, methods:
     })
 }
 
-fn build<const N: usize>(
+fn build_reports<const N: usize>(
     evidence: &Evidence,
     options: &Options,
     methods: [Method; N],
-    extend: &dyn Fn(&mut Report),
+    add_details: &dyn Fn(&mut Report),
 ) -> [Report; N] {
     let cluster = Cluster::new(&evidence.observations);
     let matches = rules::apply(&cluster);
     let writer = FindingWriter { cluster: &cluster, files: &evidence.files, options };
     let mut report = assemble(evidence, &matches, &writer);
-    extend(&mut report);
+    add_details(&mut report);
     methods.map(|method| {
         let (mut report, mut options) = (report.clone(), options.clone());
         if method != report.install {
@@ -139,31 +139,32 @@ fn assemble(evidence: &Evidence, matches: &[Match<'_>], writer: &FindingWriter<'
     let quorum = cluster.quorum().filter(|_| cluster.has_quorum());
     let tolerance = quorum.and_then(|quorum| Tolerance::compute(cluster, quorum, matches));
     let can_restart = tolerance.as_ref().is_some_and(Tolerance::allows_restart);
-    let named = cluster.monitors.iter().filter(|monitor| !monitor.name.is_empty());
-    let guess = quorum.filter(|it| it.leader.is_none() && !cluster.is_stretched()).map(|it| name(&it.members[0]));
-    let findings: Vec<Finding> = matches.iter().map(|rule_match| writer.finding(rule_match)).collect();
+    let named_monitors = cluster.monitors.iter().filter(|monitor| !monitor.name.is_empty());
+    let assumed_leader =
+        quorum.filter(|it| it.leader.is_none() && !cluster.is_stretch_mode()).map(|it| name(&it.members[0]));
+    let findings: Vec<Finding> = matches.iter().map(|rule_match| writer.render_finding(rule_match)).collect();
     let mut report = Report {
         quorum: verdict::summarize(writer, tolerance),
         install: options.install.method,
-        monitors: named.map(|monitor| observed::status(monitor, writer, &findings)).collect(),
+        monitors: named_monitors.map(|monitor| observed::status(monitor, writer, &findings)).collect(),
         findings,
         next: Vec::new(),
         restart_plan: None,
         predictions: Vec::new(),
         notes: Vec::new(),
         checks: None,
-        leader_guess: guess.map(|leader| Phrase::NoteLeaderAssumed.with("mon", leader).text(options.lang)),
+        leader_guess: assumed_leader.map(|leader| Phrase::NoteLeaderAssumed.with("mon", leader).text(options.lang)),
         events: Vec::new(),
         has_logs: false,
     };
-    let has_answer = report.has_faults() || report.is_trouble_elsewhere();
-    let is_inconclusive = quorum.is_none() && (!has_answer || report.quorum.has_conflict);
+    let has_diagnosis = report.has_faults() || report.is_fault_outside_monitors();
+    let is_inconclusive = quorum.is_none() && (!has_diagnosis || report.quorum.has_conflict);
     if is_inconclusive {
         report.next = status_steps(writer);
     }
     report.restart_plan = restart_plan(writer).filter(|_| can_restart && !report.has_faults());
-    report.checks = (quorum.is_some() && !has_answer).then(|| checks(cluster, options.lang));
-    let notes = notes(cluster, evidence, is_inconclusive, options);
+    report.checks = (quorum.is_some() && !has_diagnosis).then(|| summarize_checks(cluster, options.lang));
+    let notes = collect_notes(cluster, evidence, is_inconclusive, options);
     report.notes = notes.iter().map(|note| note.text(options.lang)).chain(report.leader_guess.clone()).collect();
     report
 }
@@ -171,7 +172,7 @@ fn assemble(evidence: &Evidence, matches: &[Match<'_>], writer: &FindingWriter<'
 fn rewrite_steps(report: &mut Report, matches: &[Match<'_>], writer: &FindingWriter<'_>) {
     report.install = writer.options.install.method;
     for (finding, rule_match) in report.findings.iter_mut().zip(matches) {
-        finding.next = writer.finding(rule_match).next;
+        finding.next = writer.render_finding(rule_match).next;
     }
     if !report.next.is_empty() {
         report.next = status_steps(writer);
@@ -183,11 +184,12 @@ fn rewrite_steps(report: &mut Report, matches: &[Match<'_>], writer: &FindingWri
 
 /// Returns the steps that collect `mon_status` from each monitor whose output is not in the input.
 fn status_steps(writer: &FindingWriter<'_>) -> Vec<NextStep> {
-    let unasked = writer.cluster.monitors.iter().filter(|it| !it.name.is_empty() && it.answer().is_none());
-    writer.steps(&COLLECTION_STEPS[..1], &unasked.map(|it| it.name).collect::<Vec<_>>(), &[])
+    let monitors_without_status =
+        writer.cluster.monitors.iter().filter(|it| !it.name.is_empty() && it.answer().is_none());
+    writer.steps(&COLLECTION_STEPS[..1], &monitors_without_status.map(|it| it.name).collect::<Vec<_>>(), &[])
 }
 
-fn checks(cluster: &Cluster<'_>, lang: Lang) -> String {
+fn summarize_checks(cluster: &Cluster<'_>, lang: Lang) -> String {
     let has_health = cluster.observations.iter().any(Observation::is_health_output);
     let topics = [
         (Strings::CheckedQuorum, true),
@@ -196,11 +198,11 @@ fn checks(cluster: &Cluster<'_>, lang: Lang) -> String {
         (Strings::CheckedPast, cluster.monitors.iter().any(|monitor| monitor.log_end().is_some())),
         (Strings::CheckedStores, false),
     ];
-    let list = |is_checked: bool| {
+    let list_topics = |is_checked: bool| {
         let texts: Vec<&str> = topics.iter().filter(|it| it.1 == is_checked).map(|it| lang.say(it.0)).collect();
         texts.join(lang.say(Phrase::ListComma))
     };
-    Strings::ReportChecked.with("checked", list(true)).with("unchecked", list(false)).text(lang)
+    Strings::ReportChecked.with("checked", list_topics(true)).with("unchecked", list_topics(false)).text(lang)
 }
 
 impl Report {
@@ -228,7 +230,7 @@ impl Report {
     }
 
     /// Whether the only trouble in the input is outside the monitors.
-    pub(crate) fn is_trouble_elsewhere(&self) -> bool {
+    pub(crate) fn is_fault_outside_monitors(&self) -> bool {
         self.findings.iter().any(|finding| finding.kind == Cause::OutsideMonitors)
             && !self.has_faults()
             && !self.quorum.has_conflict
@@ -239,15 +241,16 @@ impl Report {
     pub fn predict(&mut self, scenario: &Scenario, lang: Lang) {
         self.predictions = prediction::for_report(self, scenario, lang);
         if self.quorum.state == QuorumState::Shown {
-            self.notes
-                .extend(prediction::shared_locations(scenario, &self.quorum.members).iter().map(|it| it.text(lang)));
+            self.notes.extend(
+                prediction::shared_location_warnings(scenario, &self.quorum.members).iter().map(|it| it.text(lang)),
+            );
         }
     }
 }
 
 /// The commands that collect the input for a diagnosis.
 pub fn collection_steps(options: &Options) -> Vec<NextStep> {
-    COLLECTION_STEPS.iter().map(|step| next_step(step, &[], &[], None, &|_| None, options)).collect()
+    COLLECTION_STEPS.iter().map(|step| render_step(step, &[], &[], None, &|_| None, options)).collect()
 }
 
 /// The identifier of every cause that a finding can have.
@@ -272,14 +275,14 @@ fn restart_plan(writer: &FindingWriter<'_>) -> Option<RestartPlan> {
     })
 }
 
-fn notes(cluster: &Cluster<'_>, evidence: &Evidence, is_inconclusive: bool, options: &Options) -> Vec<Said> {
+fn collect_notes(cluster: &Cluster<'_>, evidence: &Evidence, is_inconclusive: bool, options: &Options) -> Vec<Said> {
     let mut notes = Vec::new();
     // Evidence from a shared link has placeholder names, but `is_anonymized` is not set.
     if evidence.is_anonymized || cluster.monitors.iter().any(|monitor| is_placeholder_name(monitor.name)) {
         notes.push(Strings::NoteAnonymized.into());
     }
-    if let [_, others @ ..] = &cluster.verdict.conflicts[..] {
-        notes.extend(others.iter().map(|conflict| conflict.describe(&evidence.files)));
+    if let [_, other_conflicts @ ..] = &cluster.verdict.conflicts[..] {
+        notes.extend(other_conflicts.iter().map(|conflict| conflict.describe(&evidence.files)));
         notes.push(Strings::NoteConflict.into());
         if cluster.verdict.conflicts.iter().any(Conflict::is_missing_socket) {
             notes.push(Strings::NoteMissingSocket.into());

@@ -10,12 +10,12 @@ impl Report {
         let plan = self.shown_restart_plan().into_iter().flat_map(|plan| &plan.steps);
         let mut steps = self.findings.iter().flat_map(|finding| &finding.next).chain(&self.next).chain(plan);
         if steps.any(|step| !step.commands.is_empty()) {
-            self.notes.extend(note(self.install, lang));
+            self.notes.extend(untested_warning(self.install, lang));
         }
     }
 }
 
-fn note(method: Method, lang: Lang) -> Option<String> {
+fn untested_warning(method: Method, lang: Lang) -> Option<String> {
     let tool = match method {
         Method::Packages => return None,
         Method::Cephadm => "cephadm",

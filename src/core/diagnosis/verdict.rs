@@ -4,9 +4,9 @@ use serde::Serialize;
 
 use super::cluster::Cluster;
 use super::finding::FindingWriter;
-use super::quorum::{Claim, QuorumState};
+use super::quorum::{QuorumClaim, QuorumState};
 use super::tolerance::Tolerance;
-use super::wording::{duration, join, name, names};
+use super::wording::{format_duration, join_names, name, names};
 use crate::input::observation::Observation;
 use crate::mon::State;
 use crate::text::{Phrase, Said, Strings};
@@ -38,16 +38,16 @@ pub(super) fn summarize(writer: &FindingWriter<'_>, tolerance: Option<Tolerance>
     let conflict = cluster.verdict.conflicts.first();
     let (headline, detail) = match conflict {
         Some(conflict) => (Strings::SummaryConflict.into(), Some(conflict.describe(files))),
-        None => sentences(cluster, tolerance.as_ref().map(Tolerance::describe), options.zone),
+        None => headline_and_detail(cluster, tolerance.as_ref().map(Tolerance::describe), options.zone),
     };
-    let text = append(headline.clone(), detail.clone());
+    let text = join_sentences(headline.clone(), detail.clone());
     let quorum = cluster.quorum().filter(|_| cluster.has_quorum());
     QuorumSummary {
         state: cluster.verdict.state,
         text: text.text(options.lang),
         members: quorum.map(|quorum| quorum.members.to_vec()).unwrap_or_default(),
         leader: quorum.and_then(|quorum| quorum.leader).map(str::to_owned),
-        monitors: cluster.size(),
+        monitors: cluster.monmap_size(),
         headline: headline.text(options.lang),
         detail: detail.map(|detail| detail.text(options.lang)),
         tolerance,
@@ -55,66 +55,72 @@ pub(super) fn summarize(writer: &FindingWriter<'_>, tolerance: Option<Tolerance>
     }
 }
 
-fn sentences(cluster: &Cluster<'_>, tolerance: Option<Said>, zone: i64) -> (Said, Option<Said>) {
+fn headline_and_detail(cluster: &Cluster<'_>, tolerance: Option<Said>, utc_offset: i64) -> (Said, Option<Said>) {
     let verdict = &cluster.verdict;
-    let time = |observation: &Observation| observation.at().map(|at| at.in_zone(zone)).unwrap_or_default();
-    let last = verdict.last_quorum.as_ref().filter(|claim| !claim.members.is_empty());
-    let describe_logged = |phrase: Phrase, claim: &Claim<'_>| {
-        phrase.with("quorum", describe(claim)).with("time", time(claim.observation))
+    let format_time = |observation: &Observation| observation.at().map(|at| at.in_zone(utc_offset)).unwrap_or_default();
+    let last_quorum = verdict.last_quorum.as_ref().filter(|claim| !claim.members.is_empty());
+    let describe_logged = |phrase: Phrase, claim: &QuorumClaim<'_>| {
+        phrase.with("quorum", describe_quorum(claim)).with("time", format_time(claim.observation))
     };
     let outage = verdict.outage.as_ref().zip(cluster.logs_end).map(|((monitors, since), end)| {
-        let span = duration(end.since(*since) as f64 / 1e6);
-        Strings::SummaryOutage.with("mons", names(monitors)).with("span", span).with("time", since.in_zone(zone))
+        let span = format_duration(end.since(*since) as f64 / 1e6);
+        Strings::SummaryOutage.with("mons", names(monitors)).with("span", span).with("time", since.in_zone(utc_offset))
     });
-    let witness = verdict.witness.map(|(state_obs, state)| {
+    let role_sentence = verdict.in_quorum_evidence.map(|(observation, state)| {
         let phrase = if state == State::Leader { Strings::SummaryWasLeader } else { Strings::SummaryWasPeon };
-        phrase.with("mon", names(&state_obs.monitors)).with("time", time(state_obs))
+        phrase.with("mon", names(&observation.monitors)).with("time", format_time(observation))
     });
-    match (verdict.state, last) {
+    match (verdict.state, last_quorum) {
         (QuorumState::Shown, Some(claim)) if claim.is_logged() => {
             (describe_logged(Phrase::SummaryLogged, claim), tolerance)
         }
-        (QuorumState::Shown, Some(claim)) => (Phrase::SummaryQuorum.with("quorum", describe(claim)), tolerance),
+        (QuorumState::Shown, Some(claim)) => (Phrase::SummaryQuorum.with("quorum", describe_quorum(claim)), tolerance),
         (QuorumState::Shown, None) if verdict.last_quorum.is_some() => (Phrase::SummaryUnlisted.into(), None),
-        (QuorumState::Shown, None) => (Phrase::SummaryLoggedUnlisted.into(), witness),
+        (QuorumState::Shown, None) => (Phrase::SummaryLoggedUnlisted.into(), role_sentence),
         (QuorumState::Unstable, _) => {
             let start = verdict.storm.first().and_then(|election| election.period).map(|period| period.first);
-            let micros = cluster.logs_end.zip(start).map_or(0, |(end, start)| end.since(start));
+            let storm_duration_us = cluster.logs_end.zip(start).map_or(0, |(end, start)| end.since(start));
             let headline = Phrase::SummaryUnstable
                 .with("count", verdict.storm.len() as u64)
-                .with("span", duration(micros as f64 / 1e6));
-            (headline, last.map(|claim| Phrase::SummaryLast.with("quorum", describe(claim))))
+                .with("span", format_duration(storm_duration_us as f64 / 1e6));
+            (headline, last_quorum.map(|claim| Phrase::SummaryLast.with("quorum", describe_quorum(claim))))
         }
         (QuorumState::Lost, _) => {
-            let size = cluster.size().unwrap_or_default();
-            let down = cluster.monitors.iter().filter(|it| verdict.lost.contains(&it.name) && it.is_stopped()).count();
-            let tally =
-                Phrase::SummaryTally.with("down", down as u64).with("outside", (verdict.lost.len() - down) as u64);
+            let size = cluster.monmap_size().unwrap_or_default();
+            let down_count = cluster
+                .monitors
+                .iter()
+                .filter(|it| verdict.lost_monitors.contains(&it.name) && it.is_stopped())
+                .count();
+            let tally = Phrase::SummaryTally
+                .with("down", down_count as u64)
+                .with("outside", (verdict.lost_monitors.len() - down_count) as u64);
             let (headline, detail) = match cluster.quorum() {
-                Some(claim) => {
-                    (Phrase::SummaryMinority.with("count", claim.members.len() as u64), remedy(cluster, claim))
-                }
-                None if verdict.outage.as_ref().is_some_and(|(outside, _)| *outside == verdict.lost) => {
+                Some(claim) => (
+                    Phrase::SummaryMinority.with("count", claim.members.len() as u64),
+                    suggest_monitors_to_start(cluster, claim),
+                ),
+                None if verdict.outage.as_ref().is_some_and(|(outside, _)| *outside == verdict.lost_monitors) => {
                     (Phrase::SummaryLost.into(), outage)
                 }
-                None => (Phrase::SummaryLost.into(), Some(append(tally, outage))),
+                None => (Phrase::SummaryLost.into(), Some(join_sentences(tally, outage))),
             };
             (headline.with("size", size as u64).with("needed", size as u64 / 2 + 1), detail)
         }
         (QuorumState::Unknown, Some(claim)) if claim.is_logged() && verdict.is_current => {
             (describe_logged(Phrase::SummaryClusterLog, claim), Some(Phrase::SummaryMayHaveEnded.into()))
         }
-        (QuorumState::Unknown, last) => {
-            let last = last.map(|claim| Phrase::SummaryEnded.with("quorum", describe(claim)));
+        (QuorumState::Unknown, last_quorum) => {
+            let last_quorum = last_quorum.map(|claim| Phrase::SummaryEnded.with("quorum", describe_quorum(claim)));
             match outage {
-                Some(outage) => (outage, Some(append(Strings::SummaryOthersUnknown.into(), last))),
-                None => (Phrase::DiagnosisUnsaid.into(), last.or(witness)),
+                Some(outage) => (outage, Some(join_sentences(Strings::SummaryOthersUnknown.into(), last_quorum))),
+                None => (Phrase::DiagnosisUnsaid.into(), last_quorum.or(role_sentence)),
             }
         }
     }
 }
 
-fn append(first: Said, second: Option<Said>) -> Said {
+fn join_sentences(first: Said, second: Option<Said>) -> Said {
     match second {
         Some(second) => Phrase::ReportSentences.with("first", first).with("second", second),
         None => first,
@@ -122,7 +128,7 @@ fn append(first: Said, second: Option<Said>) -> Said {
 }
 
 /// Describes a quorum: `2 of 3 (mon.a leads, with mon.b)`.
-fn describe(claim: &Claim<'_>) -> Said {
+fn describe_quorum(claim: &QuorumClaim<'_>) -> Said {
     let peons: Vec<&String> = claim.members.iter().filter(|member| Some(member.as_str()) != claim.leader).collect();
     let members = match claim.leader {
         Some(leader) if peons.is_empty() => Phrase::SummaryLeadsAlone.with("leader", name(leader)),
@@ -139,12 +145,12 @@ fn describe(claim: &Claim<'_>) -> Said {
 }
 
 /// Suggests how many of the missing monitors to start, unless a majority needs all of them.
-fn remedy(cluster: &Cluster<'_>, minority: &Claim<'_>) -> Option<Said> {
+fn suggest_monitors_to_start(cluster: &Cluster<'_>, minority: &QuorumClaim<'_>) -> Option<Said> {
     let members = cluster.monmap?.members.iter().map(|member| member.name.as_str());
     let missing: Vec<&str> = members.filter(|name| !minority.contains(name)).collect();
     match (minority.size? / 2 + 1).saturating_sub(minority.members.len()) {
         count if count >= missing.len() => None,
-        1 => Some(Phrase::SummaryStartAny.with("mons", join(&missing, Phrase::ListOr))),
+        1 => Some(Phrase::SummaryStartAny.with("mons", join_names(&missing, Phrase::ListOr))),
         count => Some(Phrase::SummaryStartSome.with("count", count as u64).with("mons", names(&missing))),
     }
 }

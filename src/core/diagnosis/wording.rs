@@ -1,11 +1,11 @@
 //! Formats names, lists and durations for findings.
 
-use crate::input::observation::unnamed_rank;
+use crate::input::observation::parse_placeholder;
 use crate::text::{Phrase, Said};
 
 /// Formats a monitor's name as `mon.a`, `rank 0`, or `the monitor` if the input does not name it.
 pub(crate) fn name(monitor: &str) -> Said {
-    match unnamed_rank(monitor) {
+    match parse_placeholder(monitor) {
         Some(rank) => Phrase::ReportRank.with("rank", rank as u64),
         None if monitor.is_empty() => Phrase::ReportUnnamed.into(),
         None => Phrase::verbatim("mon.{name}").with("name", monitor),
@@ -14,10 +14,10 @@ pub(crate) fn name(monitor: &str) -> Said {
 
 /// Formats a list of monitors: `mon.a, mon.b and mon.c`.
 pub(crate) fn names<S: AsRef<str>>(monitors: &[S]) -> Said {
-    join(monitors, Phrase::ListAnd)
+    join_names(monitors, Phrase::ListAnd)
 }
 
-pub(crate) fn join<S: AsRef<str>>(monitors: &[S], conjunction: Phrase) -> Said {
+pub(crate) fn join_names<S: AsRef<str>>(monitors: &[S], conjunction: Phrase) -> Said {
     let items = monitors.iter().enumerate().map(|(index, monitor)| (index, name(monitor.as_ref())));
     let joined = items.reduce(|(_, list), (index, item)| {
         let separator = if index + 1 == monitors.len() { conjunction } else { Phrase::ListComma };
@@ -27,7 +27,7 @@ pub(crate) fn join<S: AsRef<str>>(monitors: &[S], conjunction: Phrase) -> Said {
 }
 
 /// Formats a duration in seconds, minutes, hours or days, with about two significant digits.
-pub(crate) fn duration(seconds: f64) -> Said {
+pub(crate) fn format_duration(seconds: f64) -> Said {
     let (phrase, amount) = match seconds.abs() {
         seconds if seconds < 120.0 => (Phrase::Seconds, seconds),
         seconds if seconds < 7_200.0 => (Phrase::ReportMinutes, seconds / 60.0),

@@ -5,7 +5,7 @@ use std::ops::Range;
 use super::lines;
 use crate::mon::Time;
 use crate::scenario::Scenario;
-use crate::scenario::format::text::outline::{TokenRole, next_words, tokens};
+use crate::scenario::format::text::outline::{TokenRole, highlight_tokens, next_words};
 
 /// Maximum length of a line that gets highlighting and completion.
 const MAX_LINE_BYTES: usize = 8_000;
@@ -28,10 +28,11 @@ impl TextEdit {
 
     /// The smallest single edit that turns `old` into `new`.
     pub fn between(old: &str, new: &str) -> Self {
-        let common = |(a, b): (char, char)| (a == b).then_some(a.len_utf8());
-        let prefix: usize = old.chars().zip(new.chars()).map_while(common).sum();
-        let suffix: usize = old[prefix..].chars().rev().zip(new[prefix..].chars().rev()).map_while(common).sum();
-        Self::new(prefix..old.len() - suffix, new[prefix..new.len() - suffix].to_owned())
+        let matching_char_len = |(a, b): (char, char)| (a == b).then_some(a.len_utf8());
+        let prefix_len: usize = old.chars().zip(new.chars()).map_while(matching_char_len).sum();
+        let suffix_len: usize =
+            old[prefix_len..].chars().rev().zip(new[prefix_len..].chars().rev()).map_while(matching_char_len).sum();
+        Self::new(prefix_len..old.len() - suffix_len, new[prefix_len..new.len() - suffix_len].to_owned())
     }
 
     pub fn apply(&self, text: &str) -> String {
@@ -42,7 +43,7 @@ impl TextEdit {
 /// Splits a whole line into byte ranges with their roles. Whitespace gets the role `Value`.
 pub fn highlight(line: &str) -> Vec<(Range<usize>, TokenRole)> {
     let (mut parts, mut end) = (Vec::new(), 0);
-    for (range, role) in if line.len() > MAX_LINE_BYTES { Vec::new() } else { tokens(line) } {
+    for (range, role) in if line.len() > MAX_LINE_BYTES { Vec::new() } else { highlight_tokens(line) } {
         parts.push((std::mem::replace(&mut end, range.end)..range.start, TokenRole::Value));
         parts.push((range, role));
     }
@@ -66,10 +67,10 @@ impl Completion {
     pub fn at_caret(text: &str, caret: usize, scenario: &Scenario) -> Option<Self> {
         let (before, after) = text.split_at_checked(caret)?;
         let line = before.rsplit('\n').next().filter(|line| line.len() <= MAX_LINE_BYTES)?;
-        let is_in_word = |c: char| !c.is_whitespace() && !"|>".contains(c);
-        let (context, prefix) = line.split_at(line.trim_end_matches(is_in_word).len());
+        let is_word_char = |c: char| !c.is_whitespace() && !"|>".contains(c);
+        let (context, prefix) = line.split_at(line.trim_end_matches(is_word_char).len());
         let mut words = next_words(context, scenario);
-        let is_complete = after.starts_with(is_in_word) || words.iter().any(|word| word == prefix);
+        let is_complete = after.starts_with(is_word_char) || words.iter().any(|word| word == prefix);
         // Also match after an underscore, so that `lease` finds `mon_lease`.
         let infix = format!("_{prefix}");
         words.retain(|word| word.starts_with(prefix) || prefix.len() > 1 && word.contains(&infix));

@@ -11,13 +11,13 @@ const MAX_STEPS: usize = 2_000_000;
 pub struct ExpectationCheck {
     player: Player,
     end: Time,
-    steps: usize,
+    steps_taken: usize,
 }
 
 impl ExpectationCheck {
     pub fn new(draft: &Draft) -> Self {
         let end = draft.run.expects.last().map_or(Time::ZERO, |expect| expect.when.time());
-        Self { player: Player::new(draft.run.clone()), end, steps: 0 }
+        Self { player: Player::new(draft.run.clone()), end, steps_taken: 0 }
     }
 
     /// Simulates at most `steps` steps. Returns whether the check is over.
@@ -33,13 +33,19 @@ impl ExpectationCheck {
             }
             self.player.go_on();
         }
-        self.steps += steps;
-        self.steps >= MAX_STEPS || self.player.score().rows().iter().all(|(_, met)| *met != Met::Open)
+        self.steps_taken += steps;
+        self.steps_taken >= MAX_STEPS || self.player.score().rows().iter().all(|(_, met)| *met != Met::Open)
     }
 
     /// Returns the line index and result of each expectation. `draft` must still describe the scenario that was
     /// checked, but its lines may have moved.
     pub fn results(&self, draft: &Draft) -> Vec<(usize, Met)> {
-        draft.analysis.expectations.iter().copied().zip(self.player.score().rows().iter().map(|row| row.1)).collect()
+        draft
+            .analysis
+            .expectation_lines
+            .iter()
+            .copied()
+            .zip(self.player.score().rows().iter().map(|row| row.1))
+            .collect()
     }
 }

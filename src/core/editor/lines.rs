@@ -6,13 +6,13 @@ use std::ops::Range;
 use super::assist::TextEdit;
 use crate::mon::Time;
 use crate::scenario::Scenario;
-use crate::scenario::format::text::outline::{TokenRole, tokens};
+use crate::scenario::format::text::outline::{TokenRole, highlight_tokens};
 use crate::scenario::format::text::{is_continuation, is_setting};
 use crate::scenario::syntax::parse_time;
 
 /// Iterates over the lines, each with its starting byte offset.
 pub(super) fn with_offsets(text: &str) -> impl Iterator<Item = (usize, &str)> {
-    text.split('\n').scan(0, |next, line| Some((std::mem::replace(next, *next + line.len() + 1), line)))
+    text.split('\n').scan(0, |offset, line| Some((std::mem::replace(offset, *offset + line.len() + 1), line)))
 }
 
 /// The first word of a line, unless the line is blank or a comment.
@@ -22,17 +22,17 @@ pub(super) fn keyword(line: &str) -> Option<&str> {
 
 /// Parses the time from an action, note, question or expectation line.
 pub(super) fn time_of(line: &str) -> Option<Time> {
-    let position = match keyword(line)? {
+    let time_word_index = match keyword(line)? {
         "at" | "note" | "ask" => 1,
         "expect" => 2,
         _ => return None,
     };
-    parse_time(line.split('"').next()?.split_whitespace().nth(position)?).map(Time)
+    parse_time(line.split('"').next()?.split_whitespace().nth(time_word_index)?).map(Time)
 }
 
 /// The bytes of a line between its indentation and its comment.
 pub(super) fn code_range(line: &str) -> Range<usize> {
-    let comment = tokens(line).pop().filter(|(_, role)| *role == TokenRole::Comment);
+    let comment = highlight_tokens(line).pop().filter(|(_, role)| *role == TokenRole::Comment);
     let code = line[..comment.map_or(line.len(), |(range, _)| range.start)].trim_end();
     code.len() - code.trim_start().len()..code.len()
 }
@@ -40,12 +40,12 @@ pub(super) fn code_range(line: &str) -> Range<usize> {
 /// Returns an edit that inserts `new_line` after all lines timed at or before `at`, so that it also runs after them.
 pub(super) fn insert(text: &str, at: Time, new_line: &str) -> TextEdit {
     let statements: Vec<_> = with_offsets(text).filter(|(_, line)| keyword(line).is_some()).collect();
-    let earlier = statements.iter().rposition(|(_, line)| time_of(line).is_some_and(|time| time <= at));
+    let preceding_index = statements.iter().rposition(|(_, line)| time_of(line).is_some_and(|time| time <= at));
     let first_timed = || statements.iter().position(|(_, line)| time_of(line).is_some());
-    let start = earlier.map(|index| index + 1).or_else(first_timed).unwrap_or(statements.len());
+    let start = preceding_index.map(|index| index + 1).or_else(first_timed).unwrap_or(statements.len());
     // Insert after any continuation lines, such as a translation, which must directly follow their statement.
-    let attached = statements[start..].iter().take_while(|(_, line)| keyword(line).is_some_and(is_continuation));
-    match statements[..start + attached.count()].last().map(|(offset, line)| offset + line.len()) {
+    let continuations = statements[start..].iter().take_while(|(_, line)| keyword(line).is_some_and(is_continuation));
+    match statements[..start + continuations.count()].last().map(|(offset, line)| offset + line.len()) {
         Some(end) => TextEdit::new(end..end, format!("\n{new_line}")),
         None => TextEdit::new(0..0, format!("{new_line}\n")),
     }
@@ -65,28 +65,28 @@ pub(super) fn remove_last(text: &str, target: &str) -> String {
 
 /// Rewrites the settings that differ between two scenarios. A replaced line keeps its comment.
 pub(super) fn with_settings(text: &str, old: &Scenario, new: &Scenario) -> String {
-    let (old, mut new) = (settings(old), settings(new));
-    let changed: Vec<String> =
+    let (old, mut new) = (setting_lines_by_name(old), setting_lines_by_name(new));
+    let changed_names: Vec<String> =
         old.keys().chain(new.keys()).filter(|it| old.get(*it) != new.get(*it)).cloned().collect();
-    let (mut lines, mut after_settings) = (Vec::new(), 0);
+    let (mut lines, mut settings_end) = (Vec::new(), 0);
     for line in text.split('\n') {
         let name = setting_name(line);
-        if let Some(name) = name.as_ref().filter(|name| changed.contains(name)) {
+        if let Some(name) = name.as_ref().filter(|name| changed_names.contains(name)) {
             let replaced = TextEdit::new(code_range(line), new.remove(name).unwrap_or_default().join("\n")).apply(line);
             lines.extend((!replaced.trim().is_empty()).then_some(replaced));
         } else {
             lines.push(line.to_owned());
         }
         if name.is_some() {
-            after_settings = lines.len();
+            settings_end = lines.len();
         }
     }
-    lines.splice(after_settings..after_settings, changed.iter().filter_map(|name| new.remove(name)).flatten());
+    lines.splice(settings_end..settings_end, changed_names.iter().filter_map(|name| new.remove(name)).flatten());
     lines.join("\n")
 }
 
 /// Returns the scenario's formatted setting lines, by setting name.
-fn settings(scenario: &Scenario) -> BTreeMap<String, Vec<String>> {
+fn setting_lines_by_name(scenario: &Scenario) -> BTreeMap<String, Vec<String>> {
     let mut settings = BTreeMap::<_, Vec<_>>::new();
     for line in scenario.to_named_text().lines() {
         if let Some(name) = setting_name(line) {

@@ -12,7 +12,7 @@ mod tests;
 use crate::input::without_keys;
 use crate::mon::Time;
 use crate::player::Player;
-use crate::scenario::recovery::recover;
+use crate::scenario::recovery::parse_with_recovery;
 use crate::scenario::syntax::format_duration;
 use crate::scenario::{Action, By, Scenario, Scripted};
 use analysis::Analysis;
@@ -53,7 +53,7 @@ impl Draft {
         let scenario = player.begun_anew(false);
         let Scenario { seed, overlays, .. } = scenario;
         let describes_run = |text: &&str| {
-            let recovered = recover(text);
+            let recovered = parse_with_recovery(text);
             let parsed = recovered.scenario.filter(|_| recovered.tree.is_some());
             parsed.is_some_and(|parsed| Scenario { seed, overlays, ..parsed } == scenario)
         };
@@ -103,15 +103,15 @@ impl Draft {
         }
         let mut text = lines::with_settings(&self.text, &self.run, player.scenario());
         for entry in player.script().iter().filter(|entry| entry.by == By::User) {
-            let mut added = vec![(entry.at, entry.action.clone())];
+            let mut new_actions = vec![(entry.at, entry.action.clone())];
             // Any `boot` line turns off the implicit boot of all monitors, so write that boot out explicitly first.
             let boot = Scripted { at: Time::ZERO, action: Action::Boot(Vec::new()), by: By::Author };
             let is_boot_implicit = player.script().first() == Some(&boot) && !self.run.script.contains(&boot);
             if matches!(entry.action, Action::Boot(_)) && is_boot_implicit {
-                added.insert(0, (boot.at, boot.action));
+                new_actions.insert(0, (boot.at, boot.action));
             }
             let mut insertion = Insertion { action: entry.clone(), lines: Vec::new() };
-            for (at, action) in added {
+            for (at, action) in new_actions {
                 let line = self.run.named_action_line(at, &action);
                 text = lines::insert(&text, at, &line).apply(&text);
                 insertion.lines.push((line.clone(), lines::count_occurrences(&text, &line)));
@@ -128,17 +128,17 @@ impl Draft {
 
     /// The action that [`Self::undo`] would remove.
     pub fn last_action(&self) -> Option<&Scripted> {
-        self.last_insertion().map(|index| &self.insertions[index].action)
+        self.last_intact_insertion_index().map(|index| &self.insertions[index].action)
     }
 
     /// Removes the line of the last action, and returns the action's time. Lines that the author has changed stay.
     pub fn undo(&mut self) -> Option<Time> {
-        let Insertion { action, lines } = self.insertions.remove(self.last_insertion()?);
+        let Insertion { action, lines } = self.insertions.remove(self.last_intact_insertion_index()?);
         self.set_text(lines.iter().fold(self.text.clone(), |text, (line, _)| lines::remove_last(&text, line)));
         Some(action.at)
     }
 
-    fn last_insertion(&self) -> Option<usize> {
+    fn last_intact_insertion_index(&self) -> Option<usize> {
         let is_intact = |(line, copies): &(String, usize)| lines::count_occurrences(&self.text, line) >= *copies;
         self.insertions.iter().rposition(|insertion| insertion.lines.iter().all(is_intact))
     }
@@ -162,6 +162,6 @@ pub fn playable_scenario(scenario: &Scenario) -> Scenario {
 
 /// Returns the time for a new line: the current time, rounded up as coarsely as possible without reaching an event.
 pub fn rounded_now(player: &Player) -> Time {
-    let candidates = [100_000, 10_000, 1_000].map(|micros| Time(player.now().0.next_multiple_of(micros)));
+    let candidates = [100_000, 10_000, 1_000].map(|unit_us| Time(player.now().0.next_multiple_of(unit_us)));
     candidates.into_iter().find(|at| player.next_at().is_none_or(|next| *at < next)).unwrap_or(player.now())
 }

@@ -5,9 +5,9 @@ use std::ops::Range;
 use super::assist::TextEdit;
 use super::lines::{code_range, keyword, with_offsets};
 use crate::scenario::DocError;
-use crate::scenario::format::text::outline::{TokenRole, tokens};
+use crate::scenario::format::text::outline::{TokenRole, highlight_tokens};
 use crate::scenario::format::text::{has_valid_syntax, quote};
-use crate::scenario::recovery::{Recovered, recover};
+use crate::scenario::recovery::{PartialParse, parse_with_recovery};
 use crate::text::{Arg, Phrase, Said, Strings};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,7 +22,7 @@ pub struct EditorProblem {
 
 /// Converts parse errors to problems. If the text has secret keys, `redacted_text` is a copy without them, which is
 /// used to keep the keys out of the messages.
-pub(super) fn collect(text: &str, recovered: &Recovered, masked: Option<&str>) -> Vec<EditorProblem> {
+pub(super) fn collect(text: &str, recovered: &PartialParse, redacted_text: Option<&str>) -> Vec<EditorProblem> {
     if let Some(scenario) = recovered.scenario.as_ref().filter(|_| recovered.tree.is_none()) {
         return vec![document_problem(
             Strings::EditorJson.into(),
@@ -30,63 +30,65 @@ pub(super) fn collect(text: &str, recovered: &Recovered, masked: Option<&str>) -
         )];
     }
     let lines: Vec<_> = with_offsets(text).collect();
-    let masked_errors = masked.map(|masked| recover(masked).errors);
-    let problem = |error: &DocError| {
-        let mut problem = describe(error, text, &lines);
-        if masked_errors.as_ref().is_some_and(|errors| !errors.contains(error)) {
+    let redacted_errors = redacted_text.map(|redacted_text| parse_with_recovery(redacted_text).errors);
+    let to_problem = |error: &DocError| {
+        let mut problem = problem_from_error(error, text, &lines);
+        if redacted_errors.as_ref().is_some_and(|errors| !errors.contains(error)) {
             (problem.message, problem.fix) = (Strings::EditorSecret.into(), None);
         }
         problem
     };
-    recovered.errors.iter().map(problem).collect()
+    recovered.errors.iter().map(to_problem).collect()
 }
 
 const fn document_problem(message: Said, fix: Option<TextEdit>) -> EditorProblem {
     EditorProblem { line: None, range: 0..0, message, fix }
 }
 
-fn describe(error: &DocError, text: &str, lines: &[(usize, &str)]) -> EditorProblem {
+fn problem_from_error(error: &DocError, text: &str, lines: &[(usize, &str)]) -> EditorProblem {
     let message = error.said.clone();
-    let index = (error.line as usize).checked_sub(1).filter(|index| *index < lines.len());
-    let Some((offset, line)) = index.map(|index| lines[index]) else {
+    let line_index = (error.line as usize).checked_sub(1).filter(|line_index| *line_index < lines.len());
+    let Some((offset, line)) = line_index.map(|line_index| lines[line_index]) else {
         if [Phrase::DocEmpty.into(), Phrase::DocMissing.with("name", "monitors")].contains(&message) {
             return document_problem(Strings::EditorNoMonitors.into(), Some(add_setting(text, "monitors 3")));
         }
         return document_problem(message, None);
     };
-    let word = word_at(line, error.column);
+    let word_range = word_at(line, error.column);
     let to_absolute = |range: Range<usize>| offset + range.start..offset + range.end;
     let fix = if message == Phrase::DocNeedsModern.into() {
         Some(add_setting(text, "edition modern"))
     } else {
-        replacement(&message, line, word.clone()).map(|(range, new_text)| TextEdit::new(to_absolute(range), new_text))
+        suggest_replacement(&message, line, word_range.clone())
+            .map(|(range, new_text)| TextEdit::new(to_absolute(range), new_text))
     };
-    EditorProblem { line: index, range: to_absolute(word), message, fix }
+    EditorProblem { line: line_index, range: to_absolute(word_range), message, fix }
 }
 
 /// Returns the byte range of the word at a one-based column, or of the last word if the column is past the end.
 fn word_at(line: &str, column: u32) -> Range<usize> {
     let start = line.char_indices().nth(column.saturating_sub(1) as usize).map_or(line.len(), |(offset, _)| offset);
-    let word = tokens(line).into_iter().rfind(|(range, role)| range.start <= start && *role != TokenRole::Comment);
-    word.map_or(0..line.len(), |(range, _)| range)
+    let word_range =
+        highlight_tokens(line).into_iter().rfind(|(range, role)| range.start <= start && *role != TokenRole::Comment);
+    word_range.map_or(0..line.len(), |(range, _)| range)
 }
 
 /// Returns the parser's suggested replacement, or else a common correction that makes the line parse.
-fn replacement(message: &Said, line: &str, word: Range<usize>) -> Option<(Range<usize>, String)> {
-    let value = |name| if let Arg::Text(text) = message.value(name)? { Some(text.clone()) } else { None };
+fn suggest_replacement(message: &Said, line: &str, word_range: Range<usize>) -> Option<(Range<usize>, String)> {
+    let text_argument = |name| if let Arg::Text(text) = message.value(name)? { Some(text.clone()) } else { None };
     let code = code_range(line);
-    if let Some(statement) = value("statement") {
+    if let Some(statement) = text_argument("statement") {
         return Some((code, statement));
     }
-    if let Some((typo, suggestion)) = value("word").zip(value("near")) {
-        let start = word.start + line[word].rfind(&typo)?;
+    if let Some((typo, suggestion)) = text_argument("word").zip(text_argument("near")) {
+        let start = word_range.start + line[word_range].rfind(&typo)?;
         return Some((start..start + typo.len(), suggestion));
     }
     // Treat `#` as a comment only if a space follows: in an unquoted note, `#1` is more likely part of the text.
     let end = if line[code.end..].trim_start().starts_with("# ") { code.end } else { line.trim_end().len() };
-    let (token, rest) = (&line[word.clone()], word.start..end);
+    let (token, rest) = (&line[word_range.clone()], word_range.start..end);
     let correction = if token.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') {
-        (word, format!("{token}s"))
+        (word_range, format!("{token}s"))
     } else if keyword(line) == Some("note") {
         (rest.clone(), quote(line.get(rest)?.trim_matches(['"', '\'', '“', '”'])))
     } else {
@@ -102,7 +104,7 @@ fn add_setting(text: &str, new_line: &str) -> TextEdit {
         let code = code_range(line);
         return TextEdit::new(offset + code.start..offset + code.end, new_line.to_owned());
     }
-    let is_body = |line| keyword(line).is_some_and(|word| !["title", "in"].contains(&word));
+    let is_body = |line| keyword(line).is_some_and(|first_word| !["title", "in"].contains(&first_word));
     let insert_offset = with_offsets(text).find(|(_, line)| is_body(*line)).map_or(text.len(), |(offset, _)| offset);
     let line_break = if insert_offset == 0 || text[..insert_offset].ends_with('\n') { "" } else { "\n" };
     TextEdit::new(insert_offset..insert_offset, format!("{line_break}{new_line}\n"))

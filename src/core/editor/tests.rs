@@ -26,7 +26,7 @@ fn player_at(scenario: &Scenario, at: Time) -> Player {
     player
 }
 
-fn underlined(draft: &Draft) -> Vec<&str> {
+fn underlined_words(draft: &Draft) -> Vec<&str> {
     draft.analysis.problems.iter().map(|problem| &draft.text[problem.range.clone()]).collect()
 }
 
@@ -38,7 +38,7 @@ fn completions(text: &str) -> String {
 fn all_errors_are_reported_and_their_lines_are_skipped() {
     let text = "monitors 3\nat 5s kill f\nnote 6s \"中文\nat 7s restrat a # why\nat 8s kill b\nat 9s kill # who\n";
     let draft = draft(text);
-    assert_eq!(underlined(&draft), ["f", "\"中文", "restrat", "kill"]);
+    assert_eq!(underlined_words(&draft), ["f", "\"中文", "restrat", "kill"]);
     assert_eq!(draft.valid_text(), "monitors 3\nat 8s kill b\n");
     assert!(parse(text).is_err());
 }
@@ -54,7 +54,7 @@ fn lines_below_a_skipped_line_do_not_attach_to_an_earlier_one() {
 
 #[test]
 fn a_fix_makes_its_line_valid() {
-    for (wrong, fixed) in [
+    for (invalid_line, fixed) in [
         ("  at 7s restrat a # why", "  at 7s restart a # why"),
         ("kill a # why", "at 10s kill a # why"),
         ("sede 4", "seed 4"),
@@ -66,8 +66,8 @@ fn a_fix_makes_its_line_valid() {
         ("note 5s see ack #1", "note 5s \"see ack #1\""),
         ("strategy connectivity", "edition modern\nstrategy connectivity"),
     ] {
-        let draft = draft(&format!("{wrong}\nmonitors 3"));
-        let text = draft.analysis.problems[0].fix.as_ref().expect(wrong).apply(&draft.text);
+        let draft = draft(&format!("{invalid_line}\nmonitors 3"));
+        let text = draft.analysis.problems[0].fix.as_ref().expect(invalid_line).apply(&draft.text);
         assert_eq!(text, format!("{fixed}\nmonitors 3"));
         assert!(parse(&text).is_ok());
     }
@@ -118,10 +118,10 @@ fn settings_change_only_their_own_lines() {
 }
 
 #[test]
-fn lines_are_marked_by_time_and_by_result() {
+fn current_line_and_expectation_results_have_the_right_indexes() {
     let draft = draft("monitors 3\nexpect at 40s leader a\nat 10s kill a\nnote 30s \"x\"\nexpect by 9s leader a");
-    let current = |ms| draft.analysis.current_line(&player_at(draft.run(), Time::from_ms(ms)));
-    assert_eq!([9_999, 10_000, 30_000].map(current), [None, Some(2), Some(3)]);
+    let current_line_at = |ms| draft.analysis.current_line(&player_at(draft.run(), Time::from_ms(ms)));
+    assert_eq!([9_999, 10_000, 30_000].map(current_line_at), [None, Some(2), Some(3)]);
     let mut check = ExpectationCheck::new(&draft);
     while !check.advance(10) {}
     assert_eq!(check.results(&draft), [(4, Met::Yes), (1, Met::No)]);
@@ -131,7 +131,7 @@ fn lines_are_marked_by_time_and_by_result() {
 fn every_story_opens_as_written_and_its_expectations_hold() {
     for entry in GALLERY {
         let draft = Draft::from_run(&Player::new(entry.scenario()), None);
-        assert_eq!((draft.text(), underlined(&draft)), (entry.text, vec![]));
+        assert_eq!((draft.text(), underlined_words(&draft)), (entry.text, vec![]));
         let mut check = ExpectationCheck::new(&draft);
         while !check.advance(1_000) {}
         assert!(check.results(&draft).iter().all(|(_, met)| *met == Met::Yes), "{}", entry.slug);
@@ -161,7 +161,7 @@ const SAMPLE_LINES: &[&str] = &[
 ];
 
 #[derive(Clone, Debug)]
-enum Step {
+enum EditorStep {
     AddLine(Index, &'static str),
     DeleteLine(Index),
     /// Replaces one character.
@@ -174,75 +174,77 @@ enum Step {
     Undo,
 }
 
-fn step() -> impl Strategy<Value = Step> {
+fn arbitrary_step() -> impl Strategy<Value = EditorStep> {
     prop_oneof![
-        3 => (any::<Index>(), select(SAMPLE_LINES)).prop_map(|(position, line)| Step::AddLine(position, line)),
-        1 => any::<Index>().prop_map(Step::DeleteLine),
+        3 => (any::<Index>(), select(SAMPLE_LINES)).prop_map(|(position, line)| EditorStep::AddLine(position, line)),
+        1 => any::<Index>().prop_map(EditorStep::DeleteLine),
         2 => (any::<Index>(), select(&["", " ", "\n", "\"", "#", "2", "中"][..]))
-            .prop_map(|(position, it)| Step::Type(position, it)),
-        2 => prop_oneof![0..40_000_000_u64, Just(12_000_000)].prop_map(Step::Seek),
-        4 => prop_oneof![round_trip_test::action(3), Just(Action::Kill(vec![MonId(1)]))].prop_map(Step::Act),
-        4 => select(vec![Step::Fix, Step::Overlay, Step::Note, Step::Undo, Step::Undo]),
+            .prop_map(|(position, it)| EditorStep::Type(position, it)),
+        2 => prop_oneof![0..40_000_000_u64, Just(12_000_000)].prop_map(EditorStep::Seek),
+        4 => prop_oneof![round_trip_test::action(3), Just(Action::Kill(vec![MonId(1)]))].prop_map(EditorStep::Act),
+        4 => select(vec![EditorStep::Fix, EditorStep::Overlay, EditorStep::Note, EditorStep::Undo, EditorStep::Undo]),
     ]
 }
 
 /// Applies an action as the page does, and compares the result with a player that was given the action directly.
 fn check_action(draft: &mut Draft, now: Time, action: Action) {
-    let (before, problems) = (draft.text.clone(), draft.analysis.problems.len());
-    let mut direct = player_at(draft.run(), now);
-    if direct.apply(action).is_err() || draft.analysis.scenario.is_none() {
+    let (original_text, problem_count) = (draft.text.clone(), draft.analysis.problems.len());
+    let mut reference_player = player_at(draft.run(), now);
+    if reference_player.apply(action).is_err() || draft.analysis.scenario.is_none() {
         return;
     }
-    draft.record_changes(&direct);
+    draft.record_changes(&reference_player);
     assert_eq!(draft.undo(), Some(now));
-    assert_eq!(draft.text, before);
-    draft.record_changes(&direct);
+    assert_eq!(draft.text, original_text);
+    draft.record_changes(&reference_player);
     let mut lines = draft.text.lines();
-    assert!(before.lines().all(|line| lines.any(|kept| kept == line)), "the author's lines stay, in order");
+    assert!(original_text.lines().all(|line| lines.any(|kept| kept == line)), "the author's lines stay, in order");
     // Skip actions that need the modern edition: the page would not have offered them for this scenario.
     if draft.analysis.problems.iter().any(|problem| problem.message == crate::text::Phrase::DocNeedsModern.into()) {
         return;
     }
-    assert_eq!(draft.analysis.problems.len(), problems, "{}", draft.text);
+    assert_eq!(draft.analysis.problems.len(), problem_count, "{}", draft.text);
     let later = Time(now.0 + 20_000_000);
-    direct.seek(later);
-    assert!(player_at(draft.run(), later).events() == direct.events(), "{}", draft.text);
+    reference_player.seek(later);
+    assert!(player_at(draft.run(), later).events() == reference_player.events(), "{}", draft.text);
 }
 
-fn perform(step: Step, draft: &mut Draft, now: &mut Time) {
+fn apply_step(step: EditorStep, draft: &mut Draft, now: &mut Time) {
     let text = draft.text.clone();
     let mut lines: Vec<&str> = text.split('\n').collect();
     match step {
-        Step::AddLine(position, line) => {
+        EditorStep::AddLine(position, line) => {
             lines.insert(position.index(lines.len() + 1), line);
             draft.set_text(lines.join("\n"));
         }
-        Step::DeleteLine(position) => {
+        EditorStep::DeleteLine(position) => {
             lines.remove(position.index(lines.len()));
             draft.set_text(lines.join("\n"));
         }
-        Step::Type(position, typed) => {
-            let (start, old) = text.char_indices().nth(position.index(text.chars().count().max(1))).unwrap_or((0, ' '));
-            draft.set_text(TextEdit::new(start..text.len().min(start + old.len_utf8()), typed.into()).apply(&text));
+        EditorStep::Type(position, typed) => {
+            let (start, old_char) =
+                text.char_indices().nth(position.index(text.chars().count().max(1))).unwrap_or((0, ' '));
+            draft
+                .set_text(TextEdit::new(start..text.len().min(start + old_char.len_utf8()), typed.into()).apply(&text));
         }
-        Step::Fix => {
+        EditorStep::Fix => {
             if let Some(fix) = draft.analysis.problems.iter().find_map(|problem| problem.fix.clone()) {
                 draft.set_text(fix.apply(&text));
             }
         }
-        Step::Seek(micros) => *now = rounded_now(&player_at(draft.run(), Time(micros))),
-        Step::Act(action) => check_action(draft, *now, action),
-        Step::Overlay => {
+        EditorStep::Seek(micros) => *now = rounded_now(&player_at(draft.run(), Time(micros))),
+        EditorStep::Act(action) => check_action(draft, *now, action),
+        EditorStep::Overlay => {
             let mut player = Player::new(draft.run().clone());
             player.toggle_overlay(Overlay::ALL[0]);
             draft.record_changes(&player);
             assert!(draft.analysis.scenario.is_none() || draft.run.overlays == player.scenario().overlays);
         }
-        Step::Note => {
+        EditorStep::Note => {
             draft.set_text(draft.add_note(*now, "Here.").apply(&text));
             assert!(draft.analysis.scenario.iter().all(|it| it.notes.iter().any(|note| note.at == *now)));
         }
-        Step::Undo => *now = draft.undo().unwrap_or(*now),
+        EditorStep::Undo => *now = draft.undo().unwrap_or(*now),
     }
     assert_eq!(TextEdit::between(&text, &draft.text).apply(&text), draft.text);
 }
@@ -251,10 +253,12 @@ proptest! {
     #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(48), ..ProptestConfig::default() })]
 
     #[test]
-    fn the_text_and_the_run_agree_after_any_edits_actions_and_undos(steps in prop::collection::vec(step(), 1..25)) {
+    fn the_text_and_the_run_agree_after_any_edits_actions_and_undos(
+        steps in prop::collection::vec(arbitrary_step(), 1..25),
+    ) {
         let (mut draft, mut now) = (draft(INITIAL_TEXT), Time::from_ms(9_000));
         for step in steps {
-            perform(step, &mut draft, &mut now);
+            apply_step(step, &mut draft, &mut now);
             prop_assert_eq!(parse(&draft.text).is_ok(), draft.analysis.problems.is_empty(), "{}", draft.text);
             // The shared text must pass the strict parser, which the CLI and the custom elements use.
             let shared = parse(&draft.valid_text()).expect("the shared text is valid");
@@ -269,6 +273,7 @@ proptest! {
     ) {
         prop_assert_eq!(&highlight(&line).into_iter().map(|(range, _)| &line[range]).collect::<String>(), &line);
         completions(&line);
-        prop_assert!(underlined(&draft(&["monitors 3\n", &line].concat())).iter().all(|word| line.contains(word)));
+        prop_assert!(underlined_words(&draft(&["monitors 3\n", &line].concat()))
+            .iter().all(|word| line.contains(word)));
     }
 }

@@ -64,18 +64,18 @@ impl Baseline {
         Recovery {
             leads: settled.stable_quorum().map(|quorum| quorum.leader),
             outage: settled.run.world.unwritable() - self.run.world.unwritable(),
-            settles: settled.changed_at.since(last_action_at),
+            settles: settled.quorum_changed_at.since(last_action_at),
         }
     }
 
     /// The scenario that replays [`Self::simulate`].
     pub fn document(&self, actions: &[(Span, Action)]) -> Scenario {
-        let scripted = |(delay, action): &(Span, Action)| Scripted {
+        let to_script_entry = |(delay, action): &(Span, Action)| Scripted {
             at: self.at() + *delay,
             action: action.clone(),
             by: By::Author,
         };
-        Scenario { script: actions.iter().map(scripted).collect(), ..self.scenario.clone() }
+        Scenario { script: actions.iter().map(to_script_entry).collect(), ..self.scenario.clone() }
     }
 }
 

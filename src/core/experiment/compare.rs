@@ -10,7 +10,7 @@ use crate::text::{Phrase, Said, Strings};
 
 /// Minimum time for which two runs must differ before that is reported. Random latencies alone make two elections end
 /// at slightly different times.
-const MIN_DIFFERENCE: Span = Span::from_secs(1);
+const MIN_DIFFERENCE_DURATION: Span = Span::from_secs(1);
 
 /// Maximum events per run when searching for the first difference. The search blocks the page's main thread.
 const MAX_EVENTS: u32 = 300_000;
@@ -24,7 +24,7 @@ pub struct Comparison {
     /// The recording that replaces `second`. Empty if it cannot be parsed.
     real_run: Option<RealRun>,
     /// The time after which the runs are no longer compared.
-    until: Option<Time>,
+    cutoff: Option<Time>,
     end: Time,
     first_difference: Option<Time>,
     warnings: Vec<Said>,
@@ -38,18 +38,18 @@ impl Comparison {
         }
         let first = Some(player.document()).filter(|first| !first.compare.is_empty())?;
         let second = first.second_run().ok()?;
-        let (plain, real_run) = (first.plain(), read_real_run(&first));
+        let (plain_first, real_run) = (first.plain(), read_real_run(&first));
         let warnings = match &real_run {
-            None => warnings::check_changes(&plain, &first.compare, &[&plain, &second]),
+            None => warnings::check_changes(&plain_first, &first.compare, &[&plain_first, &second]),
             Some(Ok(real_run)) if real_run.scenario_hash == RealRun::fingerprint(&first) => Vec::new(),
             Some(Ok(_)) => vec![Strings::RealOutdated.into()],
             Some(Err(error)) => vec![error.clone()],
         };
-        let until = real_run.iter().flatten().map(|real_run| real_run.end).chain(first.compare_until()).min();
-        let end = until.unwrap_or_else(|| first.default_end());
+        let cutoff = real_run.iter().flatten().map(|real_run| real_run.end).chain(first.compare_until()).min();
+        let end = cutoff.unwrap_or_else(|| first.default_end());
         let real_run = real_run.map(Result::unwrap_or_default);
         let first_difference = real_run.is_none().then(|| first_difference(&first, &second, end)).flatten();
-        Some(Self { first, second, real_run, until, end, first_difference, warnings })
+        Some(Self { first, second, real_run, cutoff, end, first_difference, warnings })
     }
 
     /// Whether the player still has the script that this comparison was made from.
@@ -63,7 +63,7 @@ impl Comparison {
 
     /// Whether the runs are compared at this time.
     pub fn includes(&self, at: Time) -> bool {
-        self.until.is_none_or(|until| at <= until)
+        self.cutoff.is_none_or(|until| at <= until)
     }
 
     /// The end of the period that the timelines show, and that was searched for a difference.
@@ -73,7 +73,7 @@ impl Comparison {
 
     /// Doubles the compared period until it includes `at`, so that the timelines rarely change their scale.
     pub fn extend_to(&mut self, at: Time) {
-        if at <= self.end || self.until.is_some() {
+        if at <= self.end || self.cutoff.is_some() {
             return;
         }
         while self.end < at {
@@ -93,12 +93,12 @@ impl Comparison {
     /// Fails if only one of the runs can perform the action.
     pub fn for_both(&self, at: Time, action: Action, uses_second_ids: bool) -> Result<Action, Said> {
         let source = if uses_second_ids { &self.second } else { &self.first };
-        let name = |mon: MonId| source.monitors.get(mon.index()).map_or("", |spec| spec.name.as_str());
-        let find = |run: &Scenario, mon: MonId| run.monitors.iter().position(|spec| spec.name == name(mon));
+        let name_of = |mon: MonId| source.monitors.get(mon.index()).map_or("", |spec| spec.name.as_str());
+        let index_in = |run: &Scenario, mon: MonId| run.monitors.iter().position(|spec| spec.name == name_of(mon));
         let unshared_mon =
-            action.monitors().find(|mon| find(&self.first, *mon).and(find(&self.second, *mon)).is_none());
-        let error = || match unshared_mon {
-            Some(mon) => Phrase::CompareOnlyInOne.with("mon", name(mon)),
+            action.monitors().find(|mon| index_in(&self.first, *mon).and(index_in(&self.second, *mon)).is_none());
+        let make_error = || match unshared_mon {
+            Some(mon) => Phrase::CompareOnlyInOne.with("mon", name_of(mon)),
             None => Phrase::CompareNotInSecond.into(),
         };
 
@@ -106,19 +106,19 @@ impl Comparison {
         match &mut mapped_action {
             // The second run adapts a partition to its own monitors.
             Action::Partition { groups, .. } => {
-                groups.iter_mut().for_each(|group| group.retain(|mon| find(&self.first, *mon).is_some()));
+                groups.iter_mut().for_each(|group| group.retain(|mon| index_in(&self.first, *mon).is_some()));
             }
-            _ if unshared_mon.is_some() => return Err(error()),
+            _ if unshared_mon.is_some() => return Err(make_error()),
             _ => {}
         }
-        mapped_action.each_mon(&mut |mon| mon.0 = find(&self.first, *mon).map_or(mon.0, |index| index as u8));
+        mapped_action.each_mon(&mut |mon| mon.0 = index_in(&self.first, *mon).map_or(mon.0, |index| index as u8));
 
         let mut first = self.first.clone();
         first.script.push(Scripted { at, action: mapped_action.clone(), by: By::User });
-        let second = first.second_run().map_err(|_| error())?;
-        let is_preserved =
+        let second = first.second_run().map_err(|_| make_error())?;
+        let action_round_trips =
             !uses_second_ids || second.script.iter().any(|entry| entry.at == at && entry.action == action);
-        if is_preserved { Ok(mapped_action) } else { Err(error()) }
+        if action_round_trips { Ok(mapped_action) } else { Err(make_error()) }
     }
 }
 
@@ -144,7 +144,7 @@ fn read_real_run(scenario: &Scenario) -> Option<Result<RealRun, Said>> {
 /// updates are blocked in only one, or if both have a quorum but their leaders or election counts differ.
 pub fn first_difference(first: &Scenario, second: &Scenario, until: Time) -> Option<Time> {
     let mut runs = [first, second].map(|scenario| Simulation::from_scenario(scenario).with_event_limit(MAX_EVENTS));
-    let state = |run: &Simulation, scenario: &'_ Scenario| {
+    let compared_state = |run: &Simulation, scenario: &'_ Scenario| {
         let Outcome { leader, elections, .. } = Outcome::of(&run.world);
         // Compare leaders by name, because ids can differ between runs with different numbers of monitors.
         leader.map(|mon| (scenario.monitors[mon.index()].name.clone(), elections))
@@ -156,10 +156,11 @@ pub fn first_difference(first: &Scenario, second: &Scenario, until: Time) -> Opt
             return None;
         }
         match differs_since {
-            Some(differs_since) if next.since(differs_since) >= MIN_DIFFERENCE => return Some(differs_since),
+            Some(differs_since) if next.since(differs_since) >= MIN_DIFFERENCE_DURATION => return Some(differs_since),
             None if next > until => return None,
             _ => runs.iter_mut().for_each(|run| run.advance_to(next)),
         }
-        differs_since = (state(&runs[0], first) != state(&runs[1], second)).then(|| differs_since.unwrap_or(next));
+        differs_since = (compared_state(&runs[0], first) != compared_state(&runs[1], second))
+            .then(|| differs_since.unwrap_or(next));
     }
 }

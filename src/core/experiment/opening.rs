@@ -19,7 +19,7 @@ pub fn opening_time(scenario: &Scenario) -> Time {
         return LeadIn::for_scenario(scenario).map_or(Time::ZERO, |lead_in| lead_in.start);
     }
     match scenario.timeline().iter().find(|entry| entry.at > Time::ZERO) {
-        Some(first) => Time(first.at.0.saturating_sub(LEAD_IN.0)),
+        Some(first_action) => Time(first_action.at.0.saturating_sub(LEAD_IN.0)),
         None => Time(Baseline::new(scenario).at().0.next_multiple_of(SECOND_US)),
     }
 }

@@ -21,8 +21,8 @@ impl Outcome {
         let startup = world.startup();
         Self {
             leader: world.serving(),
-            elections: startup.map_or(0, |startup| world.victories() - startup.victories),
-            blocked: world.unwritable() - startup.unwrap_or_default().unwritable,
+            elections: startup.map_or(0, |startup| world.victories() - startup.victory_count),
+            blocked: world.unwritable() - startup.unwrap_or_default().blocked_time,
             longest_blocked: world.longest_unwritable_after_startup(),
         }
     }

@@ -7,7 +7,7 @@ use crate::scenario::{Action, By, How, Scenario, Scripted};
 use crate::text::{Said, Strings};
 
 /// An added fault occurs at a multiple of this interval.
-const TIME_STEP: Span = Span::from_secs(10);
+const FAULT_TIME_GRANULARITY: Span = Span::from_secs(10);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FaultTopic {
@@ -28,15 +28,15 @@ pub struct FaultQuestion {
 impl FaultQuestion {
     /// Returns the questions to offer: none if the scenario already has a fault, or does not reach a stable quorum.
     pub fn offered_for(scenario: &Scenario) -> Vec<Self> {
-        let last_action = scenario.timeline().last().map_or(Time::ZERO, |entry| entry.at);
-        if first_scripted_fault(scenario).is_some() || last_action > Time::ZERO + STARTUP_TIMEOUT {
+        let last_action_at = scenario.timeline().last().map_or(Time::ZERO, |entry| entry.at);
+        if first_scripted_fault(scenario).is_some() || last_action_at > Time::ZERO + STARTUP_TIMEOUT {
             return Vec::new();
         }
         let mut run = Simulation::from_scenario(&scenario.plain());
-        run.advance_to(last_action);
+        run.advance_to(last_action_at);
         let settled = SettlingRun::new(run, STARTUP_TIMEOUT).finish();
         let Some(leader) = settled.stable_quorum().map(|quorum| quorum.leader) else { return Vec::new() };
-        let (world, at) = (&settled.run.world, Time(settled.run.now().0.next_multiple_of(TIME_STEP.0)));
+        let (world, at) = (&settled.run.world, Time(settled.run.now().0.next_multiple_of(FAULT_TIME_GRANULARITY.0)));
         let members: Vec<MonId> = live_monitors(world).filter(|mon| world.monitor(*mon).state.in_quorum()).collect();
 
         let question = |topic, text, action| Self { topic, text, fault: Scripted { at, action, by: By::Author } };
@@ -46,10 +46,10 @@ impl FaultQuestion {
             let cut = Action::Cut { from: leader, to: peon, both: true, how: How::Drop };
             questions.push(question(FaultTopic::BrokenLink, Strings::AskBrokenLink.into(), cut));
         }
-        let crashes = members.len().saturating_sub(scenario.seats() / 2);
-        if crashes > 1 {
-            let text = Strings::AskCrashes.with("n", crashes as u64);
-            questions.push(question(FaultTopic::LostMajority, text, Action::Kill(members[..crashes].to_vec())));
+        let crash_count = members.len().saturating_sub(scenario.seats() / 2);
+        if crash_count > 1 {
+            let text = Strings::AskCrashes.with("n", crash_count as u64);
+            questions.push(question(FaultTopic::LostMajority, text, Action::Kill(members[..crash_count].to_vec())));
         }
         questions
     }

@@ -37,14 +37,19 @@ impl Quorum {
 pub(super) struct SettlingRun {
     pub run: Simulation,
     /// When the quorum last changed.
-    pub changed_at: Time,
+    pub quorum_changed_at: Time,
     quorum: Option<Quorum>,
     deadline: Time,
 }
 
 impl SettlingRun {
     pub fn new(run: Simulation, timeout: Span) -> Self {
-        Self { changed_at: run.now(), quorum: Quorum::from_world(&run.world), deadline: run.now() + timeout, run }
+        Self {
+            quorum_changed_at: run.now(),
+            quorum: Quorum::from_world(&run.world),
+            deadline: run.now() + timeout,
+            run,
+        }
     }
 
     /// Takes one step. Returns `false` once the cluster has settled or the time is up.
@@ -55,7 +60,7 @@ impl SettlingRun {
         }
         let quorum = Quorum::from_world(&self.run.world);
         if quorum != self.quorum {
-            (self.quorum, self.changed_at) = (quorum, self.run.now());
+            (self.quorum, self.quorum_changed_at) = (quorum, self.run.now());
         }
         self.stable_quorum().is_none()
     }
@@ -69,7 +74,7 @@ impl SettlingRun {
     pub fn stable_quorum(&self) -> Option<Quorum> {
         self.quorum.filter(|quorum| {
             let is_full = live_monitors(&self.run.world).count() == quorum.members.len();
-            self.run.now().since(self.changed_at)
+            self.run.now().since(self.quorum_changed_at)
                 >= if is_full { FULL_QUORUM_SETTLE_TIME } else { PARTIAL_QUORUM_SETTLE_TIME }
         })
     }

@@ -10,7 +10,7 @@ use crate::sim::{Cluster, Trace, World};
 pub struct Simulation {
     pub world: World,
     /// The remaining actions, in reverse order.
-    pending: Vec<Scripted>,
+    pending_actions: Vec<Scripted>,
     /// The event number at which the run is stopped.
     event_limit: u32,
     trace: Trace,
@@ -26,25 +26,25 @@ impl Simulation {
     }
 
     /// Copies the player's current state, and its remaining actions before the script index `script_end`.
-    pub fn fork(player: &Player, end: usize) -> Self {
-        Self::resume(player.world().clone(), player.script()[player.actions_done()..end].to_vec())
+    pub fn fork(player: &Player, script_end: usize) -> Self {
+        Self::resume(player.world().clone(), player.script()[player.applied_action_count()..script_end].to_vec())
     }
 
     fn resume(mut world: World, script: Vec<Scripted>) -> Self {
         world.set_checked(false);
         let event_limit = world.last_event().saturating_add(MAX_EVENTS_PER_RUN);
-        Self { world, pending: Vec::new(), event_limit, trace: Trace::off() }.with_script(script)
+        Self { world, pending_actions: Vec::new(), event_limit, trace: Trace::off() }.with_script(script)
     }
 
     /// Replaces the remaining actions. They must be in order of time.
     pub fn with_script(mut self, script: Vec<Scripted>) -> Self {
-        self.pending = script;
-        self.pending.reverse();
+        self.pending_actions = script;
+        self.pending_actions.reverse();
         self
     }
 
-    pub const fn with_event_limit(mut self, events: u32) -> Self {
-        self.event_limit = events;
+    pub const fn with_event_limit(mut self, event_limit: u32) -> Self {
+        self.event_limit = event_limit;
         self
     }
 
@@ -59,7 +59,7 @@ impl Simulation {
 
     /// The time of the next event or action, if there is one.
     pub fn next_at(&self) -> Option<Time> {
-        let next = match (self.world.next_at(), self.pending.last()) {
+        let next = match (self.world.next_at(), self.pending_actions.last()) {
             (Some(event), Some(action)) => Some(event.min(action.at)),
             (event, action) => event.or(action.map(|action| action.at)),
         };
@@ -74,7 +74,7 @@ impl Simulation {
         // Events come before actions at the same time.
         if self.world.next_at() == Some(at) {
             self.world.step(&mut self.trace);
-        } else if let Some(scripted) = self.pending.pop() {
+        } else if let Some(scripted) = self.pending_actions.pop() {
             self.world.wait_until(at);
             // The error can be ignored: a script is validated when it is parsed or generated.
             let _ = self.apply(&scripted.action);

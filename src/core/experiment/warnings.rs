@@ -17,7 +17,7 @@ pub(super) fn check_changes(base: &Scenario, changes: &[Change], variants: &[&Sc
     }
     let base_remarks = unchanged.remarks();
     let remarks = variants.iter().flat_map(|variant| variant.remarks()).filter(|remark| !base_remarks.contains(remark));
-    let overrides = variants.iter().flat_map(|variant| overrides(variant, changes));
+    let overrides = variants.iter().flat_map(|variant| override_warnings(variant, changes));
     let mut warnings = Vec::new();
     for warning in remarks.chain(overrides) {
         if !warnings.contains(&warning) {
@@ -28,7 +28,7 @@ pub(super) fn check_changes(base: &Scenario, changes: &[Change], variants: &[&Sc
 }
 
 /// Returns a warning for each changed setting that a scripted action later overrides for the whole cluster.
-fn overrides(scenario: &Scenario, changes: &[Change]) -> Vec<Said> {
+fn override_warnings(scenario: &Scenario, changes: &[Change]) -> Vec<Said> {
     let timeline = scenario.timeline();
     let first_override = |change: &Change| {
         timeline.iter().find_map(|scripted| {

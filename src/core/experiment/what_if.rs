@@ -66,7 +66,7 @@ impl Case {
 
 /// A settled cluster, which is copied to simulate each case.
 #[derive(Clone, Debug)]
-struct Base {
+struct SettledCluster {
     seed: u64,
     run: Simulation,
 }
@@ -75,15 +75,15 @@ struct Base {
 pub struct WhatIf {
     scenario: Scenario,
     /// The state that every run continues from. `None`: each run starts at 0 s with its own seed.
-    start: Option<Simulation>,
+    initial_state: Option<Simulation>,
     /// The members of the settled quorum.
     members: Vec<MonId>,
     /// The settled cluster, once for each run of a case.
-    bases: Vec<Base>,
+    baselines: Vec<SettledCluster>,
     cases: Vec<Case>,
     /// The run in progress. It produces the next entry of `baselines` or, once those are complete, a result for the
     /// first unfinished case.
-    current: Option<Box<SettlingRun>>,
+    current_run: Option<Box<SettlingRun>>,
     failed_to_settle: bool,
 }
 
@@ -96,16 +96,16 @@ impl WhatIf {
     /// Examines the cluster at the player's current time. Scripted actions after that time are ignored.
     pub fn at(player: &Player) -> Self {
         // Actions at 0 s set the cluster up, even if the run has not been played yet.
-        let setup = player.script().partition_point(|entry| entry.at == Time::ZERO);
-        let end = player.actions_done().max(setup);
-        let scenario = Scenario { script: player.script()[..end].to_vec(), ..without_script(player.scenario()) };
-        Self { scenario, start: Some(Simulation::fork(player, end)), ..Self::default() }
+        let setup_len = player.script().partition_point(|entry| entry.at == Time::ZERO);
+        let script_end = player.applied_action_count().max(setup_len);
+        let scenario = Scenario { script: player.script()[..script_end].to_vec(), ..without_script(player.scenario()) };
+        Self { scenario, initial_state: Some(Simulation::fork(player, script_end)), ..Self::default() }
     }
 
     /// Returns a key that changes with each action and each election victory, which make the results of [`Self::at`]
     /// outdated.
     pub const fn revision(player: &Player) -> (usize, u32) {
-        (player.actions_done(), player.world().victories())
+        (player.applied_action_count(), player.world().victories())
     }
 
     /// Whether `scenario` has the same cluster, regardless of its script and seed.
@@ -135,7 +135,7 @@ impl WhatIf {
     }
 
     pub fn leader(&self) -> Option<MonId> {
-        self.bases.first()?.run.world.leader()
+        self.baselines.first()?.run.world.leader()
     }
 
     pub fn needed(&self) -> usize {
@@ -143,7 +143,7 @@ impl WhatIf {
     }
 
     pub fn monmap_size(&self) -> usize {
-        let monmap = self.bases.first().and_then(|base| base.run.world.newest_map());
+        let monmap = self.baselines.first().and_then(|base| base.run.world.newest_map());
         monmap.map_or(self.scenario.seats(), |monmap| monmap.len())
     }
 
@@ -161,7 +161,7 @@ impl WhatIf {
     /// Returns a placeholder run for a case that leaves no majority and is therefore not simulated. Returns `None`
     /// until the cluster has settled.
     pub fn bare_run(&self) -> Option<Run> {
-        self.bases.first().map(|base| Run { seed: base.seed, at: base.run.now(), leads: None, outage: Span::ZERO })
+        self.baselines.first().map(|base| Run { seed: base.seed, at: base.run.now(), leads: None, outage: Span::ZERO })
     }
 
     /// The scenario that replays a run.
@@ -174,13 +174,13 @@ impl WhatIf {
     /// Simulates up to `events` events. Returns `false` once all cases are done.
     pub fn work(&mut self, events: u32) -> bool {
         for _ in 0..events {
-            let Some(mut current) = self.current.take().or_else(|| self.next_run().map(Box::new)) else {
+            let Some(mut current) = self.current_run.take().or_else(|| self.next_run().map(Box::new)) else {
                 return false;
             };
             if current.step() {
-                self.current = Some(current);
-            } else if self.bases.len() < RUNS {
-                self.add_base(*current);
+                self.current_run = Some(current);
+            } else if self.baselines.len() < RUNS {
+                self.add_baseline(*current);
             } else {
                 self.add_run(&current);
             }
@@ -189,44 +189,44 @@ impl WhatIf {
     }
 
     fn next_seed(&self) -> u64 {
-        self.scenario.seed.wrapping_add(if self.start.is_some() { 0 } else { self.bases.len() as u64 })
+        self.scenario.seed.wrapping_add(if self.initial_state.is_some() { 0 } else { self.baselines.len() as u64 })
     }
 
     fn next_run(&self) -> Option<SettlingRun> {
         if self.failed_to_settle {
             return None;
         }
-        if self.bases.len() < RUNS {
+        if self.baselines.len() < RUNS {
             let new_run = || Simulation::from_scenario(&Scenario { seed: self.next_seed(), ..self.scenario.clone() });
-            return Some(SettlingRun::new(self.start.clone().unwrap_or_else(new_run), STARTUP_TIMEOUT));
+            return Some(SettlingRun::new(self.initial_state.clone().unwrap_or_else(new_run), STARTUP_TIMEOUT));
         }
         let case = self.cases.iter().find(|case| !case.done)?;
-        let mut run = self.bases[case.runs.len()].run.clone();
+        let mut run = self.baselines[case.runs.len()].run.clone();
         run.advance_to(run.now());
         run.apply(&Action::Kill(case.lost.clone())).ok()?;
         Some(SettlingRun::new(run, RECOVERY_TIMEOUT))
     }
 
-    fn add_base(&mut self, settled: SettlingRun) {
+    fn add_baseline(&mut self, settled: SettlingRun) {
         let Some(quorum) = settled.stable_quorum() else {
             self.failed_to_settle = true;
             return;
         };
         let mut run = settled.run;
-        run.advance_to(run.now() + Span(RUN_STAGGER.0 * self.bases.len() as u64));
-        if self.bases.is_empty() {
+        run.advance_to(run.now() + Span(RUN_STAGGER.0 * self.baselines.len() as u64));
+        if self.baselines.is_empty() {
             let is_member = |mon: &MonId| run.world.seat_of(*mon).is_some_and(|rank| quorum.members.contains(rank));
             self.members = live_monitors(&run.world).filter(is_member).collect();
         }
-        self.bases.push(Base { seed: self.next_seed(), run });
-        if self.bases.len() == RUNS {
-            self.list_cases();
+        self.baselines.push(SettledCluster { seed: self.next_seed(), run });
+        if self.baselines.len() == RUNS {
+            self.create_cases();
         }
     }
 
     fn add_run(&mut self, settled: &SettlingRun) {
         let Some(case) = self.cases.iter_mut().find(|case| !case.done) else { return };
-        let base = &self.bases[case.runs.len()];
+        let base = &self.baselines[case.runs.len()];
         case.runs.push(Run {
             seed: base.seed,
             at: base.run.now(),
@@ -236,15 +236,15 @@ impl WhatIf {
         case.done = case.runs.len() == RUNS;
     }
 
-    fn list_cases(&mut self) {
+    fn create_cases(&mut self) {
         let (members, majority) = (&self.members, self.needed());
         let pairs = members.iter().enumerate().flat_map(|(i, a)| members[i + 1..].iter().map(|b| vec![*a, *b]));
         // Count all running monitors, because one that is out of quorum may join the next quorum.
-        let running = live_monitors(&self.bases[0].run.world).count();
-        let case = |lost: Vec<MonId>| {
+        let running_count = live_monitors(&self.baselines[0].run.world).count();
+        let new_case = |lost: Vec<MonId>| {
             let left = members.len() - lost.len();
-            Case { done: running - lost.len() < majority, lost, left, runs: Vec::new() }
+            Case { done: running_count - lost.len() < majority, lost, left, runs: Vec::new() }
         };
-        self.cases = members.iter().map(|mon| vec![*mon]).chain(pairs).map(case).collect();
+        self.cases = members.iter().map(|mon| vec![*mon]).chain(pairs).map(new_case).collect();
     }
 }

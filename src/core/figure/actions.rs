@@ -19,10 +19,10 @@ pub(super) fn parse_actions(attribute: &str, list: &str, scenario: &Scenario) ->
 
 /// The text of an action's button, such as "Kill mon.a".
 pub fn action_label(action: &Action, scenario: &Scenario, lang: Lang) -> String {
-    let name = |id: &MonId| scenario.monitors.get(id.index()).map_or("?", |mon| mon.name.as_str());
-    let mut label = verdict::action(action, &name, Telling::Command, lang);
-    if let Some(initial) = label.get_mut(..1).filter(|_| lang == Lang::En) {
-        initial.make_ascii_uppercase();
+    let name_of = |id: &MonId| scenario.monitors.get(id.index()).map_or("?", |mon| mon.name.as_str());
+    let mut label = verdict::action(action, &name_of, Telling::Command, lang);
+    if let Some(first_letter) = label.get_mut(..1).filter(|_| lang == Lang::En) {
+        first_letter.make_ascii_uppercase();
     }
     label
 }

@@ -1,6 +1,6 @@
 //! The part of a run that a figure plays, divided into phases for the scrubber.
 
-use super::spec::{FigureSpec, last_change};
+use super::spec::{FigureSpec, last_scripted_time};
 use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::player::phases::{Phase, PhaseKind, Phases};
@@ -16,7 +16,7 @@ const IDLE_CLIP_DURATION: Span = Span::from_secs(6);
 /// Maximum election rounds to wait for the cluster to settle.
 const MAX_ROUNDS: usize = 10;
 /// The number of election rounds that a clip keeps if the cluster does not settle.
-const REPEATED_ROUNDS: usize = 3;
+const UNSETTLED_ROUNDS_SHOWN: usize = 3;
 
 /// Maximum number of phases that get their own segment. The rest of a longer clip is one segment.
 const MAX_SEGMENTS: usize = 96;
@@ -27,9 +27,9 @@ const MAX_EVENTS: u32 = 200_000;
 const SKIP_INTERVAL: Span = Span::from_secs(60);
 
 /// Minimum relative width of a segment, in microseconds of playback time. It leaves room for the phase's label.
-const MIN_WEIGHT: u64 = 1_400_000;
+const MIN_WEIGHT_US: u64 = 1_400_000;
 /// Maximum relative width of a segment, in microseconds of playback time.
-const MAX_WEIGHT: u64 = 2_000_000;
+const MAX_WEIGHT_US: u64 = 2_000_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ClipSegment {
@@ -39,13 +39,13 @@ pub struct ClipSegment {
     pub end: Time,
     /// When the phase began, which is before `start` if the clip begins in the middle of the phase.
     phase_start: Time,
-    round: usize,
+    round_index: usize,
 }
 
 impl ClipSegment {
     /// Returns the segment's relative width in the scrubber.
     pub fn weight(&self) -> u64 {
-        self.kind.and_then(PhaseKind::screen_us).unwrap_or(0).clamp(MIN_WEIGHT, MAX_WEIGHT)
+        self.kind.and_then(PhaseKind::screen_us).unwrap_or(0).clamp(MIN_WEIGHT_US, MAX_WEIGHT_US)
     }
 }
 
@@ -60,7 +60,12 @@ impl Clip {
         if let Some(entry) = player.script().iter().rfind(|entry| entry.by == By::User) {
             return Self::from_range(player, entry.at, entry.at, true);
         }
-        Self::from_range(player, spec.from, spec.to.unwrap_or(last_change(player).max(spec.from)), spec.to.is_none())
+        Self::from_range(
+            player,
+            spec.from,
+            spec.to.unwrap_or(last_scripted_time(player).max(spec.from)),
+            spec.to.is_none(),
+        )
     }
 
     /// The same clip, extended to include `at`.
@@ -71,34 +76,34 @@ impl Clip {
 
     /// Builds a clip from `start` to `until`. With `until_settled`, continues to the next lasting steady phase.
     fn from_range(player: &Player, start: Time, until: Time, until_settled: bool) -> Self {
-        let next_action = player.script().iter().map(|entry| entry.at).find(|at| *at > until);
+        let next_action_at = player.script().iter().map(|entry| entry.at).find(|at| *at > until);
         let mut player = player.clone();
         player.seek(start);
         let mut phases = Phases::new(&player);
-        let last_event = player.world().last_event().saturating_add(MAX_EVENTS);
+        let event_limit = player.world().last_event().saturating_add(MAX_EVENTS);
         let mut clip = Self(Vec::new());
-        let mut later_rounds = Vec::new();
-        while clip.0.len() < MAX_SEGMENTS && player.world().last_event() < last_event {
+        let mut later_round_starts = Vec::new();
+        while clip.0.len() < MAX_SEGMENTS && player.world().last_event() < event_limit {
             phases.update(&player);
             let index = phases.current(&player);
             let (phase, now) = (phases.all()[index], player.now());
             // A phase without a known end stops at the next action, which in a large cluster can be beyond the
             // lookahead of `Phases`.
-            let actions = player.script().iter().map(|entry| entry.at).filter(|at| *at > now);
-            let end = phase.end.unwrap_or_else(|| actions.fold(now + SKIP_INTERVAL, Time::min));
+            let action_times = player.script().iter().map(|entry| entry.at).filter(|at| *at > now);
+            let end = phase.end.unwrap_or_else(|| action_times.fold(now + SKIP_INTERVAL, Time::min));
             let starts_round = phases.round_at(index).start == index;
             clip.push(Some(phase), now, end, starts_round);
             if end > until {
                 if !until_settled {
                     return clip.ending_at(until);
                 }
-                if phase.kind.is_steady() && phase.end.is_none_or(|end| next_action.is_some_and(|at| at <= end)) {
+                if phase.kind.is_steady() && phase.end.is_none_or(|end| next_action_at.is_some_and(|at| at <= end)) {
                     let tail = if until == start && clip.0.len() == 1 { IDLE_CLIP_DURATION } else { TAIL_DURATION };
-                    let limit = next_action.filter(|at| *at > now).map_or(end, |at| end.min(at));
+                    let limit = next_action_at.filter(|at| *at > now).map_or(end, |at| end.min(at));
                     return clip.ending_at((now.max(until) + tail).min(Time(limit.0 - 1)));
                 }
-                later_rounds.extend((starts_round && !phase.kind.is_steady()).then_some(now));
-                if later_rounds.len() > MAX_ROUNDS {
+                later_round_starts.extend((starts_round && !phase.kind.is_steady()).then_some(now));
+                if later_round_starts.len() > MAX_ROUNDS {
                     break;
                 }
             }
@@ -110,7 +115,7 @@ impl Clip {
         if clip.end() < until {
             clip.push(None, clip.end(), until, true);
         }
-        let end = later_rounds.get(REPEATED_ROUNDS).map_or(clip.end(), |at| Time(at.0.saturating_sub(1)));
+        let end = later_round_starts.get(UNSETTLED_ROUNDS_SHOWN).map_or(clip.end(), |at| Time(at.0.saturating_sub(1)));
         clip.ending_at(end)
     }
 
@@ -119,16 +124,16 @@ impl Clip {
         match self.0.last_mut() {
             Some(last) if last.kind == kind && kind.is_some_and(PhaseKind::is_steady) => last.end = end,
             last => {
-                let round = last.map_or(0, |last| last.round + usize::from(starts_round));
-                self.0.push(ClipSegment { kind, start, end, phase_start, round });
+                let round_index = last.map_or(0, |last| last.round_index + usize::from(starts_round));
+                self.0.push(ClipSegment { kind, start, end, phase_start, round_index });
             }
         }
     }
 
     fn ending_at(mut self, end: Time) -> Self {
-        let last = self.index_at(end);
-        self.0.truncate(last + 1);
-        self.0[last].end = end.max(self.0[last].start);
+        let last_index = self.index_at(end);
+        self.0.truncate(last_index + 1);
+        self.0[last_index].end = end.max(self.0[last_index].start);
         self
     }
 
@@ -151,12 +156,13 @@ impl Clip {
 
     /// The first phase of this kind in a round with a victory, or else in any round.
     pub fn find(&self, kind: PhaseKind) -> Option<ClipSegment> {
-        let has_victory =
-            |round| self.0.iter().any(|segment| segment.round == round && segment.kind == Some(PhaseKind::Victory));
+        let has_victory = |round| {
+            self.0.iter().any(|segment| segment.round_index == round && segment.kind == Some(PhaseKind::Victory))
+        };
         self.0
             .iter()
             .filter(|segment| segment.kind == Some(kind))
-            .min_by_key(|segment| !has_victory(segment.round))
+            .min_by_key(|segment| !has_victory(segment.round_index))
             .copied()
     }
 
@@ -179,12 +185,12 @@ impl Clip {
             at if at <= segment.start => 0.0,
             at => at.since(segment.start).0 as f64 / segment.end.since(segment.start).0 as f64,
         };
-        self.0.iter().map(|segment| progress(segment) * segment.weight() as f64).sum::<f64>() / self.weight()
+        self.0.iter().map(|segment| progress(segment) * segment.weight() as f64).sum::<f64>() / self.total_weight()
     }
 
     /// The inverse of [`Self::position`].
     pub fn time_at(&self, position: f64) -> Time {
-        let mut remaining = position.max(0.0) * self.weight();
+        let mut remaining = position.max(0.0) * self.total_weight();
         for segment in &self.0 {
             let weight = segment.weight() as f64;
             if remaining < weight {
@@ -195,20 +201,21 @@ impl Clip {
         self.end()
     }
 
-    fn weight(&self) -> f64 {
+    fn total_weight(&self) -> f64 {
         self.0.iter().map(ClipSegment::weight).sum::<u64>() as f64
     }
 
     /// Returns the author's note to show now. A note is hidden once its phase ends or the reader acts.
     pub fn note<'a>(&self, player: &'a Player, lang: Lang) -> Option<&'a str> {
-        let index = player.step_told().filter(|_| player.by_hand() == 0)?;
-        let (at, segment) = (player.scenario().notes[index].at, self.index_at(player.now()));
+        let note_index = player.step_told().filter(|_| player.by_hand() == 0)?;
+        let (note_time, segment_index) = (player.scenario().notes[note_index].at, self.index_at(player.now()));
         // Also show the first note in the opening segment: an introduction is often timed during startup, which the
         // figure skips.
         let is_before_first_action =
             || player.script().iter().all(|entry| entry.at == Time::ZERO || entry.at > player.now());
-        let is_current = at >= self.0[segment].phase_start || index == 0 && segment == 0 && is_before_first_action();
-        is_current.then(|| player.scenario().note_in(index, lang))
+        let is_current = note_time >= self.0[segment_index].phase_start
+            || note_index == 0 && segment_index == 0 && is_before_first_action();
+        is_current.then(|| player.scenario().note_in(note_index, lang))
     }
 }
 

@@ -38,22 +38,22 @@ pub struct ProseLink {
 }
 
 impl ProseLink {
-    pub fn parse(attribute: &dyn Fn(&str) -> Option<String>, scenario: &Scenario) -> Result<Self, DocError> {
-        let actions = attribute("data-do").map(|list| parse_actions("data-do", &list, scenario)).transpose()?;
+    pub fn parse(get_attribute: &dyn Fn(&str) -> Option<String>, scenario: &Scenario) -> Result<Self, DocError> {
+        let actions = get_attribute("data-do").map(|list| parse_actions("data-do", &list, scenario)).transpose()?;
         if actions.as_ref().is_some_and(Vec::is_empty) {
             return Err(attribute_error("data-do", Strings::FigureNoAction));
         }
-        let play = |value: String| match value.trim() {
+        let parse_target = |value: String| match value.trim() {
             time if time.starts_with(|c: char| c.is_ascii_digit()) => {
                 parse_time("data-play", time, scenario).map(PlayTarget::Time)
             }
             name => parse_choice("data-play", Strings::FigurePhase, name, &PHASES.map(|(name, _)| name))
                 .map(|index| PlayTarget::Phase(PHASES[index].1)),
         };
-        let monitor = attribute("data-mon").map(|name| parse_monitor(name.trim())?.find(scenario)).transpose();
+        let monitor = get_attribute("data-mon").map(|name| parse_monitor(name.trim())?.find(scenario)).transpose();
         Ok(Self {
             actions: actions.unwrap_or_default(),
-            play: attribute("data-play").map(play).transpose()?,
+            play: get_attribute("data-play").map(parse_target).transpose()?,
             monitor: monitor.map_err(|error| error.with_path("data-mon".to_owned()))?,
         })
     }
@@ -62,15 +62,15 @@ impl ProseLink {
     /// links. The replacement is the author's run, followed by the actions of `earlier_links`.
     pub fn assumed_run(
         &self,
-        earlier: &[Self],
+        earlier_links: &[Self],
         spec: &FigureSpec,
         player: &Player,
     ) -> Result<Option<Player>, DocError> {
         if let Some(PlayTarget::Time(at)) = self.play {
             check_reachable("data-play", at, &mut player.clone())?;
         }
-        if let Some(first) = self.actions.first() {
-            return Ok(is_redundant(first, player).then(|| replay_links(earlier, spec)));
+        if let Some(first_action) = self.actions.first() {
+            return Ok(is_redundant(first_action, player).then(|| replay_links(earlier_links, spec)));
         }
         let Some(target) = self.play else { return Ok(None) };
         let has_target = |player: &Player| match target {
@@ -78,11 +78,12 @@ impl ProseLink {
             PlayTarget::Time(_) => true,
         };
         let mut user_actions = player.script().iter().filter(|entry| entry.by == By::User);
-        let follows_text = user_actions.all(|entry| earlier.iter().any(|link| link.actions.contains(&entry.action)));
-        if follows_text && has_target(player) {
+        let reader_followed_links =
+            user_actions.all(|entry| earlier_links.iter().any(|link| link.actions.contains(&entry.action)));
+        if reader_followed_links && has_target(player) {
             return Ok(None);
         }
-        Ok(Some(replay_links(earlier, spec)).filter(has_target))
+        Ok(Some(replay_links(earlier_links, spec)).filter(has_target))
     }
 }
 

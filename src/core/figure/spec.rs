@@ -38,36 +38,36 @@ pub struct FigureSpec {
 impl FigureSpec {
     /// Parses a figure. `text` is the element's content or the file at its `src`, and `get_attribute` looks up an
     /// attribute by name.
-    pub fn parse(text: &str, attribute: &dyn Fn(&str) -> Option<String>) -> Result<Self, DocError> {
+    pub fn parse(text: &str, get_attribute: &dyn Fn(&str) -> Option<String>) -> Result<Self, DocError> {
         let mut options = PageOptions::default();
         for name in ["scenario", "seed", "autoplay", "theme"] {
-            attribute(name).map_or(Ok(()), |value| options.set(name, &value))?;
+            get_attribute(name).map_or(Ok(()), |value| options.set(name, &value))?;
         }
-        if let Some(name) = ["t", "show", "speed", "notes"].into_iter().find(|name| attribute(name).is_some()) {
+        if let Some(name) = ["t", "show", "speed", "notes"].into_iter().find(|name| get_attribute(name).is_some()) {
             return Err(attribute_error(name, Strings::FigureForeignAttribute));
         }
         let scenario = load_scenario(text, &options)?;
-        let time = |name| attribute(name).map(|value| parse_time(name, &value, &scenario)).transpose();
-        let (from, to, loops) = match (time("from")?, time("to")?, scenario.loops.first()) {
+        let time_attribute = |name| get_attribute(name).map(|value| parse_time(name, &value, &scenario)).transpose();
+        let (from, to, loops) = match (time_attribute("from")?, time_attribute("to")?, scenario.loops.first()) {
             (None, None, Some(section)) => (Some(section.from), Some(section.to), true),
             (from, to, _) => (from, to, false),
         };
-        let default = || default_start(&scenario).filter(|start| to.is_none_or(|to| *start < to));
-        let from = from.or_else(default).unwrap_or(Time::ZERO);
+        let default_from = || default_start(&scenario).filter(|start| to.is_none_or(|to| *start < to));
+        let from = from.or_else(default_from).unwrap_or(Time::ZERO);
         if to.is_some_and(|to| to <= from) {
             return Err(attribute_error("to", Strings::FigureEmptyRange));
         }
         let mut player = Player::new(scenario.clone());
         check_reachable("from", from, &mut player)?;
-        check_reachable("to", to.unwrap_or(last_change(&player)), &mut player)?;
-        let view = |value: String| parse_choice("view", Strings::FigureView, &value, &["cluster", "sequence"]);
+        check_reachable("to", to.unwrap_or(last_scripted_time(&player)), &mut player)?;
+        let parse_view = |value: String| parse_choice("view", Strings::FigureView, &value, &["cluster", "sequence"]);
         Ok(Self {
             from,
             to,
-            loops: attribute("loop").map_or(Ok(loops), |value| parse_flag("loop", &value))?,
+            loops: get_attribute("loop").map_or(Ok(loops), |value| parse_flag("loop", &value))?,
             autoplay: options.autoplay == Some(true),
-            view: [FigureView::Cluster, FigureView::Sequence][attribute("view").map_or(Ok(0), view)?],
-            actions: parse_actions("actions", &attribute("actions").unwrap_or_default(), &scenario)?,
+            view: [FigureView::Cluster, FigureView::Sequence][get_attribute("view").map_or(Ok(0), parse_view)?],
+            actions: parse_actions("actions", &get_attribute("actions").unwrap_or_default(), &scenario)?,
             scenario,
         })
     }
@@ -120,7 +120,7 @@ fn find_keyword(keyword: &str, text: &str) -> Place {
 }
 
 /// The time of the last action or note.
-pub(super) fn last_change(player: &Player) -> Time {
+pub(super) fn last_scripted_time(player: &Player) -> Time {
     player.script().iter().map(|entry| entry.at).chain(player.steps()).max().unwrap_or_default()
 }
 
@@ -130,9 +130,9 @@ fn default_start(scenario: &Scenario) -> Option<Time> {
         return LeadIn::for_scenario(scenario).map(|lead_in| lead_in.start);
     }
     let player = Player::new(scenario.clone());
-    let first_action = player.script().iter().find(|entry| entry.at > Time::ZERO)?.at;
+    let first_action_at = player.script().iter().find(|entry| entry.at > Time::ZERO)?.at;
     let settled_at = Phases::new(&player).all().iter().find(|phase| phase.kind == PhaseKind::Quorum)?.start;
-    (settled_at + LEAD_IN <= first_action).then(|| Time(first_action.0 - LEAD_IN.0))
+    (settled_at + LEAD_IN <= first_action_at).then(|| Time(first_action_at.0 - LEAD_IN.0))
 }
 
 pub(super) fn parse_time(attribute: &str, value: &str, scenario: &Scenario) -> Result<Time, DocError> {

@@ -20,7 +20,7 @@ fn parse(text: &str, attributes: Attributes<'_>) -> Result<FigureSpec, DocError>
     FigureSpec::parse(text, &|name| lookup(attributes, name))
 }
 
-fn link(spec: &FigureSpec, attribute: &str, value: &str) -> Result<ProseLink, DocError> {
+fn parse_link(spec: &FigureSpec, attribute: &str, value: &str) -> Result<ProseLink, DocError> {
     ProseLink::parse(&|name| lookup(&[(attribute, value)], name), &spec.scenario)
 }
 
@@ -76,8 +76,8 @@ fn a_cluster_that_never_settles_has_a_finite_clip() -> Result<(), DocError> {
 #[test]
 fn a_note_ends_with_its_phase_or_when_the_reader_acts() -> Result<(), DocError> {
     let text = "monitors 3\nnote 0s \"Calm.\"\nat 12s kill a";
-    let late = parse(text, &[("from", "13s")])?;
-    assert_eq!(Clip::new(&late, &late.player()).note(&late.player(), Lang::En), None);
+    let late_spec = parse(text, &[("from", "13s")])?;
+    assert_eq!(Clip::new(&late_spec, &late_spec.player()).note(&late_spec.player(), Lang::En), None);
 
     let spec = parse(text, &[("from", "10s")])?;
     let mut player = spec.player();
@@ -94,14 +94,14 @@ fn a_note_ends_with_its_phase_or_when_the_reader_acts() -> Result<(), DocError> 
 #[test]
 fn a_link_catches_up_with_the_links_that_the_reader_skipped() -> Result<(), DocError> {
     let spec = parse("monitors 5", &[("from", "10s")])?;
-    let (kill, vote) = ([link(&spec, "data-do", "kill a")?], link(&spec, "data-play", "vote")?);
-    let assumed = vote.assumed_run(&kill, &spec, &spec.player())?.expect("a calm run has no vote");
-    assert_eq!(assumed.snapshot().leader, Some(1));
-    assert!(vote.assumed_run(&kill, &spec, &assumed)?.is_none());
-    let before_kill = link(&spec, "data-play", "30s")?.assumed_run(&[], &spec, &assumed)?;
+    let (kill, vote) = ([parse_link(&spec, "data-do", "kill a")?], parse_link(&spec, "data-play", "vote")?);
+    let assumed_run = vote.assumed_run(&kill, &spec, &spec.player())?.expect("a calm run has no vote");
+    assert_eq!(assumed_run.snapshot().leader, Some(1));
+    assert!(vote.assumed_run(&kill, &spec, &assumed_run)?.is_none());
+    let before_kill = parse_link(&spec, "data-play", "30s")?.assumed_run(&[], &spec, &assumed_run)?;
     assert_eq!(before_kill.map(|player| player.by_hand()), Some(0));
-    let repeated = kill[0].assumed_run(&[], &spec, &assumed)?.expect("mon.a is already down");
-    assert_eq!(repeated.snapshot().leader, Some(0));
+    let reset_run = kill[0].assumed_run(&[], &spec, &assumed_run)?.expect("mon.a is already down");
+    assert_eq!(reset_run.snapshot().leader, Some(0));
     Ok(())
 }
 
@@ -128,7 +128,7 @@ fn errors_name_their_cause() -> Result<(), DocError> {
     }
     let spec = parse("monitors 3", &[])?;
     for (attribute, value) in [("data-do", ""), ("data-do", "kil a"), ("data-play", "votes"), ("data-mon", "x")] {
-        assert_eq!(link(&spec, attribute, value).expect_err(value).path, attribute);
+        assert_eq!(parse_link(&spec, attribute, value).expect_err(value).path, attribute);
     }
     Ok(())
 }

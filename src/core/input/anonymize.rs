@@ -5,7 +5,7 @@
 
 use std::net::{IpAddr, SocketAddr};
 
-use super::observation::{Evidence, Fact, Message, unnamed_rank};
+use super::observation::{Evidence, Fact, Message, parse_placeholder};
 use crate::scenario::placeholder_name;
 
 /// The networks that RFC 5737 reserves for documentation.
@@ -23,14 +23,14 @@ impl Numbering {
         })
     }
 
-    fn replace_fsid(&mut self, replace_fsid: &mut String) {
-        *replace_fsid = format!("00000000-0000-0000-0000-{:012}", self.index_of(replace_fsid) + 1);
+    fn replace_fsid(&mut self, fsid: &mut String) {
+        *fsid = format!("00000000-0000-0000-0000-{:012}", self.index_of(fsid) + 1);
     }
 
     /// Replaces the host with one in the given network. Keeps loopback and unspecified addresses: they identify
     /// nothing, and the diagnosis depends on them.
-    fn replace_address(&mut self, replace_address: &mut String, [a, b, c]: [u8; 3]) {
-        *replace_address = match replace_address.parse::<SocketAddr>() {
+    fn replace_address(&mut self, address: &mut String, [a, b, c]: [u8; 3]) {
+        *address = match address.parse::<SocketAddr>() {
             Ok(socket) if socket.ip().is_loopback() || socket.ip().is_unspecified() => return,
             Ok(socket) => {
                 let host = IpAddr::from([a, b, c, (self.index_of(&socket.ip().to_string()) % 254 + 1) as u8]);
@@ -49,21 +49,21 @@ impl Evidence {
         // Register the monmap's members first, so that placeholders are numbered in rank order.
         let monmap = self.observations.iter().filter_map(|it| it.monmap()).max_by_key(|monmap| monmap.members.len());
         monmap.into_iter().flat_map(|monmap| &monmap.members).for_each(|member| _ = names.index_of(&member.name));
-        let is_name = |name: &str| unnamed_rank(name).is_none() && !name.is_empty();
+        let is_real_name = |name: &str| parse_placeholder(name).is_none() && !name.is_empty();
         for observation in &mut self.observations {
-            observation.rename(&mut |name| _ = is_name(name).then(|| names.index_of(name)));
+            observation.rename(&mut |name| _ = is_real_name(name).then(|| names.index_of(name)));
         }
         let network = self.unused_network();
         for observation in &mut self.observations {
             observation.rename(&mut |name| {
-                if is_name(name) {
+                if is_real_name(name) {
                     *name = placeholder_name(names.index_of(name), &names.0);
                 }
             });
             observation.source.text = observation.source.summary.trim().to_owned();
             if let Some(detail) = &mut observation.detail {
                 detail.anonymize(|host| {
-                    names.0.iter().position(|name| name == host).map(|it| placeholder_name(it, &names.0))
+                    names.0.iter().position(|name| name == host).map(|index| placeholder_name(index, &names.0))
                 });
             }
             if let Some(monmap) = observation.monmap_mut() {
@@ -72,7 +72,7 @@ impl Evidence {
                     .members
                     .iter_mut()
                     .flat_map(|member| &mut member.address)
-                    .for_each(|it| hosts.replace_address(it, network));
+                    .for_each(|address| hosts.replace_address(address, network));
             }
             match &mut observation.fact {
                 Fact::Message(Message::Fsid, Some(fsid)) => fsids.replace_fsid(fsid),
@@ -108,6 +108,6 @@ impl Evidence {
 
 /// Says which monitor each placeholder stands for, given the names that [`Evidence::anonymize`] returns.
 pub fn name_mapping(names: &[String]) -> String {
-    let pair = |(index, name)| format!("{} = {name}", placeholder_name(index, names));
-    names.iter().enumerate().map(pair).collect::<Vec<_>>().join(", ")
+    let format_pair = |(index, name)| format!("{} = {name}", placeholder_name(index, names));
+    names.iter().enumerate().map(format_pair).collect::<Vec<_>>().join(", ")
 }

@@ -9,7 +9,7 @@ use crate::shell::is_uuid;
 const MAX_CLAIMS: usize = 256;
 
 /// A monitor's fsid, according to one file.
-struct Claim<'a> {
+struct FsidClaim<'a> {
     file: usize,
     monitor: &'a str,
     fsid: &'a str,
@@ -30,15 +30,15 @@ fn find_mixed_folders(evidence: &Evidence) -> Option<[usize; 2]> {
         let mut folders = evidence.files[file].split(['/', '\\']).rev().skip(1).skip_while(|part| !is_uuid(part));
         let (fsid, is_cephadm) = (folders.next()?, folders.next() == Some("ceph"));
         let key = if is_cephadm { &[] } else { Some(&observation.monitors[..]).filter(|it| !it.is_empty())? };
-        let (known, first) = *first_seen.entry(key).or_insert((fsid, file));
-        (known != fsid).then_some([first, file])
+        let (first_fsid, first_file) = *first_seen.entry(key).or_insert((fsid, file));
+        (first_fsid != fsid).then_some([first_file, file])
     })
 }
 
 /// Finds conflicting fsids. Status output can be separated by fsid unless monitor names collide; logs never can.
 fn find_mixed_fsids(evidence: &Evidence) -> Option<[usize; 2]> {
-    let claims = claims(evidence);
-    let is_mixed = |a: &Claim<'_>, b: &Claim<'_>| {
+    let claims = collect_claims(evidence);
+    let is_mixed = |a: &FsidClaim<'_>, b: &FsidClaim<'_>| {
         a.file < b.file
             && a.fsid != b.fsid
             && (a.monitor == b.monitor
@@ -47,25 +47,25 @@ fn find_mixed_fsids(evidence: &Evidence) -> Option<[usize; 2]> {
     claims.iter().find_map(|a| Some([a.file, claims.iter().find(|b| is_mixed(a, b))?.file]))
 }
 
-fn claims(evidence: &Evidence) -> Vec<Claim<'_>> {
+fn collect_claims(evidence: &Evidence) -> Vec<FsidClaim<'_>> {
     // Use only a monitor's latest fsid in each folder: a recreated monitor has its former fsid in its older logs.
-    let mut logged: BTreeMap<(&str, &[String]), &Observation> = BTreeMap::new();
-    for start in evidence.observations.iter().filter(|it| it.is(Message::Fsid)) {
-        let folder = evidence.files[start.source.file].rsplit_once(['/', '\\']).map_or("", |(folder, _)| folder);
-        let last = logged.entry((folder, &start.monitors)).or_insert(start);
-        if start.is_after(last) {
-            *last = start;
+    let mut latest_fsid_lines: BTreeMap<(&str, &[String]), &Observation> = BTreeMap::new();
+    for fsid_line in evidence.observations.iter().filter(|it| it.is(Message::Fsid)) {
+        let folder = evidence.files[fsid_line.source.file].rsplit_once(['/', '\\']).map_or("", |(folder, _)| folder);
+        let last = latest_fsid_lines.entry((folder, &fsid_line.monitors)).or_insert(fsid_line);
+        if fsid_line.is_after(last) {
+            *last = fsid_line;
         }
     }
     let from_status = evidence.observations.iter().filter(|it| matches!(it.fact, Fact::Answer(_) | Fact::Quorum(_)));
     let mut claims = BTreeMap::new();
-    for observation in from_status.chain(logged.into_values()) {
+    for observation in from_status.chain(latest_fsid_lines.into_values()) {
         let fsid = observation.value().or_else(|| observation.monmap()?.fsid.as_deref());
         // Skip redacted and placeholder fsids, which would appear to conflict with the real one.
         let Some(fsid) = fsid.filter(|fsid| is_uuid(fsid) && !fsid.starts_with("00000000-")) else { continue };
         let (file, is_logged) = (observation.source.file, observation.is(Message::Fsid));
         for monitor in observation.monitors.iter().filter(|name| !name.is_empty()) {
-            claims.entry((monitor, fsid, is_logged)).or_insert(Claim { file, monitor, fsid, is_logged });
+            claims.entry((monitor, fsid, is_logged)).or_insert(FsidClaim { file, monitor, fsid, is_logged });
         }
     }
     claims.into_values().take(MAX_CLAIMS).collect()
@@ -74,10 +74,10 @@ fn claims(evidence: &Evidence) -> Vec<Claim<'_>> {
 /// Whether both monitors have peers, but never appear in the same monmap or election. This excludes a monitor created
 /// with the wrong fsid, which shares a monmap with its intended cluster or has no peers.
 fn are_unrelated(evidence: &Evidence, monitors: [&str; 2]) -> bool {
-    let memberships = evidence.observations.iter().filter_map(|it| match it.monmap() {
+    let memberships = evidence.observations.iter().filter_map(|observation| match observation.monmap() {
         Some(monmap) if monmap.members.len() > 1 => Some(monitors.map(|name| monmap.member(name).is_some())),
-        _ if it.monitors.len() > 1 && matches!(it.fact, Fact::Election(_)) => {
-            Some(monitors.map(|name| it.is_about(name)))
+        _ if observation.monitors.len() > 1 && matches!(observation.fact, Fact::Election(_)) => {
+            Some(monitors.map(|name| observation.is_about(name)))
         }
         _ => None,
     });

@@ -9,7 +9,7 @@ use super::logs::parse::mentions::restore_at_sign;
 use super::logs::parse::origin::{is_comment, is_heading};
 use super::logs::{Assumed, LogReader, Trouble, Window};
 use super::masked_copy::MaskedCopy;
-use super::observation::{Evidence, Fact, Observation, Period, Source, unnamed_rank};
+use super::observation::{Evidence, Fact, Observation, Period, Source, parse_placeholder};
 use super::own_report::ReportFilter;
 use super::reader::{Progress, Reading};
 use super::status::refusal::with_next_step;
@@ -33,34 +33,34 @@ pub(super) struct Collector {
     /// The first file that is a scenario.
     scenario: Option<Scenario>,
     /// The error from the first text file that could not be parsed as a cluster.
-    refusal: Option<DocError>,
+    first_refusal: Option<DocError>,
     window: Window,
     file: OpenFile,
     pub evidence: Evidence,
-    ranks: BTreeMap<String, u8>,
+    rank_by_name: BTreeMap<String, u8>,
     /// Observations whose monitor is guessed from a file or host name. Kept only if that monitor is otherwise known.
-    tentative: Vec<Observation>,
+    tentative_observations: Vec<Observation>,
     /// Observations from the output of commands that a report suggested. They are kept only if other evidence mentions
     /// their monitors.
     step_results: Vec<Observation>,
     /// The file index and guessed monitor name for each file whose monitor is known only from the file name.
-    guesses: Vec<(usize, String)>,
+    guessed_monitors: Vec<(usize, String)>,
     /// The indexes of empty files that are named after a `ceph` command. Without a quorum, `timeout ceph ...` writes
     /// nothing.
     empty_outputs: Vec<usize>,
     problems: Vec<(usize, DocError)>,
     /// Errors by file index, reported only if the file yields no observations and has no other problem.
-    unusable: Vec<(usize, DocError)>,
+    deferred_errors: Vec<(usize, DocError)>,
     has_container_log: bool,
     has_entry_in_window: bool,
-    pub copy: Option<MaskedCopy>,
+    pub masked_copy: Option<MaskedCopy>,
     pub progress: Progress,
 }
 
 #[derive(Default)]
 struct OpenFile {
-    lines: u64,
-    timed_lines: u64,
+    line_count: u64,
+    timestamped_line_count: u64,
     /// Whether any line is nonempty. Even spaces show that a command has answered.
     has_output: bool,
     has_text: bool,
@@ -70,39 +70,39 @@ struct OpenFile {
     is_in_entry: bool,
     /// The lines that are not entries of a Ceph log.
     status: StatusText,
-    reports: ReportFilter,
+    report_filter: ReportFilter,
 }
 
 impl Sink for Collector {
     fn begin(&mut self, name: &str) {
-        self.logs.begin(name);
-        self.copy.iter_mut().for_each(|copy| copy.begin(name));
+        self.logs.begin_file(name);
+        self.masked_copy.iter_mut().for_each(|copy| copy.begin_file(name));
         self.file = OpenFile { is_other_daemon_log: file_names::is_other_daemon_log(name), ..OpenFile::default() };
         self.evidence.files.push(name.to_owned());
     }
 
     fn key_masked(&mut self) {
-        self.copy.iter_mut().for_each(MaskedCopy::note_key);
+        self.masked_copy.iter_mut().for_each(MaskedCopy::mark_key_found);
     }
 
     fn line(&mut self, line: &[u8]) {
-        self.copy.iter_mut().for_each(|copy| copy.line(line));
+        self.masked_copy.iter_mut().for_each(|copy| copy.line(line));
         let file = &mut self.file;
         self.progress.lines += 1;
-        file.lines += 1;
+        file.line_count += 1;
         file.has_output |= !line.is_empty();
         file.has_text = file.has_text || !line.trim_ascii().is_empty();
         // Replace a skipped line with an empty one to preserve line numbers.
-        let line = if file.reports.should_skip(file.lines, line) { &[] } else { line };
-        let mut restored = None;
-        if file.lines <= HEAD_LINES && line.len() < MAX_LOG_LINE_BYTES {
+        let line = if file.report_filter.should_skip(file.line_count, line) { &[] } else { line };
+        let mut restored_line = None;
+        if file.line_count <= HEAD_LINES && line.len() < MAX_LOG_LINE_BYTES {
             let text = String::from_utf8_lossy(line);
             install::detect(&text, &mut self.evidence.install);
             self.has_container_log |= install::is_container_line(&text);
             self.evidence.has_journal |= text.contains(" ceph-mon[") || text.contains(" systemd[1]: ");
-            restored = restore_at_sign(&text);
+            restored_line = restore_at_sign(&text);
         }
-        let line = restored.as_ref().map_or(line, String::as_bytes);
+        let line = restored_line.as_ref().map_or(line, String::as_bytes);
         let entry = self.logs.line(line);
         if file.is_other_daemon_log {
             return;
@@ -118,25 +118,25 @@ impl Sink for Collector {
             None if file.is_in_entry && !is_heading(line) => file.is_in_entry = !line.is_empty(),
             _ => {
                 file.is_in_entry &= entry.is_some();
-                file.timed_lines += u64::from(entry.is_some() && line.len() < MAX_LOG_LINE_BYTES);
-                let is_log = file.has_ceph_log || 2 * file.timed_lines > file.lines;
-                file.status.push(if is_comment(line) { b"#" } else { line }, file.lines, is_log);
+                file.timestamped_line_count += u64::from(entry.is_some() && line.len() < MAX_LOG_LINE_BYTES);
+                let is_log = file.has_ceph_log || 2 * file.timestamped_line_count > file.line_count;
+                file.status.push(if is_comment(line) { b"#" } else { line }, file.line_count, is_log);
             }
         }
     }
 
     fn end(&mut self, problem: Option<Problem>) {
-        let parsed = self.logs.end(problem.as_ref());
+        let parsed = self.logs.end_file(problem.as_ref());
         if matches!(problem, Some(Problem::Unsupported(_))) {
-            self.copy.iter_mut().for_each(MaskedCopy::discard_file);
+            self.masked_copy.iter_mut().for_each(MaskedCopy::discard_file);
         }
         let mut file = std::mem::take(&mut self.file);
-        let index = self.evidence.files.len().saturating_sub(1);
+        let file_index = self.evidence.files.len().saturating_sub(1);
         let name = self.evidence.files.last().cloned().unwrap_or_default();
         let file_name = file_names::parse(&name);
-        self.guesses.extend(parsed.guessed_writer.map(|name| (index, name)));
-        self.ranks.extend(parsed.ranks);
-        let mut found = parsed.observations;
+        self.guessed_monitors.extend(parsed.guessed_writer.map(|name| (file_index, name)));
+        self.rank_by_name.extend(parsed.ranks);
+        let mut file_observations = parsed.observations;
 
         let mut error = None;
         if file.status.is_too_long {
@@ -144,9 +144,9 @@ impl Sink for Collector {
         } else if file.has_text && !file.is_other_daemon_log {
             let text = file.status.take();
             install::detect(&text, &mut self.evidence.install);
-            let (document, outputs) = document::find(&text);
-            let mut observations = outputs.observations(index);
-            for mut observation in detail::observe_output(&text, index) {
+            let (document, outputs) = document::find_or_derive(&text);
+            let mut observations = outputs.observations(file_index);
+            for mut observation in detail::observe_output(&text, file_index) {
                 if matches!(observation.fact, Fact::StepResult(_)) {
                     observation.source.line = file.status.file_line(observation.source.line);
                     self.step_results.push(observation);
@@ -161,45 +161,50 @@ impl Sink for Collector {
                 }
                 Ok(FoundScenario::Written(scenario)) => {
                     observations = facts::scenario_observations(&scenario);
-                    observations.iter_mut().for_each(|observation| observation.source.file = index);
+                    observations.iter_mut().for_each(|observation| observation.source.file = file_index);
                     error = Some(refusal(Phrase::InputScenario));
                     self.scenario.get_or_insert(scenario);
                     // A scenario's notes may quote Ceph's messages.
-                    found.clear();
+                    file_observations.clear();
                 }
                 Ok(FoundScenario::Derived(_)) => {}
                 Err(refusal) => {
-                    self.refusal.get_or_insert_with(|| refusal.clone());
+                    self.first_refusal.get_or_insert_with(|| refusal.clone());
                     error = Some(refusal);
                 }
             }
-            for (phrase, line) in outputs.omissions().filter(|_| !found.is_empty() || !observations.is_empty()) {
+            for (phrase, line) in
+                outputs.omissions().filter(|_| !file_observations.is_empty() || !observations.is_empty())
+            {
                 let warning = phrase.with("line", file.status.file_line(line));
-                self.problems.push((index, DocError::new(Place::NOWHERE, warning)));
+                self.problems.push((file_index, DocError::new(Place::NOWHERE, warning)));
             }
             self.outputs.append(outputs);
-            found.extend(observations.into_iter().map(|mut observation| {
+            file_observations.extend(observations.into_iter().map(|mut observation| {
                 observation.source.line = file.status.file_line(observation.source.line);
                 observation
             }));
         }
         if let Some(host) = parsed.host {
-            let unattributed = found.iter().filter(|it| it.monitors == [""]);
-            self.tentative.extend(unattributed.map(|it| Observation { monitors: vec![host.clone()], ..it.clone() }));
+            let unattributed = file_observations.iter().filter(|it| it.monitors == [""]);
+            self.tentative_observations
+                .extend(unattributed.map(|it| Observation { monitors: vec![host.clone()], ..it.clone() }));
         }
         let is_log = file_name.as_ref().is_some_and(|it| it.is_log) || file.has_ceph_log;
-        let is_silent = !file.has_output && !is_log && problem.is_none() && !file_names::is_standard_error(&name);
+        let is_empty_output = !file.has_output && !is_log && problem.is_none() && !file_names::is_standard_error(&name);
         if let Some(file_name) = file_name.filter(|_| !is_log && problem.is_none()) {
             let monitors = vec![file_name.monitor.to_owned()];
-            if is_silent {
-                let source = Source { file: index, ..Source::default() };
-                let list = if file_name.is_certain { &mut found } else { &mut self.tentative };
+            if is_empty_output {
+                let source = Source { file: file_index, ..Source::default() };
+                let list = if file_name.is_certain { &mut file_observations } else { &mut self.tentative_observations };
                 list.push(Observation::new(Fact::NoAnswer, monitors.clone(), source));
             }
-            let unattributed = found.iter().filter(|it| it.monitors == [""] && !file_name.is_certain);
-            self.tentative.extend(unattributed.map(|it| Observation { monitors: monitors.clone(), ..it.clone() }));
+            let unattributed = file_observations.iter().filter(|it| it.monitors == [""] && !file_name.is_certain);
+            self.tentative_observations
+                .extend(unattributed.map(|it| Observation { monitors: monitors.clone(), ..it.clone() }));
         }
-        self.empty_outputs.extend((is_silent && file_names::is_cluster_command_output(&name)).then_some(index));
+        self.empty_outputs
+            .extend((is_empty_output && file_names::is_cluster_command_output(&name)).then_some(file_index));
         let problem = problem.map(|problem| match problem {
             Problem::Unsupported(message) => message,
             Problem::Truncated => Phrase::InputTruncated.into(),
@@ -207,11 +212,11 @@ impl Sink for Collector {
         });
         // Log rotation leaves empty logs.
         let error = if file.has_text || is_log { error } else { Some(refusal(Phrase::GivenEmpty)) };
-        match problem.or(file.reports.first_line.map(|line| Strings::InputOwnReport.with("line", line))) {
-            Some(message) => self.problems.push((index, DocError::new(Place::NOWHERE, message))),
-            None => self.unusable.extend(error.filter(|_| !file.has_ceph_log).map(|error| (index, error))),
+        match problem.or(file.report_filter.first_line.map(|line| Strings::InputOwnReport.with("line", line))) {
+            Some(message) => self.problems.push((file_index, DocError::new(Place::NOWHERE, message))),
+            None => self.deferred_errors.extend(error.filter(|_| !file.has_ceph_log).map(|error| (file_index, error))),
         }
-        self.evidence.observations.append(&mut found);
+        self.evidence.observations.append(&mut file_observations);
     }
 }
 
@@ -223,7 +228,7 @@ impl Collector {
     pub fn finish(mut self) -> Reading {
         if self.has_container_log && self.evidence.install.method == Method::Packages {
             // Rook names monitors with letters, and cephadm after their hosts.
-            let is_host_name = |name: &String| name.len() > 2 && unnamed_rank(name).is_none();
+            let is_host_name = |name: &String| name.len() > 2 && parse_placeholder(name).is_none();
             let has_host_names = self.evidence.observations.iter().flat_map(|it| &it.monitors).any(is_host_name);
             self.evidence.install.method = if has_host_names { Method::Cephadm } else { Method::Rook };
         }
@@ -231,15 +236,15 @@ impl Collector {
             logs,
             outputs,
             scenario,
-            refusal: first_refusal,
+            first_refusal,
             mut evidence,
-            mut ranks,
-            tentative,
+            mut rank_by_name,
+            tentative_observations,
             mut step_results,
-            guesses,
+            guessed_monitors,
             empty_outputs,
             mut problems,
-            unusable,
+            deferred_errors,
             ..
         } = self;
         let mut run = logs.finish();
@@ -251,17 +256,17 @@ impl Collector {
                 Period { first: period.first.plus(shift), last: period.last.plus(shift) }
             });
         }
-        let known = KnownNames::new(observations, &guesses);
+        let known_names = KnownNames::new(observations, &guessed_monitors);
         observations.extend(timeline::observe(&run));
-        for (file, guess) in &guesses {
-            let name = known.resolve(guess);
+        for (file, guess) in &guessed_monitors {
+            let name = known_names.resolve(guess);
             if name == Some(guess) {
                 continue;
             }
             if name.is_none() && observations.iter().any(|it| it.source.file == *file && it.is_about(guess)) {
                 problems.push((*file, DocError::new(Place::NOWHERE, Strings::InputUnknownName)));
             }
-            file_names::rename(observations, *file, guess, name);
+            file_names::reassign_monitor(observations, *file, guess, name);
             for monitor in run.monitors.iter_mut().filter(|monitor| monitor.name == *guess) {
                 name.unwrap_or("?").clone_into(&mut monitor.name);
             }
@@ -273,8 +278,8 @@ impl Collector {
         }
         let no_answer = |file| Observation::new(Fact::NoAnswer, Vec::new(), Source { file, ..Source::default() });
         observations.extend(empty_outputs.into_iter().map(no_answer));
-        for mut observation in tentative {
-            let name = known.resolve(&observation.monitors[0]).unwrap_or(&observation.monitors[0]).to_owned();
+        for mut observation in tentative_observations {
+            let name = known_names.resolve(&observation.monitors[0]).unwrap_or(&observation.monitors[0]).to_owned();
             let is_known =
                 |it: &Observation| it.is_about(&name) || it.monmap().is_some_and(|it| it.member(&name).is_some());
             if observations.iter().any(is_known) {
@@ -283,25 +288,28 @@ impl Collector {
                 observations.push(observation);
             }
         }
-        let logged =
-            run.monitors.iter().enumerate().filter_map(|(index, it)| Some((timeline::name(&run, index), it.rank?)));
-        ranks.extend(logged.filter(|(name, _)| unnamed_rank(name).is_none()));
-        resolve_ranks(observations, &ranks);
+        let logged_ranks = run
+            .monitors
+            .iter()
+            .enumerate()
+            .filter_map(|(index, it)| Some((timeline::monitor_name(&run, index), it.rank?)));
+        rank_by_name.extend(logged_ranks.filter(|(name, _)| parse_placeholder(name).is_none()));
+        resolve_ranks(observations, &rank_by_name);
         let names: BTreeSet<&String> = observations.iter().flat_map(|it| &it.monitors).collect();
         step_results.retain(|it| !names.is_empty() && it.monitors.iter().all(|name| names.contains(name)));
         observations.append(&mut step_results);
 
-        let mut explained: BTreeSet<usize> = observations.iter().map(|it| it.source.file).collect();
-        explained.extend(problems.iter().map(|(file, _)| *file));
-        problems.extend(unusable.into_iter().filter(|(file, _)| !explained.contains(file)));
+        let mut handled_files: BTreeSet<usize> = observations.iter().map(|it| it.source.file).collect();
+        handled_files.extend(problems.iter().map(|(file, _)| *file));
+        problems.extend(deferred_errors.into_iter().filter(|(file, _)| !handled_files.contains(file)));
         problems.sort_by_key(|(file, _)| *file);
         // Drop the "not a log" remark for files that were used as status output.
         let is_used = |file: &usize| {
             run.files[*file].trouble == Some(Trouble::NoLog) && observations.iter().any(|it| it.source.file == *file)
         };
-        let used: Vec<Arg> =
+        let status_file_names: Vec<Arg> =
             (0..run.files.len()).filter(is_used).map(|file| Arg::from(&run.files[file].name)).collect();
-        run.remarks.retain(|remark| remark.value("file").is_none_or(|file| !used.contains(file)));
+        run.remarks.retain(|remark| remark.value("file").is_none_or(|file| !status_file_names.contains(file)));
 
         let problems: Vec<_> =
             problems.into_iter().map(|(file, error)| (evidence.files[file].clone(), error)).collect();
@@ -335,17 +343,17 @@ fn refusal(reason: Phrase) -> DocError {
 }
 
 /// Replaces ranks by names wherever a log or a monmap gives them.
-fn resolve_ranks(observations: &mut [Observation], logged: &BTreeMap<String, u8>) {
+fn resolve_ranks(observations: &mut [Observation], rank_by_name: &BTreeMap<String, u8>) {
     let monmaps = observations.iter().filter_map(Observation::monmap).filter(|monmap| monmap.is_ranked);
     let monmap = monmaps.max_by_key(|monmap| (monmap.epoch, monmap.members.len())).cloned().unwrap_or_default();
     let name_of = |rank: usize| {
-        let mut holders = logged.iter().filter(|(_, known)| usize::from(**known) == rank).map(|(name, _)| name);
+        let mut holders = rank_by_name.iter().filter(|(_, known)| usize::from(**known) == rank).map(|(name, _)| name);
         let sole_holder = holders.next().filter(|_| holders.next().is_none());
         sole_holder.or_else(|| monmap.members.get(rank).map(|member| &member.name)).cloned()
     };
     for observation in observations {
         observation.rename(&mut |name| {
-            if let Some(resolved) = unnamed_rank(name).and_then(name_of) {
+            if let Some(resolved) = parse_placeholder(name).and_then(name_of) {
                 *name = resolved;
             }
         });

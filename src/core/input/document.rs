@@ -55,19 +55,19 @@ pub(crate) fn without_keys(document: &str) -> Option<String> {
 /// Whether a document is meant as a scenario, so that its errors are reported as scenario errors.
 fn is_scenario(document: &str) -> bool {
     let document = document.trim_start_matches('\u{feff}');
-    let Some(first) = scenario::first_statement(document) else { return true };
+    let Some(first_statement) = scenario::first_statement(document) else { return true };
     if document.len() > limits::DOCUMENT_MAX {
         return !document.contains("\"mons\"");
     }
-    if first.starts_with('{') {
+    if first_statement.starts_with('{') {
         return match json::parse_value(&mut Cursor::new(document)) {
-            Ok(value) => import::classify(&value) == import::Kind::Scenario,
+            Ok(value) => import::classify(&value) == import::JsonKind::Scenario,
             Err(_) => has_scenario_fields(document) || !document.contains("mon"),
         };
     }
-    let word = first.split_whitespace().next().unwrap_or_default();
+    let word = first_statement.split_whitespace().next().unwrap_or_default();
     // Exclude `fsid` and `cluster`, which also start lines in Ceph's output.
-    format::text::statements().contains(&word) && !matches!(word, "fsid" | "cluster")
+    format::text::statement_keywords().contains(&word) && !matches!(word, "fsid" | "cluster")
 }
 
 fn has_scenario_fields(json: &str) -> bool {
@@ -76,7 +76,7 @@ fn has_scenario_fields(json: &str) -> bool {
 
 /// Reads an already parsed document: a scenario in its JSON form, or Ceph's JSON output.
 pub fn read_value(value: &Value) -> Result<Scenario, DocError> {
-    if import::classify(value) == import::Kind::Scenario {
+    if import::classify(value) == import::JsonKind::Scenario {
         return scenario::parse_value(value);
     }
     Outputs::from_value(value).merge().map_err(|error| error.unwrap_or_else(|| import::no_monitors_error(value)))
@@ -89,7 +89,7 @@ pub fn open_document(bytes: &[u8]) -> Result<Document, DocError> {
 
 /// Like [`read`], but also accepts a scenario with typing variations such as `AT 12 S`.
 pub(crate) fn parse_document(text: &str) -> Result<Document, DocError> {
-    let (found, outputs) = find(without_keys(text).as_deref().unwrap_or(text));
+    let (found, outputs) = find_or_derive(without_keys(text).as_deref().unwrap_or(text));
     found.map(|found| match found {
         FoundScenario::Written(scenario) => Document::from_scenario(scenario),
         FoundScenario::Derived(scenario) => Document { scenario, outputs },
@@ -104,7 +104,7 @@ pub(super) enum FoundScenario {
 
 /// Finds or derives the document's scenario. Also returns its command outputs, which can be evidence even if they
 /// describe no cluster.
-pub(super) fn find(document: &str) -> (Result<FoundScenario, DocError>, Outputs) {
+pub(super) fn find_or_derive(document: &str) -> (Result<FoundScenario, DocError>, Outputs) {
     if document.len() > FILE_MAX {
         return (refusal::reject(Phrase::GivenLong), Outputs::default());
     }
@@ -148,7 +148,8 @@ fn find_scenario(
         return scenario;
     }
     let values = status::json_values(stripped);
-    if let Some((value, range)) = values.iter().find(|(value, _)| import::classify(value) == import::Kind::Scenario) {
+    if let Some((value, range)) = values.iter().find(|(value, _)| import::classify(value) == import::JsonKind::Scenario)
+    {
         let line_breaks = "\n".repeat(stripped[range.clone()].matches('\n').count());
         let surrounding_text = [&stripped[..range.start], &line_breaks, &stripped[range.end..]].concat();
         return prose::check_text_around_json(scenario::parse_value(value)?, &surrounding_text);
@@ -159,6 +160,6 @@ fn find_scenario(
     }
     // Explain truncated JSON from the original text, because stripping can mistake the start of each line for a log
     // prefix.
-    let evidence = if status_error.is_none() && hint::is_truncated(text) { text } else { stripped };
-    Err(refusal::explain(evidence, status_error, values.first().map(|(value, _)| value)))
+    let text_to_explain = if status_error.is_none() && hint::is_truncated(text) { text } else { stripped };
+    Err(refusal::explain(text_to_explain, status_error, values.first().map(|(value, _)| value)))
 }

@@ -32,7 +32,7 @@ pub(super) fn parse(path: &str) -> Option<FileName<'_>> {
     }
     let is_log = stem.contains(".log") || stem.contains("journal");
     let stem = stem.split(".log").next()?;
-    let range_without = |stem: &'_ str, words: &[&str]| -> Option<(usize, usize)> {
+    let range_without_affix = |stem: &'_ str, words: &[&str]| -> Option<(usize, usize)> {
         words.iter().find_map(|word| {
             let start = stem.strip_prefix(word).filter(|rest| rest.starts_with(SEPARATORS)).map(|_| word.len() + 1);
             let end = || stem.strip_suffix(word)?.strip_suffix(SEPARATORS).map(str::len);
@@ -42,13 +42,14 @@ pub(super) fn parse(path: &str) -> Option<FileName<'_>> {
     if ["mon_status", "mon-status"].contains(&stem) {
         return None;
     }
-    let command = range_without(stem, &["mon_status", "mon-status"]);
-    let stem = command.or_else(|| range_without(stem, &["status"])).map_or(stem, |(start, end)| &stem[start..end]);
+    let name_range = range_without_affix(stem, &["mon_status", "mon-status"]);
+    let stem =
+        name_range.or_else(|| range_without_affix(stem, &["status"])).map_or(stem, |(start, end)| &stem[start..end]);
     let explicit_name = stem.strip_prefix("ceph-mon.").or_else(|| stem.strip_prefix("mon."));
     let monitor = explicit_name.unwrap_or(stem);
     mentions::parse_name(monitor.as_bytes()).is_some().then_some(FileName {
         monitor,
-        is_certain: command.is_some() || explicit_name.is_some(),
+        is_certain: name_range.is_some() || explicit_name.is_some(),
         is_log,
     })
 }
@@ -79,19 +80,19 @@ impl KnownNames {
         if known().any(|name| name == guess) {
             return Some(guess);
         }
-        let short = without_suffixes(guess);
-        let is_short_host = |name: &str| name.split_once('.').is_some_and(|(host, _)| host == short);
-        let candidates: Vec<&str> = known().filter(|name| has_word(guess, name) || is_short_host(name)).collect();
+        let bare_name = without_suffixes(guess);
+        let is_short_host = |name: &str| name.split_once('.').is_some_and(|(host, _)| host == bare_name);
+        let candidates: Vec<&str> = known().filter(|name| contains_name(guess, name) || is_short_host(name)).collect();
         let longest = candidates.iter().copied().max_by_key(|name| name.len());
         match longest {
-            Some(longest) => candidates.iter().all(|name| has_word(longest, name)).then_some(longest),
-            None => self.members.is_empty().then_some(short),
+            Some(longest) => candidates.iter().all(|name| contains_name(longest, name)).then_some(longest),
+            None => self.members.is_empty().then_some(bare_name),
         }
     }
 }
 
 /// Reassigns a file's observations from `guess` to `name`. If `name` is `None`, drops those that require a name.
-pub(super) fn rename(observations: &mut Vec<Observation>, file: usize, guess: &str, name: Option<&str>) {
+pub(super) fn reassign_monitor(observations: &mut Vec<Observation>, file: usize, guess: &str, name: Option<&str>) {
     // Timeline observations combine all files, so they may cite a different file.
     let is_affected = |it: &Observation| {
         it.source.file == file || matches!(it.fact, Fact::Election(_) | Fact::Incident(_) | Fact::Change(_))
@@ -99,9 +100,9 @@ pub(super) fn rename(observations: &mut Vec<Observation>, file: usize, guess: &s
     let needs_name = |it: &Observation| matches!(it.fact, Fact::Log | Fact::Incident(_) | Fact::Change(_));
     observations.retain(|it| name.is_some() || !(is_affected(it) && it.is_about(guess) && needs_name(it)));
     for observation in observations.iter_mut().filter(|it| is_affected(it)) {
-        observation.rename(&mut |known| {
-            if known == guess {
-                name.unwrap_or_default().clone_into(known);
+        observation.rename(&mut |monitor| {
+            if monitor == guess {
+                name.unwrap_or_default().clone_into(monitor);
             }
         });
     }
@@ -128,8 +129,8 @@ fn base_name(path: &str) -> &str {
 
 /// Whether `text` is the monitor name `word`, possibly with affixes such as a date or domain. A short numeric suffix
 /// makes a different name: `node-1-2` does not match `node-1`.
-fn has_word(text: &str, word: &str) -> bool {
-    let is_extra = |part: &str, separator: &str| {
+fn contains_name(text: &str, word: &str) -> bool {
+    let is_ignorable_suffix = |part: &str, separator: &str| {
         let is_index = part.len() < 4 && part.parse::<u16>().is_ok();
         separator == "." || !is_index
     };
@@ -137,7 +138,7 @@ fn has_word(text: &str, word: &str) -> bool {
         let (before, after) = (&text[..offset], &text[offset + word.len()..]);
         let next = after.strip_prefix(SEPARATORS).and_then(|rest| rest.split(SEPARATORS).next());
         let previous = before.strip_suffix(SEPARATORS).and_then(|rest| rest.rsplit(SEPARATORS).next());
-        (after.is_empty() || next.is_some_and(|part| is_extra(part, &after[..1])))
+        (after.is_empty() || next.is_some_and(|part| is_ignorable_suffix(part, &after[..1])))
             && (before.is_empty() || previous.is_some_and(|part| part.parse::<u64>().is_ok() || is_copy_suffix(part)))
     })
 }
@@ -161,13 +162,13 @@ fn is_copy_suffix(part: &str) -> bool {
 mod tests {
     use super::*;
 
-    fn known(members: &[&str]) -> KnownNames {
+    fn known_names(members: &[&str]) -> KnownNames {
         KnownNames { members: members.iter().map(|name| (*name).to_owned()).collect(), mentioned: BTreeSet::new() }
     }
 
     #[test]
     fn names_are_matched_against_the_monmap() {
-        let known = known(&["b", "node-1", "node-1.lan", "elm.example.com"]);
+        let known = known_names(&["b", "node-1", "node-1.lan", "elm.example.com"]);
         for (guess, name) in [
             ("b.20260301", Some("b")),
             ("b-2026-03-01", Some("b")),
@@ -188,7 +189,7 @@ mod tests {
     #[test]
     fn without_a_monmap_only_dates_and_extensions_are_removed() {
         for (guess, name) in [("b.20260301", "b"), ("b.txt.old", "b"), ("node-2001.lan", "node-2001.lan")] {
-            assert_eq!(known(&[]).resolve(guess), Some(name));
+            assert_eq!(known_names(&[]).resolve(guess), Some(name));
         }
     }
 

@@ -18,7 +18,7 @@ pub(crate) fn detect(text: &str, install: &mut Install) {
     };
     install.method = MARKERS.iter().find(is_match).map_or(install.method, |(method, _)| *method);
     if install.namespace.is_none() && install.method == Method::Rook {
-        install.namespace = namespace(text).map(str::to_owned);
+        install.namespace = find_namespace(text).map(str::to_owned);
     }
 }
 
@@ -30,13 +30,13 @@ pub(super) fn is_container_line(line: &str) -> bool {
         .is_some_and(|rest| rest.trim_start().starts_with(|c: char| c.is_ascii_digit() || c == '-'))
 }
 
-fn namespace(text: &str) -> Option<&str> {
-    let option = text.lines().find_map(|line| {
+fn find_namespace(text: &str) -> Option<&str> {
+    let from_option = text.lines().find_map(|line| {
         let words = line.split([' ', '=']).skip_while(|word| !["kubectl", "oc"].contains(word));
         words
             .take_while(|word| !["--", "|"].contains(word))
             .skip_while(|word| !["-n", "--namespace"].contains(word))
             .nth(1)
     });
-    option.or_else(|| text.contains("openshift-storage").then_some("openshift-storage"))
+    from_option.or_else(|| text.contains("openshift-storage").then_some("openshift-storage"))
 }

@@ -9,24 +9,24 @@ pub type Files = Vec<(String, Vec<u8>)>;
 #[derive(Default)]
 pub(super) struct MaskedCopy {
     files: Files,
-    bytes: usize,
+    total_bytes: usize,
     has_key: bool,
 }
 
 impl MaskedCopy {
-    pub fn begin(&mut self, name: &str) {
+    pub fn begin_file(&mut self, name: &str) {
         self.files.push((name.to_owned(), Vec::new()));
     }
 
     pub fn line(&mut self, line: &[u8]) {
-        self.bytes = self.bytes.saturating_add(line.len() + 1);
-        if let Some((_, text)) = self.files.last_mut().filter(|_| self.bytes <= MAX_SAVED_BYTES) {
+        self.total_bytes = self.total_bytes.saturating_add(line.len() + 1);
+        if let Some((_, text)) = self.files.last_mut().filter(|_| self.total_bytes <= MAX_SAVED_BYTES) {
             text.extend(line);
             text.push(b'\n');
         }
     }
 
-    pub fn note_key(&mut self) {
+    pub fn mark_key_found(&mut self) {
         self.has_key = true;
     }
 
@@ -38,6 +38,6 @@ impl MaskedCopy {
 
     /// Returns the masked files, an empty list if they are too large to store, or `None` if no key was masked.
     pub fn finish(self) -> Option<Files> {
-        self.has_key.then(|| if self.bytes <= MAX_SAVED_BYTES { self.files } else { Vec::new() })
+        self.has_key.then(|| if self.total_bytes <= MAX_SAVED_BYTES { self.files } else { Vec::new() })
     }
 }

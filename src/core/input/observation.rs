@@ -77,7 +77,7 @@ impl Period {
         Self { first: self.first.min(other.first), last: self.last.max(other.last) }
     }
 
-    pub const fn micros(self) -> i64 {
+    pub const fn duration_us(self) -> i64 {
         self.last.since(self.first)
     }
 }
@@ -353,11 +353,11 @@ impl Observation {
 }
 
 /// Returns the placeholder for a monitor that is known only by rank. No real name contains a space.
-pub(crate) fn unnamed(rank: impl std::fmt::Display) -> String {
+pub(crate) fn rank_placeholder(rank: impl std::fmt::Display) -> String {
     format!("rank {rank}")
 }
 
 /// Parses the rank from a name made by [`rank_placeholder`].
-pub(crate) fn unnamed_rank(name: &str) -> Option<usize> {
+pub(crate) fn parse_placeholder(name: &str) -> Option<usize> {
     name.strip_prefix("rank ")?.parse().ok()
 }

@@ -11,8 +11,8 @@ const MIN_FIXED_BYTES: usize = 14;
 const TITLE_TABLES: [&str; 6] = ["findings", "errors", "history", "peers", "diagnosis", "steps"];
 
 /// The fixed parts of each line with which a report or one of its findings can begin, in each language.
-static OPENINGS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
-    let fixed = [
+static OPENING_PATTERNS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
+    let plain_phrases = [
         Phrase::SummaryLogged,
         Phrase::SummaryClusterLog,
         Phrase::SummaryUnlisted,
@@ -29,20 +29,20 @@ static OPENINGS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
     let heading = |severity: Phrase| Phrase::verbatim("### {label}: ").with("label", severity);
     // Start the pattern with the literal `mon.`, so that unrelated lines are rejected quickly.
     let outage = Strings::SummaryOutage.with("mons", Phrase::verbatim("mon.{name}"));
-    let others = [quorum, outage, evidence, heading(Phrase::ReportError), heading(Phrase::ReportWarning)];
-    let headlines: Vec<Said> = fixed.into_iter().map(Said::from).chain(others).collect();
+    let composed_phrases = [quorum, outage, evidence, heading(Phrase::ReportError), heading(Phrase::ReportWarning)];
+    let headlines: Vec<Said> = plain_phrases.into_iter().map(Said::from).chain(composed_phrases).collect();
     Lang::ALL.iter().flat_map(|lang| headlines.iter().map(|headline| fixed_parts(headline, *lang))).collect()
 });
 
 /// The severity prefixes, such as `error: `, in each language.
-static LABELS: LazyLock<Vec<String>> = LazyLock::new(|| {
+static SEVERITY_LABELS: LazyLock<Vec<String>> = LazyLock::new(|| {
     let labels = [Phrase::ReportError, Phrase::ReportWarning, Phrase::ReportNote];
     Lang::ALL.iter().flat_map(|lang| labels.map(|label| format!("{}: ", lang.say(label)))).collect()
 });
 
 /// The fixed parts of each finding's title. A severity label alone does not identify a report, because other tools also
 /// print `error: `.
-static TITLES: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
+static TITLE_PATTERNS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
     let phrases = PHRASES.iter().filter(|(table, _)| TITLE_TABLES.contains(table)).flat_map(|(_, phrases)| *phrases);
     let subjects = [Phrase::verbatim("mon.{name}"), Phrase::ReportRank, Phrase::ReportUnnamed];
     let titles = phrases.flat_map(|phrase| subjects.map(|subject| phrase.with("mons", subject)));
@@ -70,14 +70,14 @@ pub(super) struct ReportFilter {
 
 impl ReportFilter {
     /// Whether this line belongs to a report.
-    pub fn should_skip(&mut self, number: u64, line: &[u8]) -> bool {
+    pub fn should_skip(&mut self, line_number: u64, line: &[u8]) -> bool {
         // Most lines of a large file are log entries, and no report begins with a digit.
         if !self.is_in_report && line.first().is_none_or(u8::is_ascii_digit) {
             return false;
         }
         let line = String::from_utf8_lossy(&line[..line.len().min(MAX_EXAMINED_BYTES)]);
         self.is_in_report = self.is_in_report && !begins_other_output(&line) || begins_report(&line);
-        self.first_line = self.first_line.or(self.is_in_report.then_some(number));
+        self.first_line = self.first_line.or(self.is_in_report.then_some(line_number));
         self.is_in_report
     }
 }
@@ -85,38 +85,38 @@ impl ReportFilter {
 fn begins_report(line: &str) -> bool {
     let line = line.trim_start_matches(['>', '*', ' ', '\t']).trim_end();
     let item = line.trim_start_matches(['-', '#', ' ']);
-    let title = LABELS.iter().find_map(|label| item.strip_prefix(label)).map(|title| title.replace('\\', ""));
+    let title = SEVERITY_LABELS.iter().find_map(|label| item.strip_prefix(label)).map(|title| title.replace('\\', ""));
     // A JSON report starts with a `quorum` object (Ceph's `quorum` is a list), or with `findings` after
     // `jq --sort-keys`.
     ["\"quorum\": {", "\"findings\": ["].contains(&line)
         || ["{\"quorum\":{\"state\":", "{\"findings\":["].iter().any(|start| line.starts_with(start))
-        || OPENINGS.iter().any(|parts| matches(line, parts))
-        || title.is_some_and(|title| TITLES.iter().any(|parts| matches(&title, parts)))
+        || OPENING_PATTERNS.iter().any(|parts| matches_pattern(line, parts))
+        || title.is_some_and(|title| TITLE_PATTERNS.iter().any(|parts| matches_pattern(&title, parts)))
 }
 
 /// Whether the line has these parts in order, or is the first line of a wrapped text that does.
-fn matches(line: &str, parts: &[String]) -> bool {
+fn matches_pattern(line: &str, parts: &[String]) -> bool {
     let Some(mut rest) = line.strip_prefix(parts[0].as_str()) else {
         return line.len() >= 2 * MIN_FIXED_BYTES && parts[0].starts_with(line);
     };
-    let mut matched = parts[0].len();
+    let mut matched_bytes = parts[0].len();
     for part in &parts[1..] {
         let Some((_, after)) = rest.split_once(part.as_str()) else {
             let partial = rest.char_indices().map(|(index, _)| &rest[index..]).find(|end| part.starts_with(end));
-            return matched + partial.map_or(0, str::len) >= MIN_FIXED_BYTES;
+            return matched_bytes + partial.map_or(0, str::len) >= MIN_FIXED_BYTES;
         };
-        (rest, matched) = (after, matched + part.len());
+        (rest, matched_bytes) = (after, matched_bytes + part.len());
     }
     true
 }
 
 /// Whether `line` is a shell prompt or the start of Ceph's output, either of which ends a report.
 fn begins_other_output(line: &str) -> bool {
-    const STARTS: [&str; 9] =
+    const OUTPUT_PREFIXES: [&str; 9] =
         ["{", "}", "==> ", "+ ", "  cluster:", "HEALTH_", "admin_socket:", "[errno ", "timed out"];
     let is_prompt = |word: &str| word.ends_with(['#', '$']) && !word.starts_with("##");
     let is_timestamp = matches!(line.as_bytes(), [b'2', _, _, _, b'-', _, _, b'-', _, _, b'T' | b' ', ..]);
     is_timestamp
-        || STARTS.iter().any(|start| line.starts_with(start))
+        || OUTPUT_PREFIXES.iter().any(|start| line.starts_with(start))
         || !line.starts_with(' ') && line.split(' ').take(3).any(is_prompt)
 }

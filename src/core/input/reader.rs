@@ -85,13 +85,13 @@ impl Reader {
 
     /// Makes the reader keep the decoded text for [`Self::take_masked_copy`].
     pub(crate) fn keep_masked_copy(&mut self) {
-        self.collector.copy = Some(MaskedCopy::default());
+        self.collector.masked_copy = Some(MaskedCopy::default());
     }
 
     /// Returns the files with their secret keys masked, or `None` if no file contains a key.
     pub(crate) fn take_masked_copy(&mut self) -> Option<Files> {
         self.end();
-        self.collector.copy.take()?.finish()
+        self.collector.masked_copy.take()?.finish()
     }
 }
 

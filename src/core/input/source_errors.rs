@@ -3,7 +3,7 @@
 use super::decode::{encoding, strip_colors, whitespace};
 use super::document::without_keys;
 use super::status::prose;
-use crate::scenario::recovery::recover;
+use crate::scenario::recovery::parse_with_recovery;
 use crate::scenario::syntax::{Value, json};
 use crate::scenario::{self, DocError};
 
@@ -14,32 +14,33 @@ pub struct SourceError {
 }
 
 /// Lists all errors of a file that [`open`](super::open) rejected with `first_error`.
-pub fn source_errors(bytes: &[u8], first: DocError) -> Vec<SourceError> {
+pub fn source_errors(bytes: &[u8], first_error: DocError) -> Vec<SourceError> {
     let text = encoding::decode(bytes).map(|text| without_keys(&text).unwrap_or_else(|| text.to_string()));
     let text = text.unwrap_or_default();
     let with_line = |error: DocError, text: &str| {
         let line = (error.line as usize).checked_sub(1).and_then(|index| text.lines().nth(index));
         SourceError { line: line.map(str::to_owned), error }
     };
-    let is_cause = |text: &str| scenario::parse(text).err().as_ref() == Some(&first);
+    let reproduces_error = |text: &str| scenario::parse(text).err().as_ref() == Some(&first_error);
     let statements =
         prose::extract_statements(&strip_colors(&whitespace::normalize(&text))).map(|(statements, _)| statements);
-    let Some(statements) = statements.filter(|statements| is_cause(statements)) else {
-        return vec![with_line(first.clone(), if is_cause(&text) { &text } else { "" })];
+    let Some(statements) = statements.filter(|statements| reproduces_error(statements)) else {
+        return vec![with_line(first_error.clone(), if reproduces_error(&text) { &text } else { "" })];
     };
     // `statements` is normalized, so quote the original line if the original text has the same error.
-    let original_errors = recover(&text).errors;
-    let quote = |error: DocError| match original_errors.iter().find(|it| it.line == error.line && it.said == error.said)
-    {
-        Some(original) => with_line(original.clone(), &text),
-        None => with_line(error, &statements),
-    };
-    recover(&statements).errors.into_iter().map(quote).collect()
+    let original_errors = parse_with_recovery(&text).errors;
+    let attach_source =
+        |error: DocError| match original_errors.iter().find(|it| it.line == error.line && it.said == error.said) {
+            Some(original) => with_line(original.clone(), &text),
+            None => with_line(error, &statements),
+        };
+    parse_with_recovery(&statements).errors.into_iter().map(attach_source).collect()
 }
 
 /// The syntax tree of a valid scenario file, which has the line number of each value.
 pub fn syntax_tree(bytes: &[u8]) -> Option<Value> {
     let text = encoding::decode(bytes).ok()?;
-    let parse_from_prose = || recover(&prose::extract_statements(&strip_colors(&whitespace::normalize(&text)))?.0).tree;
+    let parse_from_prose =
+        || parse_with_recovery(&prose::extract_statements(&strip_colors(&whitespace::normalize(&text)))?.0).tree;
     scenario::format::text::parse(&text).or_else(|_| json::parse(&text)).ok().or_else(parse_from_prose)
 }

@@ -9,14 +9,14 @@ use crate::scenario::limits::DOCUMENT_MAX;
 /// Maximum bytes of another tool's log to search for quoted status output.
 const MAX_FOREIGN_LOG_BYTES: usize = 1 << 20;
 /// Markers of documents that can exceed a window but must be parsed whole: Ceph's JSON about monitors, and saved runs.
-const LARGE_OUTPUT_FIELDS: [&str; 4] = ["\"monmap\"", "\"daemon_type\"", "\nengine ", "\"engine\""];
+const LARGE_OUTPUT_MARKERS: [&str; 4] = ["\"monmap\"", "\"daemon_type\"", "\nengine ", "\"engine\""];
 
 /// A buffer of the lines that may be status output. Parsing takes many times the memory of the text, so a long file is
 /// searched in windows, and only windows with status output are kept.
 #[derive(Default)]
 pub(super) struct StatusText {
     text: Vec<u8>,
-    lines: u64,
+    line_count: u64,
     /// The bytes seen so far, including dropped windows.
     total_bytes: usize,
     /// For the first line after each gap: its number in `text`, and its number in the file.
@@ -36,35 +36,37 @@ impl StatusText {
             return;
         }
         self.total_bytes += line.len() + 1;
-        let window = self.text.len() - self.window_start.0;
+        let window_bytes = self.text.len() - self.window_start.0;
         // An indented line continues the output before it.
         let is_continuation = line.first().is_none_or(|byte| b" \t}]".contains(byte));
-        if !self.has_large_output && window > if is_continuation { 2 * DOCUMENT_MAX } else { DOCUMENT_MAX } {
+        if !self.has_large_output && window_bytes > if is_continuation { 2 * DOCUMENT_MAX } else { DOCUMENT_MAX } {
             self.end_window();
         }
         if !self.has_large_output && line.len() > 2 * DOCUMENT_MAX && !has_large_output(line) {
             self.has_dropped_lines = true;
             return;
         }
-        self.lines += 1;
-        if self.file_line(self.lines) != file_line {
-            self.line_map.push((self.lines, file_line));
+        self.line_count += 1;
+        if self.file_line(self.line_count) != file_line {
+            self.line_map.push((self.line_count, file_line));
         }
         self.text.extend(line);
         self.text.push(b'\n');
     }
 
     fn end_window(&mut self) {
-        let (bytes, lines) = self.window_start;
-        self.has_large_output = has_large_output(&self.text[bytes..]);
-        let is_empty =
-            || Outputs::from_text(&surroundings::strip_formatting(&encoding::to_utf8(&self.text[bytes..]))).is_empty();
-        if !self.has_large_output && is_empty() {
-            self.text.truncate(bytes);
-            self.line_map.retain(|(line, _)| *line <= lines);
-            (self.lines, self.has_dropped_lines) = (lines, true);
+        let (start_offset, start_line) = self.window_start;
+        self.has_large_output = has_large_output(&self.text[start_offset..]);
+        let has_no_output = || {
+            Outputs::from_text(&surroundings::strip_formatting(&encoding::to_utf8(&self.text[start_offset..])))
+                .is_empty()
+        };
+        if !self.has_large_output && has_no_output() {
+            self.text.truncate(start_offset);
+            self.line_map.retain(|(line, _)| *line <= start_line);
+            (self.line_count, self.has_dropped_lines) = (start_line, true);
         }
-        self.window_start = (self.text.len(), self.lines);
+        self.window_start = (self.text.len(), self.line_count);
     }
 
     pub fn take(&mut self) -> String {
@@ -72,11 +74,11 @@ impl StatusText {
     }
 
     pub fn file_line(&self, line: u64) -> u64 {
-        let gaps = self.line_map.partition_point(|(first, _)| *first <= line);
-        self.line_map[..gaps].last().map_or(line, |(first, in_file)| in_file + (line - first))
+        let gap_count = self.line_map.partition_point(|(text_start, _)| *text_start <= line);
+        self.line_map[..gap_count].last().map_or(line, |(text_start, file_start)| file_start + (line - text_start))
     }
 }
 
 fn has_large_output(text: &[u8]) -> bool {
-    LARGE_OUTPUT_FIELDS.iter().any(|field| memmem::find(text, field.as_bytes()).is_some())
+    LARGE_OUTPUT_MARKERS.iter().any(|field| memmem::find(text, field.as_bytes()).is_some())
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::excerpt::excerpt;
 use super::logs::{Kind, Reason, Run};
-use super::observation::{Election, Fact, Observation, Period, Source, unnamed};
+use super::observation::{Election, Fact, Observation, Period, Source, rank_placeholder};
 
 /// Maximum number of elections to convert. Only the most recent ones affect the cluster's current state.
 const MAX_ELECTIONS: usize = 200;
@@ -44,24 +44,24 @@ pub(super) struct ChangeRecord {
 }
 
 pub(super) fn observe(run: &Run) -> Vec<Observation> {
-    let recent = &run.elections[run.elections.len().saturating_sub(MAX_ELECTIONS)..];
-    let elections = recent.iter().map(|election| {
-        let requested = [Reason::Restart, Reason::Monmap, Reason::QuorumExit, Reason::QuorumEnter];
+    let recent_elections = &run.elections[run.elections.len().saturating_sub(MAX_ELECTIONS)..];
+    let elections = recent_elections.iter().map(|election| {
+        let requested_reasons = [Reason::Restart, Reason::Monmap, Reason::QuorumExit, Reason::QuorumEnter];
         let fact = Fact::Election(Election {
-            leader: election.won_by.map(|leader| name(run, leader)),
+            leader: election.won_by.map(|leader| monitor_name(run, leader)),
             epoch: election.epoch.map(u64::from),
-            is_requested: requested.contains(&election.reason),
+            is_requested: requested_reasons.contains(&election.reason),
         });
-        let members = names(run, election.quorum.as_deref().unwrap_or_default());
-        let source = source(run, election.lines.last(), "monitor election");
+        let members = monitor_names(run, election.quorum.as_deref().unwrap_or_default());
+        let source = line_source(run, election.lines.last(), "monitor election");
         let period = Period { first: election.at, last: election.won_at.unwrap_or(election.tried_at) };
         Observation { period: Some(period), ..Observation::new(fact, members, source) }
     });
-    elections.chain(incidents(run)).chain(changes(run)).collect()
+    elections.chain(incident_observations(run)).chain(change_observations(run)).collect()
 }
 
 /// Returns one observation per kind of change and set of monitors, based on its last occurrence.
-fn changes(run: &Run) -> impl Iterator<Item = Observation> {
+fn change_observations(run: &Run) -> impl Iterator<Item = Observation> {
     let mut groups: BTreeMap<(Change, &[usize]), Vec<&ChangeRecord>> = BTreeMap::new();
     for record in &run.changes {
         groups.entry((record.change, &record.monitors)).or_default().push(record);
@@ -73,42 +73,46 @@ fn changes(run: &Run) -> impl Iterator<Item = Observation> {
             Change::Added | Change::Removed | Change::Setting(_) => "monmap change",
         };
         let fact = Fact::Change(*change);
-        let observation = Observation::new(fact, names(run, monitors), source(run, Some(line), summary));
+        let observation = Observation::new(fact, monitor_names(run, monitors), line_source(run, Some(line), summary));
         Some(Observation { period: Some(*period), count: records.len() as u32, ..observation })
     })
 }
 
 /// Returns one observation per kind of incident and set of monitors.
-fn incidents(run: &Run) -> Vec<Observation> {
+fn incident_observations(run: &Run) -> Vec<Observation> {
     let mut groups: BTreeMap<(Kind, &[usize]), (u32, Period, usize)> = Default::default();
     for (index, (kind, monitors, when)) in run.incidents().enumerate() {
-        let (count, period, last) = groups.entry((kind, monitors)).or_insert((0, Period::at(when.to), index));
-        (*count, *period, *last) = (*count + 1, period.union(Period::at(when.to)), index);
+        let (count, period, last_index) = groups.entry((kind, monitors)).or_insert((0, Period::at(when.to), index));
+        (*count, *period, *last_index) = (*count + 1, period.union(Period::at(when.to)), index);
     }
-    let observations = groups.into_iter().map(|((kind, monitors), (count, period, last))| {
-        let lines = run.episode(last).map(|incident| incident.lines).unwrap_or_default();
-        let source = source(run, lines.first(), kind.name());
+    let observations = groups.into_iter().map(|((kind, monitors), (count, period, last_index))| {
+        let lines = run.episode(last_index).map(|incident| incident.lines).unwrap_or_default();
+        let source = line_source(run, lines.first(), kind.name());
         Observation {
             period: Some(period),
             count,
-            ..Observation::new(Fact::Incident(kind), names(run, monitors), source)
+            ..Observation::new(Fact::Incident(kind), monitor_names(run, monitors), source)
         }
     });
     observations.collect()
 }
 
 /// Returns a monitor's name, or a rank placeholder if the logs identify it only by rank.
-pub(super) fn name(run: &Run, monitor: usize) -> String {
+pub(super) fn monitor_name(run: &Run, monitor: usize) -> String {
     let name = run.name(monitor);
     let rank = run.monitors.get(monitor).and_then(|monitor| monitor.rank);
-    rank.filter(|rank| rank.to_string() == name).map_or_else(|| name.to_owned(), unnamed)
+    rank.filter(|rank| rank.to_string() == name).map_or_else(|| name.to_owned(), rank_placeholder)
 }
 
-fn names(run: &Run, monitors: &[usize]) -> Vec<String> {
-    monitors.iter().filter(|monitor| **monitor < run.monitors.len()).map(|monitor| name(run, *monitor)).collect()
+fn monitor_names(run: &Run, monitors: &[usize]) -> Vec<String> {
+    monitors
+        .iter()
+        .filter(|monitor| **monitor < run.monitors.len())
+        .map(|monitor| monitor_name(run, *monitor))
+        .collect()
 }
 
-fn source(run: &Run, line: Option<&u32>, summary: &'static str) -> Source {
+fn line_source(run: &Run, line: Option<&u32>, summary: &'static str) -> Source {
     let line = line.map(|line| run.line(*line)).unwrap_or_default();
     let start = ["[INF] : ", "[INF] ", "[WRN] "].iter().find_map(|level| Some(line.text.find(level)? + level.len()));
     let start = start.or_else(|| line.text.find(" mon.")).unwrap_or_default();

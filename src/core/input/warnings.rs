@@ -17,25 +17,35 @@ pub fn file_warnings(problems: &[(String, DocError)], lang: Lang) -> Vec<String>
     }
     let mut groups: Vec<_> = groups.into_iter().collect();
     groups.sort_by_key(|(_, (first, _))| *first);
-    let rest: Vec<&str> = groups.iter().skip(MAX_WARNINGS).flat_map(|(_, (_, files))| files).copied().collect();
-    let named = groups.iter().take(MAX_WARNINGS).map(|(problem, (_, files))| (files, problem.as_str()));
-    let rest = (!rest.is_empty()).then(|| (&rest, lang.say(Strings::InputOtherProblems)));
-    named.chain(rest).map(|(files, problem)| format!("{}: {problem}", format_files(files, lang))).collect()
+    let overflow_files: Vec<&str> =
+        groups.iter().skip(MAX_WARNINGS).flat_map(|(_, (_, files))| files).copied().collect();
+    let shown_groups = groups.iter().take(MAX_WARNINGS).map(|(problem, (_, files))| (files, problem.as_str()));
+    let overflow_group = (!overflow_files.is_empty()).then(|| (&overflow_files, lang.say(Strings::InputOtherProblems)));
+    shown_groups
+        .chain(overflow_group)
+        .map(|(files, problem)| format!("{}: {problem}", format_files(files, lang)))
+        .collect()
 }
 
 /// Returns the remarks about the logs. Per-file remarks beyond the limit are replaced by a count.
 pub fn log_warnings(input: &Reading, lang: Lang) -> Vec<String> {
-    let (file_remarks, others): (Vec<&Said>, Vec<&Said>) =
+    let (file_remarks, general_remarks): (Vec<&Said>, Vec<&Said>) =
         input.run.remarks.iter().partition(|remark| remark.value("file").is_some());
-    let omitted = file_remarks.len().saturating_sub(MAX_WARNINGS);
-    let count = (omitted > 0).then(|| Strings::InputMoreSkipped.with("count", omitted as u64));
-    file_remarks.into_iter().take(MAX_WARNINGS).chain(&count).chain(others).map(|remark| remark.text(lang)).collect()
+    let omitted_count = file_remarks.len().saturating_sub(MAX_WARNINGS);
+    let omission_remark = (omitted_count > 0).then(|| Strings::InputMoreSkipped.with("count", omitted_count as u64));
+    file_remarks
+        .into_iter()
+        .take(MAX_WARNINGS)
+        .chain(&omission_remark)
+        .chain(general_remarks)
+        .map(|remark| remark.text(lang))
+        .collect()
 }
 
 fn format_files(files: &[&str], lang: Lang) -> String {
     if files.len() <= MAX_NAMED_FILES + 1 {
         return files.join(", ");
     }
-    let (named, others) = files.split_at(MAX_NAMED_FILES);
-    Strings::InputMoreFiles.with("files", named.join(", ")).with("count", others.len() as u64).text(lang)
+    let (listed_files, unlisted_files) = files.split_at(MAX_NAMED_FILES);
+    Strings::InputMoreFiles.with("files", listed_files.join(", ")).with("count", unlisted_files.len() as u64).text(lang)
 }

@@ -20,36 +20,36 @@ pub struct AnswerLabel {
 impl AnswerLabel {
     /// The short form of a time range, for the timeline.
     pub fn range_text(&self, lang: Lang) -> Option<String> {
-        self.range.map(|range| range_text(Phrase::AnswerRangeShort, range, lang))
+        self.range.map(|range| format_range(Phrase::AnswerRangeShort, range, lang))
     }
 }
 
-fn range_text(phrase: Phrase, (from, to): (Span, Span), lang: Lang) -> String {
-    let seconds = |span: Span| match (span.0 + 50_000) / 100_000 {
+fn format_range(phrase: Phrase, (from, to): (Span, Span), lang: Lang) -> String {
+    let format_seconds = |span: Span| match (span.0 + 50_000) / 100_000 {
         tenths if tenths % 10 == 0 => (tenths / 10).to_string(),
         tenths => format!("{}.{}", tenths / 10, tenths % 10),
     };
-    phrase.with("from", seconds(from)).with("to", seconds(to)).text(lang)
+    phrase.with("from", format_seconds(from)).with("to", format_seconds(to)).text(lang)
 }
 
 pub fn answer_labels(scenario: &Scenario, ask_index: usize, lang: Lang) -> Vec<AnswerLabel> {
     let Some(question) = scenario.asks.get(ask_index) else { return Vec::new() };
-    let label = |index: usize, source_text: &str| {
-        let (monitor, range) = (monitor_named(scenario, source_text), parse_range(source_text, question.at));
+    let build_label = |index: usize, source_text: &str| {
+        let (monitor, range) = (find_monitor(scenario, source_text), parse_range(source_text, question.at));
         let text = match (scenario.answer_in(ask_index, index, lang), range, monitor) {
             (Some(translated), ..) => translated.to_owned(),
-            (_, Some(range), _) => range_text(Phrase::AnswerRange, range, lang),
+            (_, Some(range), _) => format_range(Phrase::AnswerRange, range, lang),
             (_, _, Some(mon)) => format!("mon.{}", scenario.monitors[mon.index()].name),
             _ if source_text == "none" => lang.say(Phrase::AnswerNoLeader).to_owned(),
             _ => source_text.to_owned(),
         };
         AnswerLabel { text, monitor, range }
     };
-    question.answers.iter().enumerate().map(|(index, answer)| label(index, &answer.text)).collect()
+    question.answers.iter().enumerate().map(|(index, answer)| build_label(index, &answer.text)).collect()
 }
 
 /// Finds a monitor by its starting rank or its name.
-fn monitor_named(scenario: &Scenario, text: &str) -> Option<MonId> {
+fn find_monitor(scenario: &Scenario, text: &str) -> Option<MonId> {
     let by_rank = text.parse::<usize>().ok().and_then(|rank| scenario.by_rank().get(rank).copied());
     let is_named = |name: &str| name == text || text.strip_prefix("mon.") == Some(name);
     by_rank.or_else(|| scenario.monitors.iter().position(|mon| is_named(&mon.name)).map(|index| MonId(index as u8)))
@@ -74,16 +74,16 @@ pub struct Verdict {
 impl Verdict {
     pub fn new(scenario: &Scenario, ask_index: usize, chosen: Option<usize>, lang: Lang) -> Self {
         let labels = answer_labels(scenario, ask_index, lang);
-        let join_with = |separator: Phrase, is_included: &dyn Fn(usize) -> bool| {
+        let join_labels_with = |separator: Phrase, is_included: &dyn Fn(usize) -> bool| {
             let included = labels.iter().enumerate().filter(|(index, _)| is_included(*index));
             included.map(|(_, label)| label.text.as_str()).collect::<Vec<_>>().join(lang.say(separator))
         };
-        let join = |is_included: &dyn Fn(usize) -> bool| join_with(Phrase::AnswerSeparator, is_included);
+        let join_labels = |is_included: &dyn Fn(usize) -> bool| join_labels_with(Phrase::AnswerSeparator, is_included);
         let is_correct = |answer: usize| scenario.asks[ask_index].answers[answer].right;
-        let explanation = |answer: usize| scenario.because_in(ask_index, answer, lang);
+        let explanation_of = |answer: usize| scenario.because_in(ask_index, answer, lang);
         let chosen = chosen.filter(|answer| *answer < labels.len());
         let (right, correct_answers) =
-            (chosen.is_some_and(is_correct), join_with(Phrase::AnswerAlternative, &is_correct));
+            (chosen.is_some_and(is_correct), join_labels_with(Phrase::AnswerAlternative, &is_correct));
         let phrase = match chosen {
             _ if right => Phrase::VerdictCorrect,
             None if correct_answers.is_empty() => Phrase::QuestionWatch,
@@ -91,22 +91,24 @@ impl Verdict {
             Some(_) if correct_answers.is_empty() => Phrase::VerdictUngraded,
             Some(_) => Phrase::VerdictIncorrect,
         };
-        let summary =
-            phrase.with("answer", join(&|answer| Some(answer) == chosen)).with("right", &correct_answers).text(lang);
+        let summary = phrase
+            .with("answer", join_labels(&|answer| Some(answer) == chosen))
+            .with("right", &correct_answers)
+            .text(lang);
         let grouped_explanation = |answer: usize| {
-            let text =
-                explanation(answer).filter(|text| (0..answer).all(|earlier| explanation(earlier) != Some(text)))?;
-            let is_wrong = !(0..labels.len()).any(|other| explanation(other) == Some(text) && is_correct(other));
+            let text = explanation_of(answer)
+                .filter(|text| (0..answer).all(|earlier| explanation_of(earlier) != Some(text)))?;
+            let is_wrong = !(0..labels.len()).any(|other| explanation_of(other) == Some(text) && is_correct(other));
             let (phrase, separator) = if is_wrong && !correct_answers.is_empty() {
                 (Phrase::VerdictWrongExplanation, Phrase::AnswerAlternative)
             } else {
                 (Phrase::VerdictExplanation, Phrase::AnswerSeparator)
             };
-            let answers = join_with(separator, &|other| explanation(other) == Some(text));
+            let answers = join_labels_with(separator, &|other| explanation_of(other) == Some(text));
             Some(phrase.with("answers", answers).with("because", text).text(lang))
         };
         let explanations = match chosen {
-            Some(answer) => explanation(answer).map(str::to_owned).into_iter().collect(),
+            Some(answer) => explanation_of(answer).map(str::to_owned).into_iter().collect(),
             None => (0..labels.len()).filter_map(grouped_explanation).collect(),
         };
         Self { right, summary, explanations }

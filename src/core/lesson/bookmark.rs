@@ -12,11 +12,11 @@ impl Lesson {
     /// Returns one comma-separated field per question or task: the chosen answer's index, the attempt's state, or an
     /// empty string.
     pub fn bookmark(&self, player: &Player) -> String {
-        let field = |ask_index| match self.attempt.as_ref().filter(|attempt| attempt.ask_index == ask_index) {
+        let encode_field = |ask_index| match self.attempt.as_ref().filter(|attempt| attempt.ask_index == ask_index) {
             Some(attempt) => if attempt.solved { SOLVED_TASK } else { OPEN_TASK }.to_owned(),
             None => self.chosen(ask_index).map(|answer| answer.to_string()).unwrap_or_default(),
         };
-        let fields: Vec<String> = (0..player.scenario().asks.len()).map(field).collect();
+        let fields: Vec<String> = (0..player.scenario().asks.len()).map(encode_field).collect();
         fields.join(SEPARATOR).trim_end_matches(SEPARATOR).to_owned()
     }
 

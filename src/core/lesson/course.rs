@@ -14,7 +14,7 @@ impl LessonPath {
     pub fn parse(url: &str) -> Option<Self> {
         let (folder, file) = url.rsplit_once('/')?;
         let language = file.strip_prefix("lesson.")?.strip_suffix(".txt")?;
-        let (course, name) = folder.split_at(folder.rfind('/').map_or(0, |slash| slash + 1));
+        let (course, name) = folder.split_at(folder.rfind('/').map_or(0, |slash_offset| slash_offset + 1));
         let is_lesson = !name.is_empty() && !name.starts_with('.') && !course.ends_with("//");
         is_lesson.then(|| Self { course: course.to_owned(), name: name.to_owned(), language: language.to_owned() })
     }
@@ -35,13 +35,13 @@ impl LessonPath {
 
     /// Returns the lesson's key in stored progress. The key omits the language, and the course's parent folders, whose
     /// names contain monscope's version.
-    pub(super) fn scope(&self) -> String {
+    pub(super) fn progress_key(&self) -> String {
         let course = self.course.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
         format!("{course}/{}", self.name)
     }
 }
 
 /// Parses a `lessons.txt`.
-pub fn lesson_names(index: &str) -> Vec<String> {
-    index.lines().map(str::trim).filter(|name| !name.is_empty()).map(str::to_owned).collect()
+pub fn lesson_names(index_text: &str) -> Vec<String> {
+    index_text.lines().map(str::trim).filter(|name| !name.is_empty()).map(str::to_owned).collect()
 }

@@ -88,18 +88,18 @@ pub struct Lesson {
     answers: BTreeMap<usize, Option<usize>>,
     attempt: Option<Attempt>,
     /// The index of the step whose loop is playing. That step remains current throughout the loop.
-    looping: Option<usize>,
-    reports: Vec<AnswerReport>,
+    looping_step: Option<usize>,
+    pending_reports: Vec<AnswerReport>,
 }
 
 impl Lesson {
     pub fn new(scenario: &Scenario) -> Self {
         Self {
-            steps: steps::from_scenario(scenario),
+            steps: steps::build_steps(scenario),
             answers: BTreeMap::new(),
             attempt: None,
-            looping: None,
-            reports: Vec::new(),
+            looping_step: None,
+            pending_reports: Vec::new(),
         }
     }
 
@@ -109,8 +109,8 @@ impl Lesson {
 
     /// The index of the current step; `None` before the first.
     pub fn step_index(&self, player: &Player) -> Option<usize> {
-        let reached = self.steps.iter().rposition(|step| step.at <= player.now());
-        self.looping.or(reached.map(|index| index.min(self.last_reachable())))
+        let reached_index = self.steps.iter().rposition(|step| step.at <= player.now());
+        self.looping_step.or(reached_index.map(|index| index.min(self.last_reachable())))
     }
 
     /// The index of the first step with an unanswered question, or else of the last step.
@@ -123,14 +123,14 @@ impl Lesson {
     }
 
     pub const fn is_looping(&self) -> bool {
-        self.looping.is_some()
+        self.looping_step.is_some()
     }
 
     fn first_unanswered_step(&self) -> Option<usize> {
         self.steps.iter().position(|step| step.question.is_some_and(|ask_index| !self.answers.contains_key(&ask_index)))
     }
 
-    fn step(&self, player: &Player) -> Option<&Step> {
+    fn current_step(&self, player: &Player) -> Option<&Step> {
         self.steps.get(self.step_index(player)?)
     }
 
@@ -141,7 +141,7 @@ impl Lesson {
         if player.by_hand() > 0 {
             return Phase::Left;
         }
-        match self.step(player).and_then(|step| step.question) {
+        match self.current_step(player).and_then(|step| step.question) {
             Some(ask_index) if self.answers.contains_key(&ask_index) => Phase::Answered(ask_index),
             Some(ask_index) => Phase::Question(ask_index),
             None => Phase::Note,
@@ -164,40 +164,40 @@ impl Lesson {
     /// The questions whose verdict is shown at the current step.
     pub fn due_questions(&self, player: &Player) -> Vec<usize> {
         let Some(index) = self.step_index(player) else { return Vec::new() };
-        let (has_note, end) = match self.phase(player) {
+        let (shows_verdicts, end) = match self.phase(player) {
             // Show the verdict immediately if there is no later note to show it with.
             Phase::Answered(_) => (self.steps[index + 1..].iter().all(|step| step.note.is_none()), index + 1),
             Phase::Note | Phase::Question(_) => (self.steps[index].note.is_some(), index),
             Phase::Task(..) | Phase::Left => (false, index),
         };
         let start = self.steps[..end].iter().rposition(|step| step.note.is_some()).unwrap_or(0);
-        self.steps[start..end].iter().filter(|_| has_note).filter_map(|step| step.question).collect()
+        self.steps[start..end].iter().filter(|_| shows_verdicts).filter_map(|step| step.question).collect()
     }
 
     /// Returns the time range that [`Command::Loop`] would repeat, if the run is waiting at a step with a loop.
     pub fn pending_loop(&self, player: &Player) -> Option<(Time, Time)> {
-        let step = self.step(player).filter(|step| step.at == player.now())?;
+        let step = self.current_step(player).filter(|step| step.at == player.now())?;
         step.section.filter(|_| !self.is_looping() && self.phase(player) == Phase::Note)
     }
 
     /// Returns the time range of the loop that is playing, if any.
     pub fn active_loop(&self) -> Option<(Time, Time)> {
-        self.steps[self.looping?].section
+        self.steps[self.looping_step?].section
     }
 
     /// Schedules a pause at the first step that is later than both `after` and the current time. Returns the time of
     /// the pause.
     pub fn arm_next_stop(&self, player: &mut Player, after: Time) -> Option<Time> {
         let after = after.max(player.now());
-        let next = self.steps.iter().map(|step| step.at).find(|at| *at > after);
-        let stop = next.filter(|_| !self.is_looping() && self.follows_script(player));
+        let next_step_at = self.steps.iter().map(|step| step.at).find(|at| *at > after);
+        let stop = next_step_at.filter(|_| !self.is_looping() && self.follows_script(player));
         player.pause_at(stop);
         stop
     }
 
     /// Takes the answers and solved tasks since the last call, for the element's events.
     pub fn take_reports(&mut self) -> Vec<AnswerReport> {
-        std::mem::take(&mut self.reports)
+        std::mem::take(&mut self.pending_reports)
     }
 
     /// Closes the questions before `at` without an answer, so that a link or a program can seek past them.
@@ -215,19 +215,19 @@ impl Lesson {
         }
         let (now, follows_script) = (player.now(), self.follows_script(player));
         if self.active_loop().is_some_and(|(from, to)| !follows_script || now < from || now > to) {
-            self.looping = None;
+            self.looping_step = None;
         }
         if let Some(attempt) = &mut self.attempt
-            && attempt.check(player)
+            && attempt.update_solved(player)
         {
-            self.reports.push(AnswerReport::new(player.scenario(), attempt.ask_index, Some(0)));
+            self.pending_reports.push(AnswerReport::new(player.scenario(), attempt.ask_index, Some(0)));
         }
         self.skip_to(player, if follows_script { now } else { Time::ZERO });
     }
 
     fn hold_at_open_question(&self, player: &mut Player) {
-        let open = self.first_unanswered_step().filter(|_| self.follows_script(player));
-        player.ask_from(open.map_or(Time(u64::MAX), |index| self.steps[index].at));
+        let unanswered_step = self.first_unanswered_step().filter(|_| self.follows_script(player));
+        player.ask_from(unanswered_step.map_or(Time(u64::MAX), |index| self.steps[index].at));
     }
 
     /// Prepares a new player of the same scenario: see [`Plan::restart`].
@@ -250,9 +250,9 @@ impl Lesson {
             (_, Phase::Task(..) | Phase::Left) => return None,
             (Command::Next, Phase::Question(ask_index)) => self.answer(ask_index, None, player)?,
             (Command::Answer(answer), Phase::Question(ask_index)) => self.answer(ask_index, Some(answer), player)?,
-            (Command::Next, _) => self.next(player, playing)?,
+            (Command::Next, _) => self.plan_next_step(player, playing)?,
             (Command::Back, _) => {
-                let at = self.step(player)?.at;
+                let at = self.current_step(player)?.at;
                 Plan::pause_at(self.steps.iter().rfind(|step| step.at < at).map_or(at, |step| step.at))
             }
             (Command::GoTo(index), _) => {
@@ -260,7 +260,7 @@ impl Lesson {
                 Plan::pause_at(self.steps[index.min(self.last_reachable())].at)
             }
             (Command::Replay, Phase::Note) => {
-                let (ask_index, note_at) = (*self.due_questions(player).last()?, self.step(player)?.at);
+                let (ask_index, note_at) = (*self.due_questions(player).last()?, self.current_step(player)?.at);
                 let replay_start = player.scenario().question_spec(ask_index).and_then(|spec| spec.replay);
                 Plan::play_from(
                     replay_start.filter(|from| *from < note_at).unwrap_or(player.scenario().asks[ask_index].at),
@@ -268,24 +268,24 @@ impl Lesson {
             }
             (Command::Loop, _) => {
                 let (from, _) = self.pending_loop(player)?;
-                self.looping = self.step_index(player);
+                self.looping_step = self.step_index(player);
                 // Seek now rather than through the plan, because `sync` ends a loop once the player is outside it.
                 player.seek(from);
                 return Some(Plan::play_from(from));
             }
             (Command::Answer(_) | Command::Replay, _) => return None,
         };
-        self.looping = None;
+        self.looping_step = None;
         self.hold_at_open_question(player);
         Some(plan)
     }
 
-    fn next(&self, player: &Player, playing: bool) -> Option<Plan> {
-        let next = self.steps.get(self.step_index(player).map_or(0, |index| index + 1))?;
-        Some(match self.looping {
-            Some(_) if player.now() >= next.at => Plan::pause_at(next.at),
+    fn plan_next_step(&self, player: &Player, playing: bool) -> Option<Plan> {
+        let next_step = self.steps.get(self.step_index(player).map_or(0, |index| index + 1))?;
+        Some(match self.looping_step {
+            Some(_) if player.now() >= next_step.at => Plan::pause_at(next_step.at),
             Some(index) => Plan::play_from(player.now().max(self.steps[index].at)),
-            None if playing => Plan::pause_at(next.at),
+            None if playing => Plan::pause_at(next_step.at),
             None => Plan::PLAY,
         })
     }
@@ -296,7 +296,7 @@ impl Lesson {
             player.play_answer(ask_index, answer);
         }
         self.answers.insert(ask_index, answer);
-        self.reports.push(AnswerReport::new(player.scenario(), ask_index, answer));
+        self.pending_reports.push(AnswerReport::new(player.scenario(), ask_index, answer));
         // Stay paused if another question is due at the same instant.
         Some(Plan { play: !matches!(self.phase(player), Phase::Question(_)), ..Plan::PLAY })
     }

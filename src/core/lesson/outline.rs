@@ -13,7 +13,7 @@ const MAX_THUMBNAIL_TIME: Time = Time::from_ms(60_000);
 
 /// Earlier thumbnail times, in milliseconds, for stories whose default thumbnail would reveal an answer of a
 /// neighboring lesson.
-const EARLY_THUMBNAILS: [(&str, u64); 4] =
+const THUMBNAIL_OVERRIDES_MS: [(&str, u64); 4] =
     [("leader-dies", 19_425), ("paused-leader", 25_000), ("broken-link-connectivity", 30_000), ("too-old", 12_000)];
 
 /// The id in `topics.txt` and the heading of each topic, in the order of the built-in lessons. The first is for
@@ -53,16 +53,16 @@ impl ListedLesson {
     /// Creates a numbered lesson for each path. `topics` is the course's `topics.txt`, with optional lines of
     /// `NAME.topic = ID` and `NAME.LANG = SUMMARY`.
     pub fn list(paths: Vec<LessonPath>, topics: &str, lang: Lang) -> Vec<Self> {
-        let lesson = |(number, path): (u64, LessonPath)| {
-            let field = |name: &str| {
+        let build_lesson = |(number, path): (u64, LessonPath)| {
+            let lookup_field = |name: &str| {
                 let key = format!("{}.{name}", path.name);
                 parse_catalog(topics).flatten().find(|(id, _)| *id == key).map(|(_, text)| text)
             };
-            let (_, topic) = TOPICS.into_iter().find(|(id, _)| Some(*id) == field("topic")).unwrap_or(TOPICS[0]);
-            let summary = field(lang.tag()).or_else(|| field("en")).unwrap_or_default().to_owned();
+            let (_, topic) = TOPICS.into_iter().find(|(id, _)| Some(*id) == lookup_field("topic")).unwrap_or(TOPICS[0]);
+            let summary = lookup_field(lang.tag()).or_else(|| lookup_field("en")).unwrap_or_default().to_owned();
             Self { path, scenario: None, number, topic, summary }
         };
-        (1..).zip(paths).map(lesson).collect()
+        (1..).zip(paths).map(build_lesson).collect()
     }
 }
 
@@ -75,13 +75,13 @@ pub enum LearnEntry {
 impl LearnEntry {
     /// The headings that have entries matching `query`, each with its lessons and then its stories.
     pub fn by_topic(lessons: &[ListedLesson], query: &str, lang: Lang) -> Vec<(Phrase, Vec<Self>)> {
-        let section = |(_, topic): (&str, Phrase)| {
+        let build_section = |(_, topic): (&str, Phrase)| {
             let lessons = lessons.iter().filter(|lesson| lesson.topic == topic).cloned().map(Self::Lesson);
             let stories = GALLERY.iter().filter(|story| story_topic(story) == topic).map(Self::Story);
             let entries: Vec<_> = lessons.chain(stories).filter(|entry| entry.matches(query, lang)).collect();
             (!entries.is_empty()).then_some((topic, entries))
         };
-        TOPICS.into_iter().filter_map(section).collect()
+        TOPICS.into_iter().filter_map(build_section).collect()
     }
 
     /// The URL of a lesson, or the slug of a story.
@@ -100,7 +100,7 @@ impl LearnEntry {
     }
 
     /// Returns the entry's label, such as "Lesson 3" or "Story".
-    pub fn kind(&self) -> Said {
+    pub fn kind_label(&self) -> Said {
         match self {
             Self::Lesson(lesson) => Strings::LearnLesson.with("n", lesson.number),
             Self::Story(_) => Phrase::StoryTitle.into(),
@@ -116,8 +116,8 @@ impl LearnEntry {
                 asks.map(|ask| ask.at).fold(MAX_THUMBNAIL_TIME, Time::min)
             }
             Self::Story(story) => {
-                let early = EARLY_THUMBNAILS.iter().find(|(slug, _)| *slug == story.slug);
-                early.map_or(story.moment, |(_, ms)| Time::from_ms(*ms))
+                let time_override = THUMBNAIL_OVERRIDES_MS.iter().find(|(slug, _)| *slug == story.slug);
+                time_override.map_or(story.moment, |(_, ms)| Time::from_ms(*ms))
             }
         }
     }
@@ -129,14 +129,14 @@ impl LearnEntry {
     /// Returns labels that count the correct first guesses and the solved tasks. Empty until the lesson is started.
     pub fn scores(&self, progress: &Progress) -> Vec<Said> {
         let Self::Lesson(ListedLesson { scenario: Some(scenario), path, .. }) = self else { return Vec::new() };
-        let (correct, guesses) = progress.score(scenario, Some(&path.url()));
-        let (solved, tasks) = progress.solved_tasks(scenario, Some(&path.url()));
+        let (correct, guess_count) = progress.score(scenario, Some(&path.url()));
+        let (solved, task_count) = progress.solved_tasks(scenario, Some(&path.url()));
         let mut scores = Vec::new();
-        if guesses > 0 {
-            scores.push(Phrase::CourseScore.with("right", correct as u64).with("all", guesses as u64));
+        if guess_count > 0 {
+            scores.push(Phrase::CourseScore.with("right", correct as u64).with("all", guess_count as u64));
         }
-        if tasks > 0 && (guesses + solved > 0 || self.is_finished(progress)) {
-            scores.push(Strings::LearnTasks.with("n", solved as u64).with("all", tasks as u64));
+        if task_count > 0 && (guess_count + solved > 0 || self.is_finished(progress)) {
+            scores.push(Strings::LearnTasks.with("n", solved as u64).with("all", task_count as u64));
         }
         scores
     }
@@ -146,11 +146,11 @@ impl LearnEntry {
             _ if query.is_empty() => true,
             Self::Story(story) => story.speaks_of(query, lang),
             Self::Lesson(lesson) => {
-                let kind = self.kind().text(lang);
+                let kind = self.kind_label().text(lang);
                 let mut texts = vec![kind.as_str(), &lesson.summary];
                 if let Some(scenario) = &lesson.scenario {
                     texts.push(scenario.title_in(lang));
-                    texts.extend((0..scenario.notes.len()).map(|note| scenario.note_in(note, lang)));
+                    texts.extend((0..scenario.notes.len()).map(|note_index| scenario.note_in(note_index, lang)));
                     texts.extend((0..scenario.asks.len()).map(|ask| scenario.question_in(ask, lang)));
                 }
                 matches_query(&texts.join(" "), query)
@@ -192,8 +192,8 @@ mod tests {
             ("quiz.topic = other", Phrase::CourseTitle, ""),
             ("<!doctype html>", Phrase::CourseTitle, ""),
         ] {
-            let found = LearnEntry::by_topic(&lessons(topics), "zebra", Lang::En);
-            assert_eq!((found.len(), found[0].0, found[0].1[0].summary(Lang::En)), (1, heading, summary));
+            let sections = LearnEntry::by_topic(&lessons(topics), "zebra", Lang::En);
+            assert_eq!((sections.len(), sections[0].0, sections[0].1[0].summary(Lang::En)), (1, heading, summary));
         }
     }
 

@@ -32,22 +32,26 @@ impl Progress {
     /// Records an answer, unless the question was answered before. `src` is the URL of the lesson.
     pub fn record(&mut self, scenario: &Scenario, src: Option<&str>, ask_index: usize, answer: usize) {
         let Some(answer) = scenario.asks.get(ask_index).and_then(|ask| ask.answers.get(answer)) else { return };
-        let first_guess = self.guess(scenario, src, ask_index).unwrap_or(answer.right);
-        self.0.insert(key(scenario, src, ask_index), first_guess);
+        let first_guess = self.first_guess_result(scenario, src, ask_index).unwrap_or(answer.right);
+        self.0.insert(question_key(scenario, src, ask_index), first_guess);
     }
 
     /// Returns the number of correct first guesses in a lesson, and the total number of first guesses.
     pub fn score(&self, scenario: &Scenario, src: Option<&str>) -> (usize, usize) {
-        let guesses: Vec<bool> =
-            (0..scenario.asks.len()).filter_map(|ask_index| self.guess(scenario, src, ask_index)).collect();
+        let guesses: Vec<bool> = (0..scenario.asks.len())
+            .filter_map(|ask_index| self.first_guess_result(scenario, src, ask_index))
+            .collect();
         (guesses.iter().filter(|right| **right).count(), guesses.len())
     }
 
     /// Returns the number of solved tasks in a lesson, and the total number of tasks.
-    pub(super) fn solved_tasks(&self, scenario: &Scenario, src: Option<&str>) -> (usize, usize) {
+    pub(super) fn solved_tasks(&self, scenario: &Scenario, lesson_url: Option<&str>) -> (usize, usize) {
         let tasks = (0..scenario.asks.len()).filter(|ask_index| scenario.is_task(*ask_index));
         (
-            tasks.clone().filter(|ask_index| self.0.contains_key(&solved_key(scenario, src, *ask_index))).count(),
+            tasks
+                .clone()
+                .filter(|ask_index| self.0.contains_key(&solved_key(scenario, lesson_url, *ask_index)))
+                .count(),
             tasks.count(),
         )
     }
@@ -56,11 +60,11 @@ impl Progress {
         self.0.contains_key(&finished_key(id))
     }
 
-    fn guess(&self, scenario: &Scenario, src: Option<&str>, ask_index: usize) -> Option<bool> {
-        let built_in = src.and_then(LessonPath::parse).zip(scenario.question_id(ask_index));
-        let prefix = built_in.map(|(path, id)| format!("{} {id} ", path.name));
+    fn first_guess_result(&self, scenario: &Scenario, lesson_url: Option<&str>, ask_index: usize) -> Option<bool> {
+        let path_and_id = lesson_url.and_then(LessonPath::parse).zip(scenario.question_id(ask_index));
+        let prefix = path_and_id.map(|(path, id)| format!("{} {id} ", path.name));
         let former_keys = FORMER_WORDINGS.lines().filter_map(|line| line.strip_prefix(prefix.as_deref()?));
-        let key = key(scenario, src, ask_index);
+        let key = question_key(scenario, lesson_url, ask_index);
         // Also look up the question's text, so that adding an id to a question preserves its stored guess.
         let mut keys =
             [key.as_str()].into_iter().chain(former_keys).chain([scenario.asks[ask_index].question.as_str()]);
@@ -68,9 +72,9 @@ impl Progress {
     }
 }
 
-pub fn record_solved(progress: &mut Progress, scenario: &Scenario, src: Option<&str>, ask_index: usize) {
+pub fn record_solved(progress: &mut Progress, scenario: &Scenario, lesson_url: Option<&str>, ask_index: usize) {
     if ask_index < scenario.asks.len() {
-        progress.0.insert(solved_key(scenario, src, ask_index), true);
+        progress.0.insert(solved_key(scenario, lesson_url, ask_index), true);
     }
 }
 
@@ -79,16 +83,17 @@ pub fn record_finished(progress: &mut Progress, id: &str) {
     progress.0.insert(finished_key(id), true);
 }
 
-fn solved_key(scenario: &Scenario, src: Option<&str>, ask_index: usize) -> String {
-    format!("solved.v1:{}", key(scenario, src, ask_index))
+fn solved_key(scenario: &Scenario, lesson_url: Option<&str>, ask_index: usize) -> String {
+    format!("solved.v1:{}", question_key(scenario, lesson_url, ask_index))
 }
 
 fn finished_key(id: &str) -> String {
-    format!("finished.v1:{}", LessonPath::parse(id).map_or_else(|| id.to_owned(), |path| path.scope()))
+    format!("finished.v1:{}", LessonPath::parse(id).map_or_else(|| id.to_owned(), |path| path.progress_key()))
 }
 
-fn key(scenario: &Scenario, src: Option<&str>, ask_index: usize) -> String {
+fn question_key(scenario: &Scenario, lesson_url: Option<&str>, ask_index: usize) -> String {
     let Some(id) = scenario.question_id(ask_index) else { return scenario.asks[ask_index].question.clone() };
-    let scope = src.and_then(LessonPath::parse).map_or_else(|| scenario.title.clone(), |path| path.scope());
+    let scope =
+        lesson_url.and_then(LessonPath::parse).map_or_else(|| scenario.title.clone(), |path| path.progress_key());
     format!("{scope}#{id}")
 }

@@ -17,7 +17,7 @@ pub struct Step {
     pub section: Option<(Time, Time)>,
 }
 
-pub(super) fn from_scenario(scenario: &Scenario) -> Vec<Step> {
+pub(super) fn build_steps(scenario: &Scenario) -> Vec<Step> {
     let mut steps: Vec<Step> = Vec::new();
     for (index, note) in scenario.notes.iter().enumerate() {
         // Of several notes at the same instant, keep only the last.

@@ -6,7 +6,7 @@ use crate::scenario::{Action, By, Scripted};
 use crate::text::{Phrase, Said};
 
 /// Maximum simulated time of one skip, which is enough for a failover.
-const MAX_SKIP: Span = Span::from_secs(30);
+const MAX_SKIP_DURATION: Span = Span::from_secs(30);
 /// Maximum simulation steps of one skip, so that a large or busy cluster does not block the page.
 const MAX_SKIP_STEPS: usize = 20_000;
 
@@ -34,27 +34,28 @@ pub(super) struct Attempt {
     /// How the task was solved. A bookmark does not restore this.
     pub(super) solution: Option<Solution>,
     /// The error message, if the goal is not a valid condition.
-    error: Option<Said>,
+    goal_error: Option<Said>,
 }
 
 impl Attempt {
     pub(super) const fn new(ask_index: usize) -> Self {
-        Self { ask_index, solved: false, solution: None, error: None }
+        Self { ask_index, solved: false, solution: None, goal_error: None }
     }
 
     fn goal<'a>(&self, player: &'a Player) -> &'a str {
-        let answer = player.scenario().asks.get(self.ask_index).and_then(|ask_index| ask_index.answers.first());
+        let answer = player.scenario().asks.get(self.ask_index).and_then(|ask| ask.answers.first());
         answer.map_or("", |answer| answer.text.trim())
     }
 
     /// Makes the player stop when the goal is reached.
     pub(super) fn watch_goal(&mut self, player: &mut Player) {
         let goal = self.goal(player).to_owned();
-        self.error = player.stop_when(&goal).err().map(|error| Phrase::TaskBadGoal.with("error", error.said.clone()));
+        self.goal_error =
+            player.stop_when(&goal).err().map(|error| Phrase::TaskBadGoal.with("error", error.said.clone()));
     }
 
     /// Marks the attempt as solved if it has reached the goal within the rules. Returns whether this call did so.
-    pub(super) fn check(&mut self, player: &Player) -> bool {
+    pub(super) fn update_solved(&mut self, player: &Player) -> bool {
         let is_solved_now = !self.solved && self.is_at_goal(player) && self.status(player) == TaskStatus::Open;
         self.solved |= is_solved_now;
         if is_solved_now && let Some((action, blocked)) = player.last_deed() {
@@ -71,7 +72,7 @@ impl Attempt {
         if self.solved {
             return TaskStatus::Solved;
         }
-        self.error.clone().or_else(|| self.broken_rule(player)).map_or(TaskStatus::Open, TaskStatus::Failed)
+        self.goal_error.clone().or_else(|| self.broken_rule(player)).map_or(TaskStatus::Open, TaskStatus::Failed)
     }
 
     fn broken_rule(&self, player: &Player) -> Option<Said> {
@@ -90,24 +91,24 @@ impl Attempt {
         if let Some(limit) = rules.limit.filter(|limit| user_actions.len() > *limit as usize) {
             return Some(Phrase::TaskOverLimit.with("limit", u64::from(limit)));
         }
-        let missing =
+        let missing_action =
             rules.require.iter().find(|action| !user_actions.contains(action)).filter(|_| self.is_at_goal(player))?;
-        Some(Phrase::TaskRequired.with("action", scenario.action_words(missing)))
+        Some(Phrase::TaskRequired.with("action", scenario.action_words(missing_action)))
     }
 }
 
 /// Advances the player, and returns whether it stopped at a breakpoint such as the goal. Seeking would ignore
 /// breakpoints.
 pub(super) fn skip_ahead(player: &mut Player) -> bool {
-    let until = player.now() + MAX_SKIP;
+    let deadline = player.now() + MAX_SKIP_DURATION;
     player.pause_at(None);
     for _ in 0..MAX_SKIP_STEPS {
-        let next = player.next_at().filter(|at| *at <= until);
-        if player.advance_to_stop(next.unwrap_or(until)) {
+        let next_event_at = player.next_at().filter(|at| *at <= deadline);
+        if player.advance_to_stop(next_event_at.unwrap_or(deadline)) {
             return true;
         }
-        if next.is_none() {
-            player.advance_to(until);
+        if next_event_at.is_none() {
+            player.advance_to(deadline);
             break;
         }
         player.go_on();

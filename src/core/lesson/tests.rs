@@ -6,7 +6,7 @@ use crate::player::Clock;
 use crate::scenario::{Action, gallery, read};
 use crate::text::Lang;
 
-const LESSON: &str = r#"title Quiz
+const QUIZ_LESSON: &str = r#"title Quiz
 in zh "测验"
 monitors 3
 note 10s "Setting."
@@ -70,7 +70,7 @@ impl Session {
 
     /// Plays for a minute, or until the run stops by itself. Returns how often it looped.
     fn play(&mut self) -> u32 {
-        let (mut clock, mut loops) = (Clock::default(), 0);
+        let (mut clock, mut loop_count) = (Clock::default(), 0);
         clock.slow_down = false;
         for _ in 0..600 {
             let stop = self.lesson.arm_next_stop(&mut self.player, Time::ZERO);
@@ -78,17 +78,17 @@ impl Session {
             self.playing = stop.is_none_or(|at| self.player.now() < at) && self.player.stopped().is_none();
             if let Some((from, _)) = self.lesson.active_loop().filter(|(_, to)| self.player.now() >= *to) {
                 self.player.seek(from);
-                loops += 1;
+                loop_count += 1;
             }
             self.lesson.sync(&mut self.player);
             if !self.playing {
                 break;
             }
         }
-        loops
+        loop_count
     }
 
-    fn run(&mut self, commands: &[Command]) -> &mut Self {
+    fn run_commands(&mut self, commands: &[Command]) -> &mut Self {
         for command in commands {
             assert!(self.send(*command), "{command:?}");
             if self.playing {
@@ -98,17 +98,17 @@ impl Session {
         self
     }
 
-    fn act(&mut self, action: Action) {
+    fn apply_action(&mut self, action: Action) {
         self.player.apply(action).expect("a valid action");
         self.lesson.sync(&mut self.player);
     }
 
-    fn state(&self) -> (u64, Phase) {
+    fn time_and_phase(&self) -> (u64, Phase) {
         (self.player.now().0 / 1_000, self.lesson.phase(&self.player))
     }
 
     fn task_status(&self) -> String {
-        match self.state().1 {
+        match self.time_and_phase().1 {
             Phase::Task(_, TaskStatus::Failed(reason)) => reason.text(Lang::En),
             Phase::Task(_, status) => format!("{status:?}"),
             phase => panic!("{phase:?} is not a task"),
@@ -118,19 +118,19 @@ impl Session {
 
 fn session_at_last_step(text: &str, last_answer: usize) -> Session {
     let mut session = Session::new(text);
-    session.run(&[Command::Next, Command::Answer(1), Command::Next, Command::Answer(last_answer)]);
+    session.run_commands(&[Command::Next, Command::Answer(1), Command::Next, Command::Answer(last_answer)]);
     session
 }
 
 #[test]
 fn a_lesson_stops_at_each_step_and_reports_answers() {
-    let mut session = Session::new(LESSON);
-    assert_eq!(session.state(), (10_000, Phase::Note));
-    assert_eq!(session.run(&[Command::Next]).state(), (12_000, Phase::Question(0)));
+    let mut session = Session::new(QUIZ_LESSON);
+    assert_eq!(session.time_and_phase(), (10_000, Phase::Note));
+    assert_eq!(session.run_commands(&[Command::Next]).time_and_phase(), (12_000, Phase::Question(0)));
     assert!(!session.send(Command::Answer(4)), "there is no such answer");
-    assert_eq!(session.run(&[Command::Answer(0)]).state(), (30_000, Phase::Note));
+    assert_eq!(session.run_commands(&[Command::Answer(0)]).time_and_phase(), (30_000, Phase::Note));
     assert_eq!(session.lesson.due_questions(&session.player), [0]);
-    assert_eq!(session.run(&[Command::Next, Command::Next]).state(), (50_000, Phase::Note));
+    assert_eq!(session.run_commands(&[Command::Next, Command::Next]).time_and_phase(), (50_000, Phase::Note));
     assert!(!session.send(Command::Next), "it is the last step");
     let reports = session.lesson.take_reports();
     let reports: Vec<_> = reports.iter().map(|report| (report.at_ms, report.answer.as_deref(), report.right)).collect();
@@ -139,8 +139,8 @@ fn a_lesson_stops_at_each_step_and_reports_answers() {
 
 #[test]
 fn open_question_blocks_seeking_and_tasks() {
-    let mut session = Session::new(LESSON);
-    assert_eq!(session.run(&[Command::GoTo(4)]).state(), (12_000, Phase::Question(0)));
+    let mut session = Session::new(QUIZ_LESSON);
+    assert_eq!(session.run_commands(&[Command::GoTo(4)]).time_and_phase(), (12_000, Phase::Question(0)));
     session.player.seek(Time::from_ms(60_000));
     assert_eq!(session.player.known_until(), Time::from_ms(12_000));
     assert!(!session.send(Command::StartTask(2)));
@@ -149,29 +149,29 @@ fn open_question_blocks_seeking_and_tasks() {
 
 #[test]
 fn back_and_replay_keep_the_answers() {
-    let mut session = Session::new(LESSON);
-    session.run(&[Command::Next, Command::Answer(2), Command::Back]);
-    assert_eq!((session.state(), session.lesson.chosen(0)), ((12_000, Phase::Answered(0)), Some(2)));
+    let mut session = Session::new(QUIZ_LESSON);
+    session.run_commands(&[Command::Next, Command::Answer(2), Command::Back]);
+    assert_eq!((session.time_and_phase(), session.lesson.chosen(0)), ((12_000, Phase::Answered(0)), Some(2)));
     assert!(!session.send(Command::Answer(1)));
-    session.run(&[Command::Next]).send(Command::Replay);
-    assert_eq!((session.state().0, session.playing), (12_000, true));
+    session.run_commands(&[Command::Next]).send(Command::Replay);
+    assert_eq!((session.time_and_phase().0, session.playing), (12_000, true));
     session.send(Command::Next);
-    assert_eq!((session.state(), session.playing), ((30_000, Phase::Note), false), "Next skips while playing");
+    assert_eq!((session.time_and_phase(), session.playing), ((30_000, Phase::Note), false), "Next skips while playing");
 }
 
 #[test]
 fn replay_starts_at_the_configured_time_unless_it_is_after_the_note() {
-    for (replay, from) in [("20s", 20_000), ("31s", 12_000)] {
+    for (replay, expected_ms) in [("20s", 20_000), ("31s", 12_000)] {
         let mut session = Session::new(&format!("monitors 3\nask 12s \"A?\" x* y\nreplay {replay}\nnote 30s \"x\""));
-        session.run(&[Command::Next, Command::Answer(0)]).send(Command::Replay);
-        assert_eq!((session.state().0, session.playing), (from, true));
+        session.run_commands(&[Command::Next, Command::Answer(0)]).send(Command::Replay);
+        assert_eq!((session.time_and_phase().0, session.playing), (expected_ms, true));
     }
 }
 
 #[test]
 fn the_time_of_a_step_opens_that_step() {
-    for (index, step) in Session::new(LESSON).lesson.steps().iter().enumerate() {
-        let Session { mut lesson, mut player, .. } = Session::new(LESSON);
+    for (index, step) in Session::new(QUIZ_LESSON).lesson.steps().iter().enumerate() {
+        let Session { mut lesson, mut player, .. } = Session::new(QUIZ_LESSON);
         lesson.skip_to(&mut player, step.at);
         player.seek(step.at);
         assert_eq!(lesson.step_index(&player), Some(index));
@@ -182,48 +182,48 @@ fn the_time_of_a_step_opens_that_step() {
 #[test]
 fn questions_at_one_instant_are_asked_in_turn() {
     let mut session = Session::new("monitors 3\nask 5s \"A?\" x* y\nask 5s \"B?\" x* y");
-    assert_eq!(session.state(), (0, Phase::Note), "the title is the setting");
-    session.run(&[Command::Next]).send(Command::Answer(0));
-    assert_eq!((session.state(), session.playing), ((5_000, Phase::Question(1)), false));
+    assert_eq!(session.time_and_phase(), (0, Phase::Note), "the title is the setting");
+    session.run_commands(&[Command::Next]).send(Command::Answer(0));
+    assert_eq!((session.time_and_phase(), session.playing), ((5_000, Phase::Question(1)), false));
     session.send(Command::Answer(1));
     assert_eq!(session.lesson.due_questions(&session.player), [0, 1], "no later note gives the verdicts");
-    assert_eq!(session.run(&[Command::Back]).state().0, 0);
+    assert_eq!(session.run_commands(&[Command::Back]).time_and_phase().0, 0);
 }
 
 #[test]
 fn the_run_plays_the_actions_of_the_chosen_answer() {
-    let leaders = [0, 1, 2].map(|answer| session_at_last_step(LESSON, answer).player.world().leader());
+    let leaders = [0, 1, 2].map(|answer| session_at_last_step(QUIZ_LESSON, answer).player.world().leader());
     assert_eq!(leaders, [Some(MonId(0)), None, Some(MonId(1))]);
 
-    let mut default_run = Player::new(read(LESSON).expect("a scenario"));
+    let mut default_run = Player::new(read(QUIZ_LESSON).expect("a scenario"));
     default_run.advance_to(Time::from_ms(50_000));
     assert_eq!(default_run.world().leader(), Some(MonId(0)), "the default is the right answer");
 }
 
 #[test]
 fn the_chosen_actions_survive_a_restart_and_are_saved_once() {
-    let mut session = session_at_last_step(LESSON, 1);
-    session.act(Action::Restart(vec![MonId(1)]));
+    let mut session = session_at_last_step(QUIZ_LESSON, 1);
+    session.apply_action(Action::Restart(vec![MonId(1)]));
     let saved = read(&session.player.document().to_text()).expect("a saved run");
     assert_eq!(saved.timeline(), session.player.script());
-    session.run(&[Command::Return]);
-    assert_eq!((session.state(), session.player.world().leader()), ((50_000, Phase::Note), None));
+    session.run_commands(&[Command::Return]);
+    assert_eq!((session.time_and_phase(), session.player.world().leader()), ((50_000, Phase::Note), None));
 }
 
 #[test]
 fn a_reload_keeps_the_answers_and_the_run_that_they_chose() {
-    let session = session_at_last_step(LESSON, 1);
+    let session = session_at_last_step(QUIZ_LESSON, 1);
     let mut reloaded = session.reloaded(session.player.as_made());
     assert_eq!((reloaded.lesson.chosen(0), reloaded.lesson.chosen(1)), (Some(1), Some(1)));
-    assert_eq!((reloaded.state(), reloaded.player.world().leader()), ((50_000, Phase::Note), None));
+    assert_eq!((reloaded.time_and_phase(), reloaded.player.world().leader()), ((50_000, Phase::Note), None));
     assert_eq!(reloaded.lesson.take_reports(), [], "no answer is reported twice");
 }
 
 #[test]
 fn a_reload_keeps_the_task() {
-    let mut session = Session::new(LESSON);
-    session.run(&[Command::Next, Command::Next, Command::Next, Command::Next]).send(Command::StartTask(2));
-    session.act(Action::Pause(vec![MonId(1), MonId(2)]));
+    let mut session = Session::new(QUIZ_LESSON);
+    session.run_commands(&[Command::Next, Command::Next, Command::Next, Command::Next]).send(Command::StartTask(2));
+    session.apply_action(Action::Pause(vec![MonId(1), MonId(2)]));
     let mut session = session.reloaded(session.player.as_made());
     assert_eq!(session.task_status(), "Open");
     session.play();
@@ -236,7 +236,7 @@ fn a_reload_keeps_the_task() {
 #[test]
 fn a_bookmark_that_does_not_fit_is_ignored() {
     for bookmark in ["", "9,-1", "task,solved,0", ",,,task", "\u{e9},1e3"] {
-        let Session { mut lesson, mut player, .. } = Session::new(LESSON);
+        let Session { mut lesson, mut player, .. } = Session::new(QUIZ_LESSON);
         lesson.resume(bookmark, &mut player);
         assert_eq!((lesson.bookmark(&player).as_str(), lesson.last_reachable()), ("", 1), "{bookmark}");
     }
@@ -244,21 +244,21 @@ fn a_bookmark_that_does_not_fit_is_ignored() {
 
 #[test]
 fn acting_leaves_the_lesson_and_returning_reopens_the_question() {
-    let mut session = Session::new(LESSON);
-    session.run(&[Command::Next]).act(Action::Restart(vec![MonId(0)]));
+    let mut session = Session::new(QUIZ_LESSON);
+    session.run_commands(&[Command::Next]).apply_action(Action::Restart(vec![MonId(0)]));
     session.play();
-    assert_eq!(session.state(), (72_000, Phase::Left));
+    assert_eq!(session.time_and_phase(), (72_000, Phase::Left));
     assert!(!session.send(Command::Next));
-    assert_eq!(session.run(&[Command::Return]).state(), (12_000, Phase::Question(0)));
+    assert_eq!(session.run_commands(&[Command::Return]).time_and_phase(), (12_000, Phase::Question(0)));
     assert_eq!(session.player.by_hand(), 0);
 }
 
 #[test]
 fn a_task_is_solved_only_by_allowed_actions() {
-    let mut session = session_at_last_step(LESSON, 0);
+    let mut session = session_at_last_step(QUIZ_LESSON, 0);
     session.lesson.take_reports();
     session.send(Command::StartTask(2));
-    session.act(Action::Kill(vec![MonId(0)]));
+    session.apply_action(Action::Kill(vec![MonId(0)]));
     session.play();
     assert_eq!(session.task_status(), "Not solved: this task does not allow the “Kill” action.");
     assert_eq!(session.lesson.take_reports(), []);
@@ -266,29 +266,29 @@ fn a_task_is_solved_only_by_allowed_actions() {
     assert_eq!(session.task_status(), "Open");
 
     session.send(Command::StartTask(2));
-    (0..3).for_each(|mon| session.act(Action::Pause(vec![MonId(mon)])));
+    (0..3).for_each(|mon| session.apply_action(Action::Pause(vec![MonId(mon)])));
     assert_eq!(session.task_status(), "Not solved: you used too many actions. The limit is 2.");
 
     session.send(Command::StartTask(2));
-    session.act(Action::QuorumExit(MonId(0)));
+    session.apply_action(Action::QuorumExit(MonId(0)));
     session.play();
     session.lesson.sync(&mut session.player);
     assert_eq!((session.task_status().as_str(), session.playing), ("Solved", false));
     assert_eq!(session.lesson.take_reports().len(), 1);
-    assert_eq!(session.run(&[Command::Return]).state(), (50_000, Phase::Note));
+    assert_eq!(session.run_commands(&[Command::Return]).time_and_phase(), (50_000, Phase::Note));
     assert_eq!(session.player.stops(), []);
 }
 
 #[test]
 fn skipping_ahead_in_a_task_stops_at_the_goal() {
-    let mut session = session_at_last_step(LESSON, 0);
+    let mut session = session_at_last_step(QUIZ_LESSON, 0);
     session.send(Command::StartTask(2));
     session.send(Command::Next);
-    assert_eq!(session.state(), (80_000, Phase::Task(2, TaskStatus::Open)));
-    session.act(Action::Pause(vec![MonId(1), MonId(2)]));
+    assert_eq!(session.time_and_phase(), (80_000, Phase::Task(2, TaskStatus::Open)));
+    session.apply_action(Action::Pause(vec![MonId(1), MonId(2)]));
     session.send(Command::Next);
     assert_eq!((session.task_status().as_str(), session.playing), ("Solved", false));
-    assert!(session.state().0 < 100_000 && !session.send(Command::Next));
+    assert!(session.time_and_phase().0 < 100_000 && !session.send(Command::Next));
 }
 
 #[test]
@@ -297,7 +297,7 @@ fn a_task_can_allow_or_require_actions() {
     let status_after = |action: Action| {
         let mut session = Session::new(text);
         session.send(Command::StartTask(0));
-        session.act(action);
+        session.apply_action(action);
         session.play();
         session.task_status()
     };
@@ -324,12 +324,12 @@ fn the_kind_is_inferred_only_if_it_is_not_stated() {
 
 #[test]
 fn a_loop_repeats_while_its_note_waits_and_stops_short_of_a_question() {
-    let mut session = Session::new(&format!("{LESSON}loop 8s..40s"));
+    let mut session = Session::new(&format!("{QUIZ_LESSON}loop 8s..40s"));
     assert_eq!(session.lesson.pending_loop(&session.player), Some((Time::from_ms(8_000), Time::from_ms(12_000))));
     session.send(Command::Loop);
     assert_eq!(session.play(), 15);
-    assert_eq!((session.lesson.step_index(&session.player), session.state().1), (Some(0), Phase::Note));
-    assert_eq!(session.run(&[Command::Next]).state(), (12_000, Phase::Question(0)));
+    assert_eq!((session.lesson.step_index(&session.player), session.time_and_phase().1), (Some(0), Phase::Note));
+    assert_eq!(session.run_commands(&[Command::Next]).time_and_phase(), (12_000, Phase::Question(0)));
     assert!(!session.send(Command::Loop));
 }
 
@@ -341,30 +341,30 @@ fn seeking_or_acting_ends_a_loop() {
     session.player.seek(Time::from_ms(20_000));
     session.lesson.sync(&mut session.player);
     assert_eq!((session.lesson.is_looping(), session.lesson.pending_loop(&session.player)), (false, None));
-    session.run(&[Command::Back]).send(Command::Loop);
-    session.act(Action::Kill(vec![MonId(0)]));
+    session.run_commands(&[Command::Back]).send(Command::Loop);
+    session.apply_action(Action::Kill(vec![MonId(0)]));
     assert_eq!(session.play(), 0);
 }
 
 #[test]
 fn verdicts_explain_the_choice_or_each_distinct_mistake() {
-    let scenario = read(LESSON).expect("a scenario");
-    let verdict = |chosen, lang| {
+    let scenario = read(QUIZ_LESSON).expect("a scenario");
+    let verdict_lines = |chosen, lang| {
         let verdict = Verdict::new(&scenario, 0, chosen, lang);
         [vec![verdict.summary], verdict.explanations].concat()
     };
-    assert_eq!(verdict(Some(1), Lang::En), ["Correct: mon.b."]);
-    assert_eq!(verdict(Some(0), Lang::En), ["You chose: mon.a. Correct answer: mon.b.", "It is down."]);
-    assert_eq!(verdict(Some(0), Lang::Zh)[1], "它宕机了。");
+    assert_eq!(verdict_lines(Some(1), Lang::En), ["Correct: mon.b."]);
+    assert_eq!(verdict_lines(Some(0), Lang::En), ["You chose: mon.a. Correct answer: mon.b.", "It is down."]);
+    assert_eq!(verdict_lines(Some(0), Lang::Zh)[1], "它宕机了。");
     assert_eq!(
-        verdict(None, Lang::En),
+        verdict_lines(None, Lang::En),
         ["Answer: mon.b.", "Why not “mon.a”? It is down.", "Why not “mon.c or none of them”? Its rank is higher."]
     );
 }
 
 #[test]
 fn texts_use_the_page_language_when_translated() {
-    let scenario = read(LESSON).expect("a scenario");
+    let scenario = read(QUIZ_LESSON).expect("a scenario");
     let texts = |lang| [scenario.title_in(lang), scenario.note_in(0, lang), scenario.question_in(0, lang)];
     assert_eq!(texts(Lang::En), ["Quiz", "Setting.", "Who leads?"]);
     assert_eq!(texts(Lang::Zh), ["测验", "背景。", "谁是 leader？"]);
@@ -385,8 +385,8 @@ fn answers_name_monitors_and_time_ranges() {
 
 #[test]
 fn progress_keeps_the_first_guess_across_languages_versions_and_rewording() {
-    let scenario = read(LESSON).expect("a scenario");
-    let reworded = read(&LESSON.replace("Who leads?", "Which monitor wins?")).expect("a scenario");
+    let scenario = read(QUIZ_LESSON).expect("a scenario");
+    let reworded = read(&QUIZ_LESSON.replace("Who leads?", "Which monitor wins?")).expect("a scenario");
     let mut progress = Progress::default();
     progress.record(&scenario, Some("v1/course/quiz/lesson.en.txt"), 0, 1);
     progress.record(&reworded, Some("v2/course/quiz/lesson.zh.txt"), 0, 0);
@@ -394,7 +394,7 @@ fn progress_keeps_the_first_guess_across_languages_versions_and_rewording() {
     assert_eq!(progress.score(&reworded, Some("course/quiz/lesson.zh.txt")), (1, 1));
     assert_eq!(progress.score(&scenario, Some("school/quiz/lesson.en.txt")), (0, 0));
 
-    let without_id = read(&LESSON.replace("id repair", "")).expect("a scenario");
+    let without_id = read(&QUIZ_LESSON.replace("id repair", "")).expect("a scenario");
     progress.record(&without_id, None, 1, 2);
     assert!(progress.to_json().contains(r#""What now?":false"#));
     assert_eq!(progress.score(&scenario, None), (0, 1), "adding an id keeps the guess");
@@ -413,8 +413,8 @@ fn only_a_file_in_a_lessons_folder_belongs_to_a_course() {
     let path = LessonPath::parse("https://host/docs/course/a/lesson.en.txt").expect("a lesson");
     assert_eq!(path.index_url(), "https://host/docs/course/lessons.txt");
     assert_eq!(path.sibling("b").url(), "https://host/docs/course/b/lesson.en.txt");
-    for other in ["lesson.en.txt", "./lesson.en.txt", "https://host/lesson.en.txt", "a/talk.txt"] {
-        assert_eq!(LessonPath::parse(other), None, "{other}");
+    for url in ["lesson.en.txt", "./lesson.en.txt", "https://host/lesson.en.txt", "a/talk.txt"] {
+        assert_eq!(LessonPath::parse(url), None, "{url}");
     }
     assert_eq!(lesson_names("a\r\n\r\nb\r\n"), ["a", "b"]);
 }
@@ -422,17 +422,17 @@ fn only_a_file_in_a_lessons_folder_belongs_to_a_course() {
 #[test]
 fn first_story_notes_match_the_simulated_state() {
     let mut player = Player::new(gallery::first());
-    let mut frame = |ms| {
+    let mut state_at_note = |ms| {
         player.seek(Time::from_ms(ms));
         assert!(player.steps().any(|at| at == player.now()), "there is a note at {ms} ms");
         let snapshot = player.snapshot();
         let mon_b = player.world().monitor(MonId(1));
         (snapshot.leader, snapshot.quorum.len(), snapshot.monitors[1].state, mon_b.elector.acked_me().len())
     };
-    assert!(matches!(frame(6_000), (Some(0), 5, "peon", _)));
-    assert!(matches!(frame(12_000), (None, _, "peon", _)));
-    assert!(matches!(frame(19_300), (None, _, "probing", _)));
-    assert!(matches!(frame(22_500), (None, _, "electing", 4)));
-    assert!(matches!(frame(25_000), (Some(1), 4, "leader", _)));
-    assert!(matches!(frame(40_500), (Some(0), 5, "peon", _)));
+    assert!(matches!(state_at_note(6_000), (Some(0), 5, "peon", _)));
+    assert!(matches!(state_at_note(12_000), (None, _, "peon", _)));
+    assert!(matches!(state_at_note(19_300), (None, _, "probing", _)));
+    assert!(matches!(state_at_note(22_500), (None, _, "electing", 4)));
+    assert!(matches!(state_at_note(25_000), (Some(1), 4, "leader", _)));
+    assert!(matches!(state_at_note(40_500), (Some(0), 5, "peon", _)));
 }

@@ -56,10 +56,10 @@ mod tests {
 
     #[test]
     fn a_clock_may_be_behind_at_time_zero() {
-        let behind = ClockOffset::from_ms(-60_000);
-        let reading = behind.reading(Time::from_ms(5_000));
+        let slow_clock = ClockOffset::from_ms(-60_000);
+        let reading = slow_clock.reading(Time::from_ms(5_000));
         assert_eq!(reading, -55_000_000);
-        assert_eq!(behind.time_of(reading), Time::from_ms(5_000));
+        assert_eq!(slow_clock.time_of(reading), Time::from_ms(5_000));
         assert_eq!(ClockOffset::ZERO.time_of(reading), Time::ZERO);
     }
 

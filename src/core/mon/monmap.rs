@@ -130,10 +130,10 @@ impl MonMap {
         if !edition.ranks_follow_addresses(self.epoch) {
             return;
         }
-        let key = |member: &Member| {
+        let sort_key = |member: &Member| {
             u64::from(member.addr != Addr::BLANK) << 16 | u64::from(member.addr.0) << 8 | u64::from(member.name.0)
         };
-        self.members.sort_by_cached_key(key);
+        self.members.sort_by_cached_key(sort_key);
     }
 
     pub fn len(&self) -> usize {
@@ -177,15 +177,15 @@ impl MonMap {
     /// Returns the sites that have no monitor in `quorum`. Monitors without a site are ignored.
     pub fn dead_sites(&self, quorum: RankSet) -> DeadSites {
         let mut dead = DeadSites::default();
-        let members = || self.members.iter().zip(0..);
+        let ranked_members = || self.members.iter().zip(0..);
         let site_bit = |site: Option<Site>| site.map_or(0, |site| 1 << (site.0 & 63));
-        let live_sites = members()
+        let live_site_mask = ranked_members()
             .filter(|(_, rank)| quorum.contains(Rank(*rank)))
             .fold(0, |mask, (member, _)| mask | site_bit(member.site));
-        for (member, _) in members() {
-            let site = site_bit(member.site);
-            if site & !live_sites != 0 {
-                dead.sites |= site;
+        for (member, _) in ranked_members() {
+            let site_mask = site_bit(member.site);
+            if site_mask & !live_site_mask != 0 {
+                dead.sites |= site_mask;
                 dead.mons.insert(member.name);
             }
         }

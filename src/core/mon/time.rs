@@ -77,8 +77,8 @@ impl Sub for Span {
 }
 
 /// Formats microseconds as seconds with zero, three or six decimals: `12`, `12.400`, `0.000040`.
-fn format_seconds(us: u64, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-    let (secs, micros) = (us / 1_000_000, us % 1_000_000);
+fn format_seconds(total_micros: u64, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    let (secs, micros) = (total_micros / 1_000_000, total_micros % 1_000_000);
     if micros == 0 {
         write!(f, "{secs}")
     } else if micros % 1_000 == 0 {

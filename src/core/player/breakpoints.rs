@@ -38,9 +38,9 @@ impl Breakpoint {
         let text = text.trim();
         // The expectation parser accepts only upper bounds, so flip the operator.
         let upper_bound = as_upper_bound(text);
-        let any_branch =
+        let any_branch_text =
             text.strip_prefix("branch any ").map(|rest| ["branch ", Branch::Propose4.id(), " ", rest].concat());
-        let rewritten = upper_bound.as_ref().or(any_branch.as_ref());
+        let rewritten = upper_bound.as_ref().or(any_branch_text.as_ref());
         let (is_negated, conditions) = read_conditions(rewritten.map_or(text, String::as_str), scenario)?;
         if upper_bound.is_none()
             && let Some(name) = conditions.iter().find_map(duration_keyword)
@@ -49,7 +49,7 @@ impl Breakpoint {
         }
         Ok(Self {
             words: text.to_owned(),
-            matches_any_branch: any_branch.is_some(),
+            matches_any_branch: any_branch_text.is_some(),
             is_negated,
             conditions,
             was_met: false,
@@ -57,7 +57,7 @@ impl Breakpoint {
     }
 
     fn is_met(&self, events: &[Event], world: &World, trace: &Trace) -> bool {
-        let is_true = |condition: &Condition| match condition {
+        let condition_holds = |condition: &Condition| match condition {
             Condition::BranchTaken(branch, mon) => events.iter().any(|event| {
                 let took_branch = || event.branches().any(|b| b == *branch);
                 let is_decision = || event.kind.is_handled() && Target::Election.matches(event);
@@ -78,7 +78,7 @@ impl Breakpoint {
                 None => holds(other, world.now(), world, trace),
             },
         };
-        self.conditions.iter().all(is_true) != self.is_negated
+        self.conditions.iter().all(condition_holds) != self.is_negated
     }
 }
 
@@ -93,12 +93,12 @@ const fn duration_keyword(condition: &Condition) -> Option<&'static str> {
 /// Returns the time at which the current outage reaches the condition's duration. Returns `Some(None)` if there is no
 /// outage, and `None` for other kinds of condition.
 fn threshold_time(condition: &Condition, world: &World) -> Option<Option<Time>> {
-    let (since, span) = match condition {
+    let (outage_start, min_duration) = match condition {
         Condition::Outage(span) => (world.leaderless_since(), span),
         Condition::Unwritable(span) => (world.unwritable_since(), span),
         _ => return None,
     };
-    Some(since.map(|since| since + *span))
+    Some(outage_start.map(|since| since + *min_duration))
 }
 
 #[derive(Clone, Debug, Default)]
@@ -134,7 +134,7 @@ impl StopConditions {
     }
 
     /// Returns the next time at which the current outage would trigger a breakpoint, if it lasts.
-    pub(super) fn next_at(&self, world: &World) -> Option<Time> {
+    pub(super) fn next_threshold_time(&self, world: &World) -> Option<Time> {
         let conditions = self.breakpoints.iter().flat_map(|breakpoint| &breakpoint.conditions);
         let thresholds = conditions.filter_map(|condition| threshold_time(condition, world).flatten());
         thresholds.filter(|at| *at > world.now()).min()
@@ -186,7 +186,7 @@ impl Player {
         if self.advance_to_note(until) {
             return true;
         }
-        let Some(at) = self.stops.next_at(&self.world) else {
+        let Some(at) = self.stops.next_threshold_time(&self.world) else {
             return false;
         };
         if at > until || self.next_at().is_some_and(|next| next <= at) {

@@ -23,7 +23,7 @@ const QUIET_PERIOD: Span = Span::from_secs(1);
 
 /// The maximum number of simulation steps per call to [`Clock::play`]. On a slow device, playback then lags instead of
 /// freezing the page.
-const MAX_STEPS: usize = 20_000;
+const MAX_STEPS_PER_CALL: usize = 20_000;
 
 /// How long each frame is shown in stepped playback, at normal speed.
 const FRAME_DURATION_US: u64 = 1_000_000;
@@ -97,7 +97,7 @@ impl Clock {
         if self.hurries && self.slowdown == 1 { FAST_FORWARD_FACTOR } else { 1 }
     }
 
-    fn speed(&self) -> u64 {
+    fn effective_speed_milli(&self) -> u64 {
         u64::from(self.speed_milli) * self.haste()
     }
 
@@ -107,41 +107,42 @@ impl Clock {
     }
 
     /// Like [`Self::play`], with a second run at the same time. Messages in either run slow the clock down.
-    pub fn play_beside(&mut self, real_us: u64, player: &mut Player, mut second: Option<&mut Player>) {
-        self.play_events(real_us, player, second.as_deref_mut());
-        if let Some(second) = second {
-            second.advance_to(player.now());
+    pub fn play_beside(&mut self, real_us: u64, player: &mut Player, mut second_player: Option<&mut Player>) {
+        self.play_events(real_us, player, second_player.as_deref_mut());
+        if let Some(second_player) = second_player {
+            second_player.advance_to(player.now());
         }
     }
 
-    fn play_events(&mut self, real_us: u64, player: &mut Player, mut second: Option<&mut Player>) {
+    fn play_events(&mut self, real_us: u64, player: &mut Player, mut second_player: Option<&mut Player>) {
         let mut remaining_us = real_us;
-        for _ in 0..MAX_STEPS {
-            let slowdown = self.compute_slowdown(player, second.as_deref());
+        for _ in 0..MAX_STEPS_PER_CALL {
+            let slowdown = self.compute_slowdown(player, second_player.as_deref());
             // The remainder's unit depends on the slowdown, so rescale it.
             self.remainder = self.remainder * slowdown / self.slowdown;
             self.slowdown = slowdown;
             let target = player.now() + self.virtual_span(remaining_us);
-            let (first_next, second_next) = (player.next_at(), second.as_deref().and_then(Player::next_at));
-            let next = first_next.into_iter().chain(second_next).min().filter(|at| *at <= target);
-            if player.advance_to_stop(next.unwrap_or(target)) {
+            let (first_event_at, second_event_at) =
+                (player.next_at(), second_player.as_deref().and_then(Player::next_at));
+            let next_event_at = first_event_at.into_iter().chain(second_event_at).min().filter(|at| *at <= target);
+            if player.advance_to_stop(next_event_at.unwrap_or(target)) {
                 return;
             }
-            let Some(at) = next else {
+            let Some(at) = next_event_at else {
                 return self.advance_idle(remaining_us, target, player);
             };
             // Consume time only up to this event, because it may change the slowdown.
-            let used_us = self.consume(at.since(player.now())).min(remaining_us);
+            let used_us = self.consume_virtual_span(at.since(player.now())).min(remaining_us);
             remaining_us -= used_us;
             self.advance_easing(used_us);
-            match second.as_deref_mut().filter(|_| first_next != next) {
-                Some(second) => {
+            match second_player.as_deref_mut().filter(|_| first_event_at != next_event_at) {
+                Some(second_player) => {
                     player.advance_to(at);
                     // If the first run has stopped at an unanswered question, the second must not get ahead of it.
                     if player.now() < at {
                         return;
                     }
-                    second.go_on();
+                    second_player.go_on();
                 }
                 None => {
                     player.go_on();
@@ -183,21 +184,21 @@ impl Clock {
     }
 
     fn advance_idle(&mut self, remaining_us: u64, target: Time, player: &mut Player) {
-        let scaled_us = remaining_us * self.speed();
+        let scaled_us = remaining_us * self.effective_speed_milli();
         self.remainder = (self.remainder + scaled_us % (1_000 * self.slowdown)) % (1_000 * self.slowdown);
         self.advance_easing(remaining_us);
         player.advance_to(target);
     }
 
     fn virtual_span(&self, real_us: u64) -> Span {
-        Span((real_us * self.speed() + self.remainder) / (1_000 * self.slowdown))
+        Span((real_us * self.effective_speed_milli() + self.remainder) / (1_000 * self.slowdown))
     }
 
     /// Returns the real microseconds needed to play `span`, rounded up, and carries the excess over.
-    fn consume(&mut self, span: Span) -> u64 {
-        let (needed, speed) = (span.0.saturating_mul(1_000 * self.slowdown), self.speed());
-        let used_us = needed.saturating_sub(self.remainder).div_ceil(speed);
-        self.remainder = (self.remainder + used_us * speed).saturating_sub(needed);
+    fn consume_virtual_span(&mut self, span: Span) -> u64 {
+        let (scaled_span, speed) = (span.0.saturating_mul(1_000 * self.slowdown), self.effective_speed_milli());
+        let used_us = scaled_span.saturating_sub(self.remainder).div_ceil(speed);
+        self.remainder = (self.remainder + used_us * speed).saturating_sub(scaled_span);
         used_us
     }
 
@@ -210,11 +211,11 @@ impl Clock {
 
     /// Computes the slow motion factor. Slowing down is immediate, because a flight lasts only milliseconds; speeding
     /// up is eased.
-    fn compute_slowdown(&mut self, player: &Player, second: Option<&Player>) -> u64 {
+    fn compute_slowdown(&mut self, player: &Player, second_player: Option<&Player>) -> u64 {
         if !self.slow_down {
             return 1;
         }
-        let flight_us = shortest_flight_us(player).into_iter().chain(second.and_then(shortest_flight_us)).min();
+        let flight_us = shortest_flight_us(player).into_iter().chain(second_player.and_then(shortest_flight_us)).min();
         let now = player.now();
         if now < self.last_flight_at || now.since(self.last_flight_at) >= QUIET_PERIOD {
             self.slow_motion_us = 0;
@@ -241,9 +242,9 @@ fn shortest_flight_us(player: &Player) -> Option<u64> {
             return None;
         }
         // Use the link's mean latency to keep the speed steady, unless this message exceeds the link's maximum.
-        let (min, max) = wire.latency_of(flight.message.from, flight.to);
+        let (min_latency, max_latency) = wire.latency_of(flight.message.from, flight.to);
         let latency = due.since(flight.left);
-        Some(if latency > max { latency.0 } else { u64::midpoint(min.0, max.0) })
+        Some(if latency > max_latency { latency.0 } else { u64::midpoint(min_latency.0, max_latency.0) })
     });
     latencies.min()
 }

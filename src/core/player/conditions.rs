@@ -34,8 +34,8 @@ pub fn holds(condition: &Condition, at: Time, world: &World, trace: &Trace) -> b
         Condition::Victories(min) => world.victories() >= *min,
         Condition::BranchTaken(branch, mon) => world.has_taken(*branch, *mon),
         Condition::TwoLeaders => {
-            let epoch = |mon| world.monitor(mon).elector.epoch();
-            leaders(world).any(|mon| leaders(world).any(|other| other != mon && epoch(other) == epoch(mon)))
+            let epoch_of = |mon| world.monitor(mon).elector.epoch();
+            leaders(world).any(|mon| leaders(world).any(|other| other != mon && epoch_of(other) == epoch_of(mon)))
         }
         Condition::Leaders(min) => leaders(world).count() >= *min as usize,
         Condition::Outage(max) => world.longest_outage_by(at) <= *max,
@@ -91,6 +91,6 @@ pub(super) fn quorum(world: &World) -> RankSet {
     let Some(leader) = world.leader().map(|leader| world.monitor(leader)) else {
         return RankSet::EMPTY;
     };
-    let owner = |rank| leader.monmap.addr(rank).and_then(|addr| world.owner(addr));
-    leader.quorum.iter().filter_map(owner).map(|mon| world.starting_rank(mon)).collect()
+    let mon_with_rank = |rank| leader.monmap.addr(rank).and_then(|addr| world.owner(addr));
+    leader.quorum.iter().filter_map(mon_with_rank).map(|mon| world.starting_rank(mon)).collect()
 }

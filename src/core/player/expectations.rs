@@ -64,11 +64,11 @@ impl Score {
 
     /// Checks the `expect by … lease` lines just before `next_event_at`. Checking after each step is not enough,
     /// because a lease expires without an event.
-    pub(super) fn check_leases_before(&mut self, next: Time, world: &World, trace: &Trace) {
+    pub(super) fn check_leases_before(&mut self, next_event_at: Time, world: &World, trace: &Trace) {
         if self.open_count == 0 {
             return;
         }
-        let at = Time(next.0.saturating_sub(1)).max(world.now());
+        let at = Time(next_event_at.0.saturating_sub(1)).max(world.now());
         for (expect, status) in &mut self.rows {
             let is_open = *status == Met::Open && matches!(expect.when, When::By(deadline) if at <= deadline);
             if is_open
@@ -107,8 +107,8 @@ mod tests {
     use crate::sim::EventKind;
 
     /// Returns the status of each `expect` line in a run whose leader dies at 12 s.
-    fn evaluate(expected: &str) -> Vec<Met> {
-        let document = format!("monitors 5\nat 12s kill 0\n{expected}");
+    fn evaluate(expect_lines: &str) -> Vec<Met> {
+        let document = format!("monitors 5\nat 12s kill 0\n{expect_lines}");
         let mut player = Player::new(read(&document).expect("a document without mistakes"));
         player.advance_to(Time::from_ms(31_000));
         player.score().rows().iter().map(|(_, status)| *status).collect()
@@ -122,17 +122,17 @@ mod tests {
         let is_counted = |event: &&crate::sim::Event| {
             event.kind == EventKind::Send && event.message == Some(Kind::Propose) && period.contains(&event.at)
         };
-        let sent = player.trace.events().iter().filter(is_counted).count();
-        assert!(sent > 0, "the others elect");
-        let line = |max: usize| format!("messages propose <= {max} from 12s to 30s");
-        let expected = format!(
+        let sent_count = player.trace.events().iter().filter(is_counted).count();
+        assert!(sent_count > 0, "the others elect");
+        let format_condition = |max: usize| format!("messages propose <= {max} from 12s to 30s");
+        let expect_lines = format!(
             "expect at 30s {}\nexpect at 30s {}\nexpect at 30s never {}\nexpect by 30s never {}",
-            line(sent),
-            line(sent - 1),
-            line(sent - 1),
-            line(sent),
+            format_condition(sent_count),
+            format_condition(sent_count - 1),
+            format_condition(sent_count - 1),
+            format_condition(sent_count),
         );
-        assert_eq!(evaluate(&expected), [Met::Yes, Met::No, Met::Yes, Met::No]);
+        assert_eq!(evaluate(&expect_lines), [Met::Yes, Met::No, Met::Yes, Met::No]);
     }
 
     #[test]

@@ -6,7 +6,7 @@ use crate::mon::{Span, Time};
 use crate::scenario::Scenario;
 
 /// How long the settled cluster plays before the story begins.
-const DURATION: Span = Span::from_secs(2);
+const LEAD_IN_DURATION: Span = Span::from_secs(2);
 
 /// How long the cluster must be steady before the page no longer shows the startup election.
 pub(crate) const SETTLE_TIME: Span = Span::from_secs(2);
@@ -25,12 +25,13 @@ impl LeadIn {
     /// second note before the cluster has settled.
     pub fn for_scenario(scenario: &Scenario) -> Option<Self> {
         let phases = Phases::new(&Player::new(scenario.clone()));
-        let quorum = phases.all().iter().find(|phase| phase.kind == PhaseKind::Quorum)?;
+        let first_quorum = phases.all().iter().find(|phase| phase.kind == PhaseKind::Quorum)?;
         // Round up to a whole second, which is easier to read on the clock and in the URL.
-        let earliest = Time(quorum.start.0.next_multiple_of(1_000_000)) + SETTLE_TIME + DURATION;
-        let actions = scenario.script.iter().map(|entry| entry.at).filter(|at| *at > Time::ZERO);
-        let next_change = actions.chain(scenario.notes.get(1).map(|note| note.at)).min()?;
-        let first_step = scenario.notes.first()?.at.max(earliest);
-        (earliest < next_change).then(|| Self { start: Time(first_step.min(next_change).0 - DURATION.0), first_step })
+        let earliest_step = Time(first_quorum.start.0.next_multiple_of(1_000_000)) + SETTLE_TIME + LEAD_IN_DURATION;
+        let action_times = scenario.script.iter().map(|entry| entry.at).filter(|at| *at > Time::ZERO);
+        let next_change = action_times.chain(scenario.notes.get(1).map(|note| note.at)).min()?;
+        let first_step = scenario.notes.first()?.at.max(earliest_step);
+        (earliest_step < next_change)
+            .then(|| Self { start: Time(first_step.min(next_change).0 - LEAD_IN_DURATION.0), first_step })
     }
 }

@@ -33,9 +33,9 @@ pub(super) struct LeaderHistory {
 
 impl Default for LeaderHistory {
     fn default() -> Self {
-        let initial =
+        let initial_period =
             Reign { at: Time::ZERO, leader: None, event: 0, prior_blocked_time: Span::ZERO, action_index: None };
-        Self { periods: vec![initial], last_event: 0 }
+        Self { periods: vec![initial_period], last_event: 0 }
     }
 }
 
@@ -63,9 +63,9 @@ impl LeaderHistory {
     }
 
     fn unwritable_before(&self, at: Time) -> Span {
-        let last =
+        let current_period =
             self.periods.partition_point(|period| period.at <= at).checked_sub(1).map(|last| &self.periods[last]);
-        last.map_or(Span::ZERO, |period| match period.leader {
+        current_period.map_or(Span::ZERO, |period| match period.leader {
             Some(_) => period.prior_blocked_time,
             None => period.prior_blocked_time + at.since(period.at),
         })
@@ -103,8 +103,8 @@ impl Player {
         let started_count =
             self.leader_history.periods.partition_point(|period| period.event <= self.world.last_event());
         let period = &self.leader_history.periods[started_count.checked_sub(1)?];
-        let index = period.action_index.filter(|_| period.leader.is_none())?;
-        let action = self.timeline.entries.get(index as usize)?;
+        let action_index = period.action_index.filter(|_| period.leader.is_none())?;
+        let action = self.timeline.entries.get(action_index as usize)?;
         Some((action, self.world.unwritable() - self.leader_history.unwritable_before(action.at)))
     }
 }

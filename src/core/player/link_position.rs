@@ -22,12 +22,12 @@ impl Player {
     }
 
     /// Moves to a position returned by [`Self::moment`].
-    pub fn go_to_moment(&mut self, at: Time, events: Option<u32>) {
+    pub fn go_to_moment(&mut self, at: Time, event_count: Option<u32>) {
         self.seek(at);
-        let Some(events) = events.filter(|events| *events < self.world.last_event()) else {
+        let Some(event_count) = event_count.filter(|event_count| *event_count < self.world.last_event()) else {
             return;
         };
-        match NonZeroU32::new(events) {
+        match NonZeroU32::new(event_count) {
             Some(event) => {
                 self.go_to_event(EventId(event));
             }

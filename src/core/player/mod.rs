@@ -67,7 +67,7 @@ pub struct Player {
     furthest_time: Time,
     score: Score,
     version: u64,
-    forks: u32,
+    fork_count: u32,
 }
 
 impl Player {
@@ -159,10 +159,10 @@ impl Player {
 
     pub fn note(&self) -> Option<&Note> {
         let notes = &self.scenario.notes;
-        let index = notes.iter().rposition(|note| note.at <= self.now())?;
-        let expires = index > 0 && index + 1 == notes.len();
-        let note = &notes[index];
-        (!expires || self.now().since(note.at) < LAST_NOTE_DURATION).then_some(note)
+        let note_index = notes.iter().rposition(|note| note.at <= self.now())?;
+        let can_expire = note_index > 0 && note_index + 1 == notes.len();
+        let note = &notes[note_index];
+        (!can_expire || self.now().since(note.at) < LAST_NOTE_DURATION).then_some(note)
     }
 
     pub fn starting_rank(&self, mon: MonId) -> Rank {
@@ -175,7 +175,7 @@ impl Player {
     }
 
     /// Returns how many actions of [`Self::script`] have been applied.
-    pub(crate) const fn actions_done(&self) -> usize {
+    pub(crate) const fn applied_action_count(&self) -> usize {
         self.timeline.applied_count
     }
 
@@ -212,7 +212,7 @@ impl Player {
     /// Returns how many times already-played events were discarded, as happens when the user seeks back and acts. When
     /// this number changes, data derived from [`Self::known`] is stale.
     pub const fn forks(&self) -> u32 {
-        self.forks
+        self.fork_count
     }
 
     /// Returns the known history of serving leaders, which starts with no leader at time zero.
@@ -248,18 +248,18 @@ impl Player {
         if self.is_full() {
             return None;
         }
-        let next = self.world.next_at().into_iter().chain(self.timeline.next_at()).min();
-        next.filter(|at| self.stops.question_at.is_none_or(|question_at| *at <= question_at))
+        let next_step_at = self.world.next_at().into_iter().chain(self.timeline.next_at()).min();
+        next_step_at.filter(|at| self.stops.question_at.is_none_or(|question_at| *at <= question_at))
     }
 
     // Stepping
 
     /// Advances to the next event and returns its id, or `None` if there is none within ten minutes.
     pub fn step(&mut self) -> Option<EventId> {
-        let limit = self.now() + history::seek::MAX_SEARCH_SPAN;
+        let deadline = self.now() + history::seek::MAX_SEARCH_SPAN;
         loop {
             match self.go_on()? {
-                None if self.now() > limit => return None,
+                None if self.now() > deadline => return None,
                 None => {}
                 event => return event,
             }
@@ -293,7 +293,7 @@ impl Player {
     fn apply_next_action(&mut self, at: Time) -> Option<EventId> {
         self.world.wait_until(at);
         let index = self.timeline.applied_count as u32;
-        let scripted = self.timeline.advance()?;
+        let scripted = self.timeline.take_next_entry()?;
         if scripted.by == By::User {
             self.score.void_from(at);
         }
@@ -319,17 +319,17 @@ impl Player {
 
     /// Reverts the user's latest action, and moves to just before it. Returns `false` if there is none.
     pub fn undo(&mut self) -> bool {
-        let Some(index) =
+        let Some(action_index) =
             self.timeline.entries[..self.timeline.applied_count].iter().rposition(|entry| entry.by == By::User)
         else {
             return false;
         };
-        let at = self.timeline.entries[index].at;
-        self.restore_keyframe(|world, applied_count| world.now() <= at && applied_count <= index);
-        while self.timeline.applied_count < index && self.next_at().is_some_and(|next| next <= at) {
+        let at = self.timeline.entries[action_index].at;
+        self.restore_keyframe(|world, applied_count| world.now() <= at && applied_count <= action_index);
+        while self.timeline.applied_count < action_index && self.next_at().is_some_and(|next| next <= at) {
             self.go_on();
         }
-        while self.world.next_at().is_some_and(|next| next <= at) && self.timeline.applied_count == index {
+        while self.world.next_at().is_some_and(|next| next <= at) && self.timeline.applied_count == action_index {
             self.go_on();
         }
         self.idle_until(at);
@@ -347,7 +347,8 @@ impl Player {
         if !self.trace.get(id)?.kind.is_handled() {
             return None;
         }
-        let mut replay = self.replay(self.history.latest(|frame| frame.world.last_event() < id.get()), Trace::off());
+        let mut replay =
+            self.replay(self.history.latest_matching(|frame| frame.world.last_event() < id.get()), Trace::off());
         replay.world.watch(id);
         while replay.world.last_event() < id.get() {
             replay.go_on()?;
@@ -362,17 +363,17 @@ impl Player {
 
     /// Returns a copy of the run advanced through the events up to `until`, without its scenario or history.
     pub fn ahead(&self, until: Time) -> Self {
-        let mut future = Self::without_history(Scenario::of(0), self.world.clone(), self.timeline.clone());
-        future.trace = Trace::default();
-        while future.next_at().is_some_and(|at| at <= until) {
-            future.go_on();
+        let mut lookahead = Self::without_history(Scenario::of(0), self.world.clone(), self.timeline.clone());
+        lookahead.trace = Trace::default();
+        while lookahead.next_at().is_some_and(|at| at <= until) {
+            lookahead.go_on();
         }
-        future
+        lookahead
     }
 
     /// Returns a player that resumes from the latest keyframe before `event`, with tracing enabled.
     pub(crate) fn replay_before(&self, event: u32) -> Self {
-        self.replay(self.history.latest(|frame| frame.world.last_event() < event), Trace::default())
+        self.replay(self.history.latest_matching(|frame| frame.world.last_event() < event), Trace::default())
     }
 
     /// Returns the time of the next unanswered question, beyond which the run cannot advance.
@@ -402,7 +403,7 @@ impl Player {
             furthest_time: Time::ZERO,
             score: Score::default(),
             version: 0,
-            forks: 0,
+            fork_count: 0,
         }
     }
 }

@@ -22,7 +22,7 @@ impl Timeline {
         self.entries.get(self.applied_count).map(|entry| entry.at)
     }
 
-    pub(super) fn advance(&mut self) -> Option<Scripted> {
+    pub(super) fn take_next_entry(&mut self) -> Option<Scripted> {
         let entry = self.entries.get(self.applied_count)?.clone();
         self.applied_count += 1;
         Some(entry)
@@ -37,15 +37,15 @@ impl Timeline {
     }
 
     /// Replaces entries that have not been applied yet.
-    pub(super) fn replace_pending(&mut self, old: &[Scripted], new: Vec<Scripted>) {
+    pub(super) fn replace_pending(&mut self, old_entries: &[Scripted], new_entries: Vec<Scripted>) {
         self.revision += 1;
         let mut pending = self.entries.split_off(self.applied_count);
-        for entry in old {
+        for entry in old_entries {
             if let Some(index) = pending.iter().rposition(|other| other == entry) {
                 pending.remove(index);
             }
         }
-        pending.extend(new);
+        pending.extend(new_entries);
         pending.sort_by_cached_key(|entry| entry.at.0);
         self.entries.extend(pending);
     }

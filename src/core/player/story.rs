@@ -32,7 +32,7 @@ impl Player {
 
     /// The current note in `lang`.
     pub fn note_in(&self, lang: Lang) -> Option<&str> {
-        self.note().and(self.step_told()).map(|note| self.scenario.note_in(note, lang))
+        self.note().and(self.step_told()).map(|note_index| self.scenario.note_in(note_index, lang))
     }
 
     /// Sets or clears the time at which playback pauses.
@@ -41,12 +41,12 @@ impl Player {
     }
 
     /// Replaces a question's default actions with those of the chosen answer. The run must not be past the question.
-    pub(crate) fn play_answer(&mut self, question: usize, answer: usize) {
-        let script = |answer| self.scenario.answer_script(question, answer).to_vec();
-        let (default, chosen) = (script(None), script(Some(answer)));
-        if default != chosen {
+    pub(crate) fn play_answer(&mut self, question_index: usize, answer_index: usize) {
+        let script_for = |answer_index| self.scenario.answer_script(question_index, answer_index).to_vec();
+        let (default_script, chosen_script) = (script_for(None), script_for(Some(answer_index)));
+        if default_script != chosen_script {
             self.fork();
-            self.timeline.replace_pending(&default, chosen);
+            self.timeline.replace_pending(&default_script, chosen_script);
             self.version += 1;
         }
     }
@@ -73,13 +73,13 @@ mod tests {
     use crate::scenario::{gallery, read};
 
     /// Plays until the next note or question, for at most ten minutes.
-    fn play(player: &mut Player) -> Time {
+    fn play_until_pause(player: &mut Player) -> Time {
         let mut clock = Clock::default();
         for _ in 0..60_000 {
-            let before = player.now();
-            let next = player.wait_at_next_note(Time::ZERO);
+            let previous_time = player.now();
+            let pause_at = player.wait_at_next_note(Time::ZERO);
             clock.play(10_000, player);
-            if next.is_some_and(|next| player.now() == next) && before < player.now() {
+            if pause_at.is_some_and(|next| player.now() == next) && previous_time < player.now() {
                 break;
             }
         }
@@ -89,10 +89,10 @@ mod tests {
     #[test]
     fn playback_pauses_at_each_note_after_its_events() {
         let mut player = Player::new(gallery::first());
-        let steps: Vec<Time> = player.steps().collect();
-        assert!(steps.len() > 3);
-        for (index, at) in steps.iter().enumerate().skip(1) {
-            assert_eq!(play(&mut player), *at);
+        let note_times: Vec<Time> = player.steps().collect();
+        assert!(note_times.len() > 3);
+        for (index, at) in note_times.iter().enumerate().skip(1) {
+            assert_eq!(play_until_pause(&mut player), *at);
             assert_eq!(player.step_told(), Some(index));
             assert!(player.next_at().is_none_or(|next| next > *at));
         }
@@ -121,7 +121,7 @@ mod tests {
         assert_eq!((player.now(), player.next_at()), (question_at, None));
         assert!(player.world().leader().is_none(), "what is done then is done");
         player.ask_from(question_at + crate::mon::Span(1));
-        assert_eq!(play(&mut player), Time::from_ms(40_000));
+        assert_eq!(play_until_pause(&mut player), Time::from_ms(40_000));
         assert_eq!(player.world().leader(), Some(crate::mon::MonId(1)));
     }
 

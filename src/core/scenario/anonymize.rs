@@ -29,12 +29,12 @@ impl Scenario {
         // Preserve the order of addresses, which determines ranks, and keep colocated monitors on one host.
         let addrs = self.monitors.iter().flat_map(|mon| [Some(&mon.addr), mon.public_addr.as_ref()]).flatten();
         let mut hosts: Vec<_> = addrs.map(|addr| (addr_key(addr), host(addr))).collect();
-        let unsorted = hosts.clone();
-        hosts.sort_by_cached_key(|key| unsorted.iter().filter(|other| *other < key).count() as u64);
+        let unsorted_hosts = hosts.clone();
+        hosts.sort_by_cached_key(|key| unsorted_hosts.iter().filter(|other| *other < key).count() as u64);
         hosts.dedup_by(|a, b| a.1 == b.1);
         let hosts: Vec<&str> = hosts.iter().map(|(_, host)| *host).collect();
-        for (index, from) in hosts.iter().enumerate() {
-            replacements.push(((*from).to_owned(), host(&MonSpec::nth(index).addr).to_owned()));
+        for (index, real_host) in hosts.iter().enumerate() {
+            replacements.push(((*real_host).to_owned(), host(&MonSpec::nth(index).addr).to_owned()));
         }
         let anonymize_addr = |addr: &str| {
             let index = hosts.iter().position(|known| *known == host(addr)).unwrap_or_default();
@@ -58,19 +58,19 @@ impl Scenario {
         // Monitors that share a foreign fsid get the same placeholder.
         for mon in &mut anonymized.monitors {
             if let Some(fsid) = &mut mon.fsid {
-                let first = self.monitors.iter().position(|other| other.fsid.as_ref() == Some(fsid));
-                let to = format!("other{}", first.unwrap_or_default() + 1);
-                replacements.push((std::mem::replace(fsid, to.clone()), to));
+                let first_index = self.monitors.iter().position(|other| other.fsid.as_ref() == Some(fsid));
+                let placeholder = format!("other{}", first_index.unwrap_or_default() + 1);
+                replacements.push((std::mem::replace(fsid, placeholder.clone()), placeholder));
             }
         }
         let mut sites: Vec<String> = Vec::new();
-        let mut anonymize_site = |from: &mut String| {
-            let index = sites.iter().position(|site| site == from).unwrap_or_else(|| {
-                sites.push(from.clone());
+        let mut anonymize_site = |site_name: &mut String| {
+            let index = sites.iter().position(|site| site == site_name).unwrap_or_else(|| {
+                sites.push(site_name.clone());
                 sites.len() - 1
             });
-            let to = format!("site{}", index + 1);
-            replacements.push((std::mem::replace(from, to.clone()), to));
+            let placeholder = format!("site{}", index + 1);
+            replacements.push((std::mem::replace(site_name, placeholder.clone()), placeholder));
         };
         anonymized.monitors.iter_mut().filter_map(|mon| mon.location.as_mut()).for_each(&mut anonymize_site);
         let compared_actions = anonymized.compare.iter_mut().filter_map(|change| match change {
@@ -117,7 +117,7 @@ fn replace_words(text: &str, replacements: &[(String, String)]) -> String {
                 && !is_word_char(out.chars().last())
                 && after.is_some_and(|after| !is_word_char(after.chars().next()))
         });
-        let length = match replacement {
+        let consumed_len = match replacement {
             Some((from, to)) => {
                 out.push_str(to);
                 from.len()
@@ -127,7 +127,7 @@ fn replace_words(text: &str, replacements: &[(String, String)]) -> String {
                 c.len_utf8()
             }
         };
-        rest = &rest[length..];
+        rest = &rest[consumed_len..];
     }
     out
 }

@@ -9,7 +9,7 @@ use crate::text::{Phrase, Said};
 /// An option's name, the inclusive range of stored values that Ceph accepts, and those bounds as display text.
 type OptionRange = (&'static str, (u64, u64), [&'static str; 2]);
 
-const RANGES: &[OptionRange] = &[
+const CEPH_OPTION_RANGES: &[OptionRange] = &[
     ("mon_lease_renew_interval_factor", (0, 999), ["", "1"]),
     ("mon_lease_ack_timeout_factor", (1_001, 100_000), ["1.0001", "100"]),
     ("mon_con_tracker_score_halflife", (60_000_000, u64::MAX), ["60", ""]),
@@ -26,7 +26,7 @@ impl Scenario {
             let strategy = self.strategy.name();
             warnings.push(Phrase::CephRefusesStretch.with("strategy", strategy));
         }
-        for range in RANGES {
+        for range in CEPH_OPTION_RANGES {
             let option = OPTIONS.iter().find(|option| option.name == range.0);
             warnings.extend(option.and_then(|option| range_warning(range, option, self)));
         }
@@ -35,20 +35,20 @@ impl Scenario {
 }
 
 fn range_warning((name, (min, max), bounds): &OptionRange, option: &OptionInfo, scenario: &Scenario) -> Option<Said> {
-    let stored = option.get(&scenario.options);
-    if (*min..=*max).contains(&stored) {
+    let raw_value = option.get(&scenario.options);
+    if (*min..=*max).contains(&raw_value) {
         return None;
     }
     let (scale, _) = crate::scenario::limits::option_scale_and_range(option.unit);
-    let value = Number::millionths(stored * u64::from(1_000_000 / scale)).to_string();
+    let value = Number::millionths(raw_value * u64::from(1_000_000 / scale)).to_string();
     let [min_text, max_text] = *bounds;
-    let range = match (min_text, max_text) {
+    let range_phrase = match (min_text, max_text) {
         ("", _) => Phrase::CephBelow,
         (_, "") => Phrase::CephAtLeast,
         _ => Phrase::CephBetween,
     };
-    let range = range.with("lowest", min_text).with("highest", max_text);
-    Some(Phrase::CephRefusesOption.with("value", value).with("name", *name).with("range", range))
+    let range_phrase = range_phrase.with("lowest", min_text).with("highest", max_text);
+    Some(Phrase::CephRefusesOption.with("value", value).with("name", *name).with("range", range_phrase))
 }
 
 #[cfg(test)]
@@ -105,8 +105,8 @@ mod tests {
 
     #[test]
     fn stretch_mode_warns_without_connectivity_strategy() {
-        let stretch = "monitors 3\nedition modern\ntiebreaker 2\n";
-        assert_eq!(warnings_for(stretch).len(), 1);
-        assert_eq!(warnings_for(&[stretch, "strategy connectivity"].concat()).len(), 0);
+        let stretch_scenario = "monitors 3\nedition modern\ntiebreaker 2\n";
+        assert_eq!(warnings_for(stretch_scenario).len(), 1);
+        assert_eq!(warnings_for(&[stretch_scenario, "strategy connectivity"].concat()).len(), 0);
     }
 }

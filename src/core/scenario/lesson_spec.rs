@@ -106,7 +106,7 @@ impl LessonSpec {
     }
 }
 
-fn translation(translations: Option<&Translations>, lang: Lang) -> Option<&str> {
+fn find_translation(translations: Option<&Translations>, lang: Lang) -> Option<&str> {
     translations?.iter().find(|(tag, _)| Lang::from_tag(tag) == Some(lang)).map(|(_, text)| text.as_str())
 }
 
@@ -114,44 +114,47 @@ fn translation(translations: Option<&Translations>, lang: Lang) -> Option<&str> 
 #[doc(hidden)]
 impl Scenario {
     pub fn title_in(&self, lang: Lang) -> &str {
-        translation(Some(&self.lesson.title), lang).unwrap_or_else(|| lang.told(&self.title))
+        find_translation(Some(&self.lesson.title), lang).unwrap_or_else(|| lang.told(&self.title))
     }
 
-    pub fn note_in(&self, note: usize, lang: Lang) -> &str {
-        let original = || self.notes.get(note).map_or("", |note| lang.told(&note.text));
-        translation(self.lesson.notes.get(&note), lang).unwrap_or_else(original)
+    pub fn note_in(&self, note_index: usize, lang: Lang) -> &str {
+        let original = || self.notes.get(note_index).map_or("", |note| lang.told(&note.text));
+        find_translation(self.lesson.notes.get(&note_index), lang).unwrap_or_else(original)
     }
 
-    pub fn question_in(&self, question: usize, lang: Lang) -> &str {
-        let original = || self.asks.get(question).map_or("", |ask| &ask.question);
-        translation(self.question_spec(question).map(|spec| &spec.question), lang).unwrap_or_else(original)
+    pub fn question_in(&self, question_index: usize, lang: Lang) -> &str {
+        let original = || self.asks.get(question_index).map_or("", |ask| &ask.question);
+        find_translation(self.question_spec(question_index).map(|spec| &spec.question), lang).unwrap_or_else(original)
     }
 
     /// Returns the translated label of an answer, if there is one.
-    pub(crate) fn answer_in(&self, question: usize, answer: usize, lang: Lang) -> Option<&str> {
-        translation(self.answer_spec(question, answer).map(|spec| &spec.text), lang)
+    pub(crate) fn answer_in(&self, question_index: usize, answer_index: usize, lang: Lang) -> Option<&str> {
+        find_translation(self.answer_spec(question_index, answer_index).map(|spec| &spec.text), lang)
     }
 
-    pub fn because_in(&self, question: usize, answer: usize, lang: Lang) -> Option<&str> {
-        let original = self.asks.get(question)?.answers.get(answer)?.because.as_deref()?;
-        Some(translation(self.answer_spec(question, answer).map(|spec| &spec.because), lang).unwrap_or(original))
+    pub fn because_in(&self, question_index: usize, answer_index: usize, lang: Lang) -> Option<&str> {
+        let original = self.asks.get(question_index)?.answers.get(answer_index)?.because.as_deref()?;
+        Some(
+            find_translation(self.answer_spec(question_index, answer_index).map(|spec| &spec.because), lang)
+                .unwrap_or(original),
+        )
     }
 
-    pub fn question_id(&self, question: usize) -> Option<&str> {
-        self.question_spec(question)?.id.as_deref()
+    pub fn question_id(&self, question_index: usize) -> Option<&str> {
+        self.question_spec(question_index)?.id.as_deref()
     }
 
-    pub fn is_task(&self, question: usize) -> bool {
-        let explicit_kind = self.question_spec(question).and_then(|spec| spec.kind);
-        explicit_kind.or_else(|| self.asks.get(question).map(QuestionKind::infer)) == Some(QuestionKind::Task)
+    pub fn is_task(&self, question_index: usize) -> bool {
+        let explicit_kind = self.question_spec(question_index).and_then(|spec| spec.kind);
+        explicit_kind.or_else(|| self.asks.get(question_index).map(QuestionKind::infer)) == Some(QuestionKind::Task)
     }
 
-    pub(crate) fn question_spec(&self, question: usize) -> Option<&QuestionSpec> {
-        self.lesson.questions.get(&question)
+    pub(crate) fn question_spec(&self, question_index: usize) -> Option<&QuestionSpec> {
+        self.lesson.questions.get(&question_index)
     }
 
-    fn answer_spec(&self, question: usize, answer: usize) -> Option<&AnswerSpec> {
-        self.question_spec(question)?.answers.get(&answer)
+    fn answer_spec(&self, question_index: usize, answer_index: usize) -> Option<&AnswerSpec> {
+        self.question_spec(question_index)?.answers.get(&answer_index)
     }
 
     /// Returns the actions of `answer`. Defaults to the first correct answer, which a run plays unless another is

@@ -45,9 +45,9 @@ pub const SAVED_MAX: usize = 32 << 20;
 const MAX_SAVED_TIME_US: u64 = 10_000 * limits::TIME_MAX;
 
 /// Checks the size of a document. Returns its text without a byte order mark, or `None` if it is JSON.
-fn text_format(document: &str) -> Result<Option<&str>, DocError> {
-    let is_saved = || ["\nengine ", "\"engine\""].iter().any(|word| document.contains(word));
-    if document.len() > SAVED_MAX || document.len() > limits::DOCUMENT_MAX && !is_saved() {
+fn detect_text_format(document: &str) -> Result<Option<&str>, DocError> {
+    let is_saved_run = || ["\nengine ", "\"engine\""].iter().any(|word| document.contains(word));
+    if document.len() > SAVED_MAX || document.len() > limits::DOCUMENT_MAX && !is_saved_run() {
         return Err(DocError::new(Place::NOWHERE, Phrase::DocTooLong));
     }
     let document = document.strip_prefix('\u{feff}').unwrap_or(document);
@@ -59,7 +59,7 @@ fn text_format(document: &str) -> Result<Option<&str>, DocError> {
 
 /// Parses a scenario in monscope's own text or JSON format.
 pub(crate) fn parse(document: &str) -> Result<Scenario, DocError> {
-    if let Some(text) = text_format(document)? {
+    if let Some(text) = detect_text_format(document)? {
         return format::read::scenario(&format::text::parse(text)?).map_err(DocError::without_path);
     }
     let mut cursor = Cursor::new(document.trim_start_matches('\u{feff}'));

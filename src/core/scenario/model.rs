@@ -316,21 +316,21 @@ impl Scenario {
     /// Returns `min_mon_release`. If unset, it defaults to the edition's release, or to the initial members' oldest
     /// release if they all specify a newer one.
     pub(crate) fn effective_min_release(&self) -> Release {
-        let oldest = self.monitors.iter().filter(|mon| mon.seat).map(|mon| mon.release).min().flatten();
-        self.min_release.unwrap_or(oldest.unwrap_or_default().max(self.edition.release()))
+        let oldest_release = self.monitors.iter().filter(|mon| mon.seat).map(|mon| mon.release).min().flatten();
+        self.min_release.unwrap_or(oldest_release.unwrap_or_default().max(self.edition.release()))
     }
 
     pub fn cluster(&self) -> Cluster {
-        let names = |mons: &[MonId]| mons.iter().map(|mon| Name(mon.0)).collect();
+        let to_name_set = |mons: &[MonId]| mons.iter().map(|mon| Name(mon.0)).collect();
         Cluster {
             monitors: self.monitors.clone(),
             by_addr: self.by_addr(),
             monmap_epoch: self.monmap_epoch,
             rules: Rules {
                 strategy: self.strategy,
-                disallowed: names(&self.disallowed),
+                disallowed: to_name_set(&self.disallowed),
                 tiebreaker: self.tiebreaker.map(|mon| Name(mon.0)),
-                marked_down: names(&self.marked_down),
+                marked_down: to_name_set(&self.marked_down),
                 min_release: self.effective_min_release(),
                 removed: RankSet::EMPTY,
             },
@@ -343,12 +343,13 @@ impl Scenario {
 
     /// Returns the default end of a run: 30 s after the last time in the scenario.
     pub fn default_end(&self) -> Time {
-        let actions = self.timeline().last().map(|action| action.at);
-        let changes = self.compare.iter().filter_map(|change| change.action()).map(|(at, _)| at);
-        let notes = self.notes.iter().map(|note| note.at);
-        let questions = self.asks.iter().map(|ask| ask.at);
-        let expectations = self.expects.iter().map(|expect| expect.when.time());
-        let times = actions.into_iter().chain(changes).chain(notes).chain(questions).chain(expectations);
+        let last_action_time = self.timeline().last().map(|action| action.at);
+        let change_times = self.compare.iter().filter_map(|change| change.action()).map(|(at, _)| at);
+        let note_times = self.notes.iter().map(|note| note.at);
+        let question_times = self.asks.iter().map(|ask| ask.at);
+        let deadlines = self.expects.iter().map(|expect| expect.when.time());
+        let times =
+            last_action_time.into_iter().chain(change_times).chain(note_times).chain(question_times).chain(deadlines);
         times.max().unwrap_or_default() + Span::from_secs(30)
     }
 
@@ -366,7 +367,8 @@ impl Scenario {
         for every in &self.every {
             every.expand_into(&mut actions);
         }
-        actions.extend((0..self.asks.len()).flat_map(|ask| self.answer_script(ask, None)).cloned());
+        actions
+            .extend((0..self.asks.len()).flat_map(|question_index| self.answer_script(question_index, None)).cloned());
         actions.sort_by_cached_key(|scripted| scripted.at.0);
         actions
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::syntax::Value;
-use super::{DocError, Place, Scenario, format, text_format};
+use super::{DocError, Place, Scenario, detect_text_format, format};
 use crate::text::{Phrase, Strings};
 
 /// The maximum number of errors to collect before parsing stops.
@@ -13,7 +13,7 @@ const MAX_ERRORS: usize = 100;
 const MAX_REPARSED_BYTES: usize = 2 << 20;
 
 #[derive(Default)]
-pub(crate) struct Recovered {
+pub(crate) struct PartialParse {
     /// The scenario without the skipped lines. `None` if skipping lines cannot make the text valid.
     pub scenario: Option<Scenario>,
     /// The syntax tree of `scenario`, or `None` unless the document is in the text format.
@@ -21,12 +21,12 @@ pub(crate) struct Recovered {
     /// At most one error per line, sorted by line. Errors without a position come last.
     pub errors: Vec<DocError>,
     /// The numbers of the invalid lines, and of the lines that extend them.
-    pub skipped: BTreeSet<u32>,
+    pub skipped_lines: BTreeSet<u32>,
 }
 
-pub(crate) fn recover(document: &str) -> Recovered {
-    let mut result = Recovered::default();
-    let outcome = match text_format(document) {
+pub(crate) fn parse_with_recovery(document: &str) -> PartialParse {
+    let mut result = PartialParse::default();
+    let outcome = match detect_text_format(document) {
         Ok(Some(text)) => result.read_text(text),
         _ => super::parse(document).map(|scenario| result.scenario = Some(scenario)),
     };
@@ -36,11 +36,11 @@ pub(crate) fn recover(document: &str) -> Recovered {
     result
 }
 
-impl Recovered {
+impl PartialParse {
     /// Parses `text`, skipping invalid lines. Returns an error only if it cannot be attributed to a line.
     fn read_text(&mut self, text: &str) -> Result<(), DocError> {
         for _ in 0..(MAX_REPARSED_BYTES / text.len()).clamp(2, MAX_ERRORS) {
-            let (tree, errors) = format::text::parse_lines(text, &mut self.skipped, MAX_ERRORS);
+            let (tree, errors) = format::text::parse_lines(text, &mut self.skipped_lines, MAX_ERRORS);
             self.errors.extend(errors);
             if self.errors.len() > MAX_ERRORS {
                 break;
@@ -54,10 +54,11 @@ impl Recovered {
             };
             if error.said == Phrase::DocMissing.with("name", "monitors") {
                 // An invalid `monitors` line already has its own error.
-                let has_line = text.lines().any(|line| format::text::intended_keyword(line) == Some("monitors"));
-                return if has_line { Ok(()) } else { Err(DocError::new(Place::NOWHERE, error.said.clone())) };
+                let has_monitors_line =
+                    text.lines().any(|line| format::text::intended_keyword(line) == Some("monitors"));
+                return if has_monitors_line { Ok(()) } else { Err(DocError::new(Place::NOWHERE, error.said.clone())) };
             }
-            if error.path == "script" || !self.skipped.insert(error.line) {
+            if error.path == "script" || !self.skipped_lines.insert(error.line) {
                 return Err(DocError::new(Place::NOWHERE, error.said.clone()));
             }
             self.errors.push(error.without_path());

@@ -16,7 +16,7 @@ impl Scenario {
         warnings.extend(self.check_never_started(&timeline));
         warnings.extend(self.check_ignored_disallow(&timeline));
         warnings.extend(self.check_stretch_sites());
-        warnings.extend(self.check_too_new());
+        warnings.extend(self.check_release_too_new());
         self.check_unused_options(&mut warnings);
         let simultaneous_notes = self.notes.windows(2).filter(|pair| pair[0].at == pair[1].at);
         warnings.extend(simultaneous_notes.map(|pair| Phrase::RemarkNotes.with("time", pair[0].at.to_string())));
@@ -25,24 +25,24 @@ impl Scenario {
 
     /// Warns about monitors that never start, because a script that boots specific monitors boots no others.
     fn check_never_started(&self, timeline: &[Scripted]) -> Option<Said> {
-        let starts = |id: MonId| {
+        let is_ever_started = |id: MonId| {
             timeline.iter().any(|scripted| match &scripted.action {
                 Action::Boot(mons) if mons.is_empty() => true,
                 Action::Boot(mons) | Action::Restart(mons) | Action::Wipe(mons) => mons.contains(&id),
                 _ => false,
             })
         };
-        let down = self.join_names(|id| {
+        let unstarted_names = self.join_names(|id| {
             let mon = &self.monitors[id.index()];
-            mon.seat && mon.starts == Starts::Up && !starts(id)
+            mon.seat && mon.starts == Starts::Up && !is_ever_started(id)
         });
-        down.map(|mons| Phrase::RemarkDown.with("mons", mons))
+        unstarted_names.map(|mons| Phrase::RemarkDown.with("mons", mons))
     }
 
     fn check_ignored_disallow(&self, timeline: &[Scripted]) -> Option<Said> {
-        let leaves_classic =
+        let sets_non_classic_strategy =
             |entry: &Scripted| matches!(entry.action, Action::SetStrategy(next) if next != Strategy::Classic);
-        if self.strategy != Strategy::Classic || timeline.iter().any(leaves_classic) {
+        if self.strategy != Strategy::Classic || timeline.iter().any(sets_non_classic_strategy) {
             return None;
         }
         let is_disallowed = |id| {
@@ -59,18 +59,18 @@ impl Scenario {
             let site = mon.location.as_ref();
             site.filter(|site| tiebreaker.location.as_ref() != Some(site))
         });
-        let first = sites.next();
-        let is_stretched = first.is_some_and(|first| sites.any(|site| site != first));
+        let first_site = sites.next();
+        let is_stretched = first_site.is_some_and(|first_site| sites.any(|site| site != first_site));
         (!is_stretched).then(|| Phrase::RemarkNoSites.with("mon", tiebreaker.name.as_str()))
     }
 
     /// Warns about monitors that cannot start because `min_mon_release` was left at its default.
-    fn check_too_new(&self) -> Option<Said> {
-        let oldest = self.min_release.is_none().then(|| self.effective_min_release())?;
-        let exits = |id: MonId| {
-            self.monitors[id.index()].release.is_some_and(|release| !self.edition.can_use_map_of(release, oldest))
+    fn check_release_too_new(&self) -> Option<Said> {
+        let min_release = self.min_release.is_none().then(|| self.effective_min_release())?;
+        let exits_on_boot = |id: MonId| {
+            self.monitors[id.index()].release.is_some_and(|release| !self.edition.can_use_map_of(release, min_release))
         };
-        Some(Phrase::RemarkTooNew.with("mons", self.join_names(exits)?).with("release", oldest.name()))
+        Some(Phrase::RemarkTooNew.with("mons", self.join_names(exits_on_boot)?).with("release", min_release.name()))
     }
 
     /// Warns about options that have no effect in the simulator, in this edition or in this cluster.

@@ -92,7 +92,7 @@ impl Scenario {
     pub fn variant(&self, changes: &[Change]) -> Result<Self, Said> {
         let mut variant = self.plain();
         changes.iter().try_for_each(|change| variant.apply(change))?;
-        variant.follow_default_strategy(self, changes);
+        variant.apply_default_strategy(self, changes);
         Ok(variant)
     }
 
@@ -102,17 +102,17 @@ impl Scenario {
     /// Fails if one of these actions cannot be performed in the second run.
     pub fn second_run(&self) -> Result<Self, Said> {
         // Apply script changes first, because they refer to the original monitors.
-        let (script, settings): (Vec<Change>, Vec<Change>) =
+        let (script_changes, setting_changes): (Vec<Change>, Vec<Change>) =
             self.compare.iter().cloned().partition(|change| change.counterpart(self).is_none());
-        let mut second = self.variant(&script)?;
-        for change in &settings {
+        let mut second_run = self.variant(&script_changes)?;
+        for change in &setting_changes {
             if let Change::Monitors(count) = change {
-                second.narrow_partitions(*count);
+                second_run.narrow_partitions(*count);
             }
-            second.apply(change)?;
+            second_run.apply(change)?;
         }
-        second.follow_default_strategy(self, &settings);
-        Ok(second)
+        second_run.apply_default_strategy(self, &setting_changes);
+        Ok(second_run)
     }
 
     /// Returns the strategy that this scenario has without a `strategy` line.
@@ -124,7 +124,7 @@ impl Scenario {
 
     /// Recomputes the strategy from `mon_election_default_strategy`, unless one was chosen explicitly. The simulator
     /// does not read that option; normally the parser applies it.
-    fn follow_default_strategy(&mut self, original: &Self, changes: &[Change]) {
+    fn apply_default_strategy(&mut self, original: &Self, changes: &[Change]) {
         let is_explicit = original.strategy != original.default_strategy()
             || changes.iter().any(|change| matches!(change, Change::Strategy(_)));
         if !is_explicit {
@@ -142,12 +142,13 @@ impl Scenario {
 
     /// Restricts each partition to the first `count` monitors, provided that at least two groups remain.
     fn narrow_partitions(&mut self, count: usize) {
-        let removed = count..self.seats();
+        let removed_indices = count..self.seats();
         for groups in self.partitions_mut() {
-            let remaining =
-                |group: &Vec<MonId>| group.iter().copied().filter(|mon| !removed.contains(&mon.index())).collect();
+            let remaining_members = |group: &Vec<MonId>| {
+                group.iter().copied().filter(|mon| !removed_indices.contains(&mon.index())).collect()
+            };
             let narrowed: Vec<Vec<MonId>> =
-                groups.iter().map(remaining).filter(|group: &Vec<MonId>| !group.is_empty()).collect();
+                groups.iter().map(remaining_members).filter(|group: &Vec<MonId>| !group.is_empty()).collect();
             if narrowed.len() > 1 {
                 *groups = narrowed;
             }
@@ -157,11 +158,14 @@ impl Scenario {
     /// Adds the new monitors to the largest group of each partition that covers all `old_count` original ones. A
     /// monitor in no group would be connected to every side.
     fn widen_partitions(&mut self, old_count: usize) {
-        let added = old_count..self.seats();
+        let added_indices = old_count..self.seats();
         for groups in self.partitions_mut() {
-            let is_complete = groups.iter().flatten().filter(|mon| mon.index() < old_count).count() == old_count;
-            if let Some(largest) = groups.iter_mut().max_by_key(|group| group.len()).filter(|_| is_complete) {
-                largest.extend(added.clone().map(|index| MonId(index as u8)));
+            let covers_all_monitors =
+                groups.iter().flatten().filter(|mon| mon.index() < old_count).count() == old_count;
+            if let Some(largest_group) =
+                groups.iter_mut().max_by_key(|group| group.len()).filter(|_| covers_all_monitors)
+            {
+                largest_group.extend(added_indices.clone().map(|index| MonId(index as u8)));
             }
         }
     }
@@ -191,7 +195,7 @@ impl Scenario {
             Change::Strategy(strategy) => self.apply_setting(Setting::Strategy, strategy.name())?,
             Change::Monitors(count) => {
                 let old_count = self.seats();
-                self.require_monitors(*count)?;
+                self.check_referenced_monitors(*count)?;
                 self.apply_setting(Setting::Monitors, &count.to_string())?;
                 self.widen_partitions(old_count);
             }
@@ -232,10 +236,10 @@ impl Scenario {
     }
 
     /// Fails if an action names a monitor that a cluster of `count` monitors does not have.
-    fn require_monitors(&self, count: usize) -> Result<(), Said> {
-        let removed = count..self.seats();
+    fn check_referenced_monitors(&self, count: usize) -> Result<(), Said> {
+        let removed_indices = count..self.seats();
         for Scripted { at, action, .. } in self.timeline() {
-            if let Some(mon) = action.monitors().find(|mon| removed.contains(&mon.index())) {
+            if let Some(mon) = action.monitors().find(|mon| removed_indices.contains(&mon.index())) {
                 return Err(Phrase::VariantMissingMonitor
                     .with("action", self.action_line(at, &action))
                     .with("mon", &self.monitors[mon.index()].name)

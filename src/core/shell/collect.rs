@@ -6,7 +6,7 @@
 use super::{Command, Install, Method, Target};
 
 /// The number of log lines to collect. RocksDB alone logs several hundred at each start.
-const LOG_LINES: u32 = 1_000;
+const MAX_LOG_LINES: u32 = 1_000;
 const TIMEOUT_COMMAND: &str = "timeout -s KILL 45";
 /// A `sed` command that redacts cephx keys, malformed keys quoted in errors, and logged commands, whose arguments can
 /// be passwords or private keys. Logged `mon` and `quorum` commands are kept, because they help the diagnosis and
@@ -21,20 +21,20 @@ const MASK_SECRETS: &str = r#"sed -E -e 's,A[Qg][A-D][A-Za-z0-9+/\\]{13}[A-Za-z0
 /// without indentation, or the shell will not recognize the closing `EOF`.
 pub fn collection_script(install: &Install) -> String {
     let target = Target { name: "$name", fsid: "$fsid", ..Target::new(install, "", None, None) };
-    let limit = match target.method {
+    let timeout_prefix = match target.method {
         // `kubectl` may run on macOS, which has no `timeout`.
         Method::Rook => format!("$(command -v timeout >/dev/null && echo {TIMEOUT_COMMAND})"),
         _ => format!("'{TIMEOUT_COMMAND}'"),
     };
-    let find_monitors = find_monitors(&target);
-    let variable = if target.method == Method::Cephadm { "unit" } else { "name" };
-    let query_monitor = query_monitor(&target).join("\n    ");
-    let query_cluster = query_cluster(&target);
+    let discovery_code = build_discovery_code(&target);
+    let loop_variable = if target.method == Method::Cephadm { "unit" } else { "name" };
+    let monitor_queries = build_monitor_queries(&target).join("\n    ");
+    let cluster_queries = build_cluster_queries(&target);
     format!(
         r#"sh <<'EOF'
 export LC_ALL=C
 file=monscope-$(uname -n).txt
-limit={limit}
+limit={timeout_prefix}
 run() {{
   echo "\$ $*"
   $limit "$@" </dev/null 2>&1 || {{ echo "[exit status $?]"; false; }}
@@ -42,13 +42,13 @@ run() {{
 mask() {{
   {MASK_SECRETS}
 }}
-{find_monitors}
+{discovery_code}
 [ -n "$monitors" ] || {{ echo "No monitors were found." >&2; exit 1; }}
 {{
-  for {variable} in $monitors; do
-    {query_monitor}
+  for {loop_variable} in $monitors; do
+    {monitor_queries}
   done
-  {query_cluster}
+  {cluster_queries}
 }} | mask >"$file" && echo "Wrote $file"
 EOF"#
     )
@@ -56,19 +56,20 @@ EOF"#
 
 /// Returns shell code that sets `$monitors`. Prefers systemd units to data directories, which may be missing or may be
 /// backups.
-fn find_monitors(target: &Target<'_>) -> String {
-    let units = |pattern: &str, prefix: &str| {
+fn build_discovery_code(target: &Target<'_>) -> String {
+    let list_units = |pattern: &str, prefix: &str| {
         let list = format!("$limit systemctl list-units --all --plain '{pattern}'");
         format!("monitors=$({list} |\n  sed -En 's/^[* ]*{prefix}(.*)\\.service +(loaded|masked).*/\\1/p')")
     };
-    let stores = format!("monitors=$(ls {} | sed -n 's/^ceph-//p')", target.data_dir("").trim_end_matches("/ceph-"));
+    let list_data_dirs =
+        format!("monitors=$(ls {} | sed -n 's/^ceph-//p')", target.data_dir("").trim_end_matches("/ceph-"));
     match target.method {
         // Fall back to data directories, because systemd does not list a unit that is both stopped and disabled.
         Method::Packages | Method::Proxmox => {
-            format!("{}\n[ -n \"$monitors\" ] || {stores}", units("ceph-mon@*", "ceph-mon@"))
+            format!("{}\n[ -n \"$monitors\" ] || {list_data_dirs}", list_units("ceph-mon@*", "ceph-mon@"))
         }
-        Method::Cephadm => units("ceph-*@mon.*", "ceph-"),
-        Method::MicroCeph => stores,
+        Method::Cephadm => list_units("ceph-*@mon.*", "ceph-"),
+        Method::MicroCeph => list_data_dirs,
         Method::Rook => {
             let list = target.kubectl("get deploy -l 'app=rook-ceph-mon,!mon_canary'");
             format!("monitors=$($limit {list} \\\n  -o 'jsonpath={{.items[*].metadata.labels.mon}}' </dev/null)")
@@ -77,48 +78,49 @@ fn find_monitors(target: &Target<'_>) -> String {
 }
 
 /// Returns the commands that query one monitor. The log is read last, so that it covers the time of the status.
-fn query_monitor(target: &Target<'_>) -> Vec<String> {
-    let unit = if target.method == Method::MicroCeph { "snap.microceph.mon".into() } else { target.unit() };
-    let daemon = |query: &str| match target.method {
+fn build_monitor_queries(target: &Target<'_>) -> Vec<String> {
+    let unit = if target.method == Method::MicroCeph { "snap.microceph.mon".into() } else { target.systemd_unit() };
+    let socket_query = |query: &str| match target.method {
         // Run `timeout` inside the container. Killing the outer command would leave the query running.
         Method::Cephadm | Method::Rook => format!("$enter timeout 10 ceph daemon mon.$name {query}"),
-        _ => target.daemon(query),
+        _ => target.daemon_command(query),
     };
-    let status = format!("run {} &&\n      run {}", daemon("mon_status"), daemon("connection scores dump"));
-    let on_host = |logs: &str| {
+    let status_queries =
+        format!("run {} &&\n      run {}", socket_query("mon_status"), socket_query("connection scores dump"));
+    let host_commands = |log_dir: &str| {
         vec![
-            status.clone(),
+            status_queries.clone(),
             // A monitor that fails to start may exit before it flushes its log, but the journal has the error.
             format!("run systemctl status {unit} -n 30 -o short-iso"),
-            run_line(Command::DiskSpace, target),
-            format!("run tail -n {LOG_LINES} {logs}/ceph-mon.$name.log"),
+            format_run_line(Command::DiskSpace, target),
+            format!("run tail -n {MAX_LOG_LINES} {log_dir}/ceph-mon.$name.log"),
         ]
     };
     match target.method {
-        Method::Packages | Method::Proxmox => on_host("/var/log/ceph"),
-        Method::MicroCeph => on_host("/var/snap/microceph/common/logs"),
+        Method::Packages | Method::Proxmox => host_commands("/var/log/ceph"),
+        Method::MicroCeph => host_commands("/var/snap/microceph/common/logs"),
         Method::Cephadm => vec![
             "fsid=${unit%%@*} name=${unit#*@mon.}".into(),
             r#"enter="cephadm enter --fsid $fsid --name mon.$name --""#.into(),
-            status,
+            status_queries,
             format!("run systemctl status {unit} -n 0"),
-            run_line(Command::DiskSpace, target),
-            format!("run journalctl -u {unit} -n {LOG_LINES} -o short-iso-precise"),
+            format_run_line(Command::DiskSpace, target),
+            format!("run journalctl -u {unit} -n {MAX_LOG_LINES} -o short-iso-precise"),
         ],
         Method::Rook => {
             let container = format!("{} -c mon --pod-running-timeout=5s", target.deployment());
             vec![
                 format!(r#"enter="{}""#, target.kubectl(&format!("exec {container} --"))),
-                status,
-                run_line(Command::ServiceStatus, target),
+                status_queries,
+                format_run_line(Command::ServiceStatus, target),
                 "run $enter df -h /var/lib/ceph/mon/ceph-$name".into(),
-                format!("run {}", target.kubectl(&format!("logs {container} --tail={LOG_LINES}"))),
+                format!("run {}", target.kubectl(&format!("logs {container} --tail={MAX_LOG_LINES}"))),
             ]
         }
     }
 }
 
-fn query_cluster(target: &Target<'_>) -> String {
+fn build_cluster_queries(target: &Target<'_>) -> String {
     let precondition = match target.method {
         // Skip the cluster queries without an admin keyring, which only hosts with the `_admin` label have.
         Method::Cephadm => Some("run ls /etc/ceph/ceph.client.admin.keyring".into()),
@@ -127,10 +129,10 @@ fn query_cluster(target: &Target<'_>) -> String {
         Method::Proxmox => Some("run ls /etc/pve/ceph.conf".into()),
         _ => None,
     };
-    let queries = [Command::ClusterStatus, Command::HealthDetail].map(|command| run_line(command, target));
+    let queries = [Command::ClusterStatus, Command::HealthDetail].map(|command| format_run_line(command, target));
     precondition.into_iter().chain(queries).collect::<Vec<_>>().join(" &&\n    ")
 }
 
-fn run_line(command: Command, target: &Target<'_>) -> String {
+fn format_run_line(command: Command, target: &Target<'_>) -> String {
     format!("run {}", command.lines(target).concat())
 }

@@ -14,7 +14,7 @@ const MSGR2_PORT: u16 = 3300;
 /// The label that pauses Rook's operator. While any monitor's deployment has it, no monitor is restarted or replaced.
 const ROOK_PAUSE_LABEL: &str = "ceph.rook.io/do-not-reconcile";
 /// A command that extracts the key line from a keyring. The other lines may differ between copies of the same key.
-const GREP_KEY: &str = "grep -o 'key = .*'";
+const EXTRACT_KEY_COMMAND: &str = "grep -o 'key = .*'";
 
 /// How Ceph was deployed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -129,7 +129,7 @@ impl<'a> Target<'a> {
         }
     }
 
-    fn unit(&self) -> String {
+    fn systemd_unit(&self) -> String {
         match self.method {
             Method::Cephadm => format!("ceph-{}@mon.{}", self.fsid, self.name),
             _ => format!("ceph-mon@{}", self.name),
@@ -159,7 +159,7 @@ impl<'a> Target<'a> {
     }
 
     /// Builds an admin socket command, which needs no quorum but hangs if the monitor does.
-    fn daemon(&self, command: &str) -> String {
+    fn daemon_command(&self, command: &str) -> String {
         let command = format!("ceph daemon mon.{} {command}", self.name);
         match self.method {
             Method::Packages | Method::Proxmox => format!("timeout 10 {command}"),
@@ -170,11 +170,11 @@ impl<'a> Target<'a> {
     }
 
     /// Builds a cluster query with a timeout, because without a quorum it would wait for five minutes.
-    fn ceph(&self, command: &str) -> String {
-        self.client("timeout 20 ", command)
+    fn cluster_query(&self, command: &str) -> String {
+        self.client_command("timeout 20 ", command)
     }
 
-    fn client(&self, prefix: &str, command: &str) -> String {
+    fn client_command(&self, prefix: &str, command: &str) -> String {
         match self.method {
             Method::Packages | Method::Proxmox => format!("{prefix}ceph {command}"),
             Method::MicroCeph => format!("{prefix}microceph.ceph {command}"),
@@ -215,7 +215,7 @@ impl Command {
     pub(crate) fn lines(self, target: &Target<'_>) -> Vec<String> {
         use Method::*;
         let Target { method, name, .. } = *target;
-        let (unit, store, deployment) = (target.unit(), target.data_dir(name), target.deployment());
+        let (unit, store, deployment) = (target.systemd_unit(), target.data_dir(name), target.deployment());
         let line = match (self, method) {
             (Self::ServiceStatus, Rook) => target.kubectl(&format!("get pods -l mon={name}")),
             (Self::ServiceStatus, MicroCeph) => "snap services microceph.mon".into(),
@@ -230,26 +230,28 @@ impl Command {
             (Self::Journal, _) => format!("journalctl -u {unit} -n 100"),
             (Self::DescribeContainer, Rook) => target.kubectl(&format!("describe pods -l mon={name}")),
             (Self::DescribeContainer, _) => return Self::Journal.lines(target),
-            (Self::Operations, _) => target.daemon(r#"ops | grep -E '"(description|age|num_ops)"'"#),
+            (Self::Operations, _) => target.daemon_command(r#"ops | grep -E '"(description|age|num_ops)"'"#),
             (Self::Cpu, _) => "lscpu".into(),
             (Self::MonHost, Rook) => target.kubectl("get configmap rook-ceph-mon-endpoints -o yaml"),
             (Self::MonHost, Cephadm) => format!("grep 'mon.host' {store}/config"),
             (Self::MonHost, MicroCeph) => "grep 'mon.host' /var/snap/microceph/current/conf/ceph.conf".into(),
             (Self::MonHost, _) => "grep 'mon.host' /etc/ceph/ceph.conf".into(),
-            (Self::PlacementGroups, _) => target.ceph("pg stat"),
-            (Self::OsdsDown, _) => target.ceph("osd tree down"),
+            (Self::PlacementGroups, _) => target.cluster_query("pg stat"),
+            (Self::OsdsDown, _) => target.cluster_query("osd tree down"),
             (Self::KernelLog, _) => "journalctl -k -n 100".into(),
-            (Self::MonStatus, _) => target.daemon("mon_status"),
-            (Self::ConnectionScores, _) => target.daemon("connection scores dump"),
-            (Self::QuorumEnter, _) => target.daemon("quorum enter"),
+            (Self::MonStatus, _) => target.daemon_command("mon_status"),
+            (Self::ConnectionScores, _) => target.daemon_command("connection scores dump"),
+            (Self::QuorumEnter, _) => target.daemon_command("quorum enter"),
             (Self::Version, Packages | Proxmox) => "ceph-mon --version".into(),
-            (Self::Version, _) => target.daemon("version"),
+            (Self::Version, _) => target.daemon_command("version"),
             // Checksums keep the secret out of terminals and tickets.
-            (Self::QuorumKeyChecksum, _) => target.ceph(&format!("auth get mon. | {GREP_KEY} | sha256sum")),
+            (Self::QuorumKeyChecksum, _) => {
+                target.cluster_query(&format!("auth get mon. | {EXTRACT_KEY_COMMAND} | sha256sum"))
+            }
             (Self::KeyChecksum, Rook) => target.kubectl(&format!(
-                "exec {deployment} -c mon -- {GREP_KEY} /var/lib/ceph/mon/ceph-{name}/keyring | sha256sum"
+                "exec {deployment} -c mon -- {EXTRACT_KEY_COMMAND} /var/lib/ceph/mon/ceph-{name}/keyring | sha256sum"
             )),
-            (Self::KeyChecksum, _) => format!("{GREP_KEY} {store}/keyring | sha256sum"),
+            (Self::KeyChecksum, _) => format!("{EXTRACT_KEY_COMMAND} {store}/keyring | sha256sum"),
             (Self::ListStore, _) => format!("ls -l {store} {store}/store.db"),
             (Self::DiskSpace, _) => format!("df -h {store}"),
             (Self::DiskLatency, _) => "iostat -x 1 5".into(),
@@ -263,26 +265,27 @@ impl Command {
             // Ping the pod directly. The monmap usually has the address of a Kubernetes Service, which forwards only
             // TCP.
             (Self::TestMtu, Rook) => {
-                let pod = target.kubectl(&format!("get pods -l mon={name} -o wide"));
-                return vec![pod, "ping -c 3 -M do -s SIZE POD_IP".into()];
+                let list_pods = target.kubectl(&format!("get pods -l mon={name} -o wide"));
+                return vec![list_pods, "ping -c 3 -M do -s SIZE POD_IP".into()];
             }
             (Self::TestMtu, _) => {
                 // The largest payloads for MTUs of 1500 and 9000.
-                let sizes = if target.address.is_some_and(|it| it.is_ipv6()) { [1452, 8952] } else { [1472, 8972] };
-                return sizes.map(|size| format!("ping -c 3 -M do -s {size} {}", target.host())).into();
+                let payload_sizes =
+                    if target.address.is_some_and(|it| it.is_ipv6()) { [1452, 8952] } else { [1472, 8972] };
+                return payload_sizes.map(|size| format!("ping -c 3 -M do -s {size} {}", target.host())).into();
             }
-            (Self::ClusterStatus, _) => target.ceph("-s"),
-            (Self::HealthDetail, _) => target.ceph("health detail"),
-            (Self::MonDump, _) => target.ceph("mon dump"),
-            (Self::Versions, _) => target.ceph("versions"),
-            (Self::TimeSyncStatus, _) => target.ceph("time-sync-status"),
+            (Self::ClusterStatus, _) => target.cluster_query("-s"),
+            (Self::HealthDetail, _) => target.cluster_query("health detail"),
+            (Self::MonDump, _) => target.cluster_query("mon dump"),
+            (Self::Versions, _) => target.cluster_query("versions"),
+            (Self::TimeSyncStatus, _) => target.cluster_query("time-sync-status"),
             // Pass the bare name: `ok-to-stop` treats `mon.a` as unknown, and succeeds for any unknown name.
-            (Self::OkToStop, _) => target.ceph(&format!("mon ok-to-stop {name}")),
-            (Self::Scrub, _) => target.ceph("mon scrub"),
-            (Self::ClusterErrors, _) => target.ceph("log last 100 error"),
+            (Self::OkToStop, _) => target.cluster_query(&format!("mon ok-to-stop {name}")),
+            (Self::Scrub, _) => target.cluster_query("mon scrub"),
+            (Self::ClusterErrors, _) => target.cluster_query("log last 100 error"),
             // Ceph's manual writes `mon.NAME` here, which the command rejects.
-            (Self::SetTiebreaker, _) => target.client("", &format!("mon set_new_tiebreaker {name}")),
-            (Self::Compact, _) => target.client("", &format!("tell mon.{name} compact")),
+            (Self::SetTiebreaker, _) => target.client_command("", &format!("mon set_new_tiebreaker {name}")),
+            (Self::Compact, _) => target.client_command("", &format!("tell mon.{name} compact")),
             // Both commands are needed: a restart ends a pod's back-off, but does not start a deployment that is scaled
             // to zero.
             (Self::Start, Rook) => {
@@ -310,7 +313,7 @@ impl Command {
                 let join = format!("timeout --foreground --preserve-status 30 {daemon} --set-crush-location LOCATION");
                 return [Self::Stop.lines(target), vec![join], Self::Start.lines(target)].concat();
             }
-            (Self::JoinWithLocation, Cephadm) => target.client("", &format!("orch daemon redeploy mon.{name}")),
+            (Self::JoinWithLocation, Cephadm) => target.client_command("", &format!("orch daemon redeploy mon.{name}")),
             (Self::JoinWithLocation, _) => return Vec::new(),
             (Self::RestoreOwner, Packages | Proxmox) => format!("chown -R ceph:ceph {store}"),
             (Self::RestoreOwner, _) => return Vec::new(),
@@ -318,7 +321,7 @@ impl Command {
                 let stop = Self::Stop.lines(target);
                 let restore = [
                     format!("cp -a --backup=numbered {store}/keyring {store}/keyring.old"),
-                    target.ceph(&format!("auth get mon. -o {store}/keyring")),
+                    target.cluster_query(&format!("auth get mon. -o {store}/keyring")),
                 ];
                 return [stop, restore.into(), Self::Start.lines(target)].concat();
             }
@@ -331,12 +334,12 @@ impl Command {
 /// Returns the commands that replace a monitor's store with an empty one, which then syncs from the quorum.
 fn rebuild_commands(target: &Target<'_>) -> Vec<String> {
     let (name, store) = (target.name, target.data_dir(target.name));
-    let back_up = format!(r#"[ ! -e {store} ] || mv {store} "$(mktemp -d /var/lib/ceph/backup.XXXXXX)""#);
+    let backup_command = format!(r#"[ ! -e {store} ] || mv {store} "$(mktemp -d /var/lib/ceph/backup.XXXXXX)""#);
     match target.method {
         Method::Packages => {
             let steps = [
                 r#"D=$(mktemp -d) && ceph auth get mon. -o "$D/key" && ceph mon getmap -o "$D/map""#.to_owned(),
-                back_up,
+                backup_command,
                 format!(r#"ceph-mon --mkfs -i {name} --monmap "$D/map" --keyring "$D/key""#),
                 r#"rm -r "$D""#.to_owned(),
                 format!("chown -R ceph:ceph {store} /var/log/ceph/ceph-mon.{name}.log"),
@@ -347,15 +350,15 @@ fn rebuild_commands(target: &Target<'_>) -> Vec<String> {
         // backup, and refuses to run if it is missing.
         Method::Proxmox => {
             let steps = [
-                back_up,
+                backup_command,
                 format!("mkdir -p {store}"),
                 format!("pveceph mon destroy {name}"),
-                format!("systemctl reset-failed {}; pveceph mon create --monid {name}", target.unit()),
+                format!("systemctl reset-failed {}; pveceph mon create --monid {name}", target.systemd_unit()),
             ];
             [Command::Stop.lines(target), steps.into()].concat()
         }
         // Removing the daemon is enough, because cephadm redeploys it according to the service's placement.
-        Method::Cephadm => vec![target.client("", &format!("orch daemon rm mon.{name} --force"))],
+        Method::Cephadm => vec![target.client_command("", &format!("orch daemon rm mon.{name} --force"))],
         // Stopping the monitor is enough, because Rook's operator replaces it after ten minutes out of quorum.
         Method::Rook => vec![target.scale_to_zero()],
         Method::MicroCeph => Vec::new(),

@@ -155,8 +155,8 @@ impl Action {
     ///
     /// # Errors
     /// Returns the reason why the action is invalid.
-    pub fn check(&self, monitors: usize, session: Session) -> Result<(), BadAction> {
-        if let Some(mon) = self.monitors().find(|mon| mon.index() >= monitors) {
+    pub fn check(&self, monitor_count: usize, session: Session) -> Result<(), BadAction> {
+        if let Some(mon) = self.monitors().find(|mon| mon.index() >= monitor_count) {
             return Err(BadAction::Unknown(mon));
         }
         if let (Some(from), Some(to)) = self.about()
@@ -170,12 +170,12 @@ impl Action {
             Self::Message { message, .. } if message.ordinal == 0 => Err(BadAction::Number),
             Self::Latency { range: (min, max), .. } if min > max => Err(BadAction::Range),
             Self::Partition { groups, .. } => {
-                let mut seen = 0_u64;
+                let mut seen_mask = 0_u64;
                 for mon in groups.iter().flatten() {
-                    if seen >> mon.0 & 1 == 1 {
+                    if seen_mask >> mon.0 & 1 == 1 {
                         return Err(BadAction::Twice(*mon));
                     }
-                    seen |= 1 << mon.0;
+                    seen_mask |= 1 << mon.0;
                 }
                 Ok(())
             }

@@ -71,10 +71,10 @@ impl World {
                 }
             }
             Action::Commit { count, mon } => {
-                let first = self.next_value;
-                self.next_value = first.wrapping_add(*count);
+                let first_value = self.next_value;
+                self.next_value = first_value.wrapping_add(*count);
                 let count = *count;
-                self.submit_request(*mon, Request::Commit { first, count }, event, trace);
+                self.submit_request(*mon, Request::Commit { first: first_value, count }, event, trace);
             }
             Action::Add(mon) => {
                 let added = self.monitor(*mon);
@@ -126,7 +126,7 @@ impl World {
         }
         for mon in started {
             let draft = Event { cause: Some(cause), ..self.draft_event(EventKind::Boot, Some(mon)) };
-            self.handle(mon, Input::Boot, draft, trace);
+            self.handle_input(mon, Input::Boot, draft, trace);
         }
     }
 
@@ -141,9 +141,9 @@ impl World {
     /// Recreates the store of a stopped monitor, seeded with its latest monmap.
     fn wipe(&mut self, mon: MonId) {
         let monitor = &mut self.monitors[mon.index()];
-        let mut seed = MonMap::clone(monitor.store.latest_map());
-        seed.epoch = 0;
-        monitor.store = Store { monmap: Arc::new(seed), ..Store::default() };
+        let mut seed_monmap = MonMap::clone(monitor.store.latest_map());
+        seed_monmap.epoch = 0;
+        monitor.store = Store { monmap: Arc::new(seed_monmap), ..Store::default() };
         monitor.end();
         self.checker.disk_wiped(mon);
     }
@@ -196,37 +196,43 @@ impl World {
         process.last_pause = Some((paused_by, now));
         process.since = now;
         self.wire.paused(now, mon, false, &mut self.queue);
-        let mut waiting = std::mem::take(&mut process.deferred);
+        let mut deferred_entries = std::mem::take(&mut process.deferred);
         // Requeue the deferred entries by due time, keeping the order of ties. With messenger sessions, timers go
         // first: a real daemon fires its timers before it reads its sockets, even those that a pending message would
         // have canceled.
         let timers_first = self.wire.session() == Session::Messenger;
         let priority = |due: &Due| u64::from(timers_first && matches!(due, Due::Arrival { .. }));
-        waiting.sort_by_cached_key(|(at, due)| priority(due) << 63 | at.0);
+        deferred_entries.sort_by_cached_key(|(due_at, due)| priority(due) << 63 | due_at.0);
         let terminated_by = process.terminated_by.take();
-        for (at, due) in waiting {
-            self.queue.push(at.max(now), due);
+        for (due_at, due) in deferred_entries {
+            self.queue.push(due_at.max(now), due);
         }
         if let Some(cause) = terminated_by {
             self.run_command(mon, Input::Terminate, cause, trace);
         }
     }
 
-    fn cut(&mut self, (from, to, both): (MonId, MonId, bool), how: How, cause: EventId, trace: &mut Trace) {
-        let reverse = both.then_some((to, from));
+    fn cut(
+        &mut self,
+        (from, to, both_directions): (MonId, MonId, bool),
+        cut_mode: How,
+        cause: EventId,
+        trace: &mut Trace,
+    ) {
+        let reverse = both_directions.then_some((to, from));
         for (from, to) in [(from, to)].into_iter().chain(reverse) {
-            for flight in self.wire.cut(self.now, (from, to), how, cause, &mut self.queue) {
+            for flight in self.wire.cut(self.now, (from, to), cut_mode, cause, &mut self.queue) {
                 self.record_lost_flight(&flight, Loss::Cut, cause, trace);
             }
         }
     }
 
-    fn apply_partition(&mut self, groups: &[Vec<MonId>], how: How, cause: EventId, trace: &mut Trace) {
+    fn apply_partition(&mut self, groups: &[Vec<MonId>], cut_mode: How, cause: EventId, trace: &mut Trace) {
         for (i, group) in groups.iter().enumerate() {
-            for other in &groups[i + 1..] {
+            for other_group in &groups[i + 1..] {
                 for a in group {
-                    for b in other {
-                        self.cut((*a, *b, true), how, cause, trace);
+                    for b in other_group {
+                        self.cut((*a, *b, true), cut_mode, cause, trace);
                     }
                 }
             }
@@ -253,9 +259,9 @@ impl World {
         let process = self.process(mon);
         if process.up && process.paused_by.is_none() {
             let draft = Event { cause: Some(cause), ..self.draft_event(EventKind::Command, Some(mon)) };
-            let event = self.handle(mon, input, draft, trace);
-            let has_exited = !self.monitor(mon).elector.participating();
-            self.processes[mon.index()].exited_by = has_exited.then_some(event);
+            let event = self.handle_input(mon, input, draft, trace);
+            let has_exited_quorum = !self.monitor(mon).elector.participating();
+            self.processes[mon.index()].exited_by = has_exited_quorum.then_some(event);
         }
     }
 }
@@ -290,16 +296,16 @@ mod tests {
         let [a, b] = [MonId(0), MonId(1)];
         let filter = Action::Filter { from: a, to: b, both: false, kinds: vec![Kind::Lease] };
         let heal = Action::Heal(Some(HealLink { from: a, to: b, both: false }));
-        for (index, (second, action)) in [(0, Action::Boot(Vec::new())), (10, filter), (16, heal)].iter().enumerate() {
-            world.run_until(Time::from_ms(second * 1_000), &mut trace);
+        for (index, (at_secs, action)) in [(0, Action::Boot(Vec::new())), (10, filter), (16, heal)].iter().enumerate() {
+            world.run_until(Time::from_ms(at_secs * 1_000), &mut trace);
             assert!(world.act(action, index as u32, &mut trace).is_ok());
         }
         world.run_until(Time::from_ms(30_000), &mut trace);
         let events = trace.events().iter();
         let filter_event = events.clone().find(|event| event.index == 1).map(|event| event.id);
-        let lost: Vec<&Event> = events.filter(|event| event.kind == EventKind::Drop).collect();
-        assert!(lost.len() >= 2, "a lease is renewed every 3 s");
-        for event in lost {
+        let drop_events: Vec<&Event> = events.filter(|event| event.kind == EventKind::Drop).collect();
+        assert!(drop_events.len() >= 2, "a lease is renewed every 3 s");
+        for event in drop_events {
             assert_eq!((event.mon, event.peer), (Some(a), Some(b)));
             assert_eq!((event.message, event.missing), (Some(Kind::Lease), filter_event));
             assert!(event.at < Time::from_ms(16_000));

@@ -39,7 +39,7 @@ pub enum Due {
 struct Entry {
     at: Time,
     seq: u64,
-    due: Due,
+    task: Due,
 }
 
 impl Ord for Entry {
@@ -63,16 +63,16 @@ pub struct Queue {
 
 impl Queue {
     /// Schedules a task. Tasks with equal times run in insertion order.
-    pub fn push(&mut self, at: Time, due: Due) {
-        self.heap.push(Entry { at, seq: self.next_seq, due });
+    pub fn push(&mut self, at: Time, task: Due) {
+        self.heap.push(Entry { at, seq: self.next_seq, task });
         self.next_seq += 1;
     }
 
     pub fn peek(&self) -> Option<(Time, Due)> {
-        self.heap.peek().map(|entry| (entry.at, entry.due))
+        self.heap.peek().map(|entry| (entry.at, entry.task))
     }
 
     pub fn pop(&mut self) -> Option<(Time, Due)> {
-        self.heap.pop().map(|entry| (entry.at, entry.due))
+        self.heap.pop().map(|entry| (entry.at, entry.task))
     }
 }

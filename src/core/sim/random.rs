@@ -33,14 +33,14 @@ impl Chance {
     }
 
     /// Creates the stream for one run of an experiment. The stream is independent of all link streams.
-    pub(crate) fn for_run(seed: u64, run: u32) -> Self {
-        let stream = u64::from(u32::MAX) << 32 | u64::from(run);
+    pub(crate) fn for_run(seed: u64, run_index: u32) -> Self {
+        let stream = u64::from(u32::MAX) << 32 | u64::from(run_index);
         Self(Pcg32::new(mix_bits(seed ^ mix_bits(stream)), stream))
     }
 
     /// Creates one stream per link, in the order of [`all_links`].
-    pub fn of_links(seed: u64, purpose: Purpose, monitors: usize) -> Vec<Self> {
-        all_links(monitors).map(|(from, to)| Self::of_link(seed, purpose, from, to)).collect()
+    pub fn of_links(seed: u64, purpose: Purpose, monitor_count: usize) -> Vec<Self> {
+        all_links(monitor_count).map(|(from, to)| Self::of_link(seed, purpose, from, to)).collect()
     }
 
     /// Returns a uniformly distributed number below `n`, or 0 if `n` is 0.
@@ -49,10 +49,10 @@ impl Chance {
             return 0;
         }
         // Use rejection sampling to avoid modulo bias.
-        let limit = u64::MAX - u64::MAX % n;
+        let rejection_threshold = u64::MAX - u64::MAX % n;
         loop {
             let sample = u64::from(self.0.next_u32()) << 32 | u64::from(self.0.next_u32());
-            if sample < limit {
+            if sample < rejection_threshold {
                 return sample % n;
             }
         }

@@ -67,14 +67,14 @@ impl RecentLosses {
 }
 
 fn awaited_peers(monitor: &Monitor, timer: Timer) -> (RankSet, MessageClass) {
-    let others = monitor.monmap.others(monitor.rank);
+    let peer_ranks = monitor.monmap.others(monitor.rank);
     let difference = |set: RankSet, excluded: RankSet| RankSet(set.0 & !excluded.0);
     let members = monitor.members();
     match timer {
-        Timer::Probe => (others, MessageClass::Probe),
+        Timer::Probe => (peer_ranks, MessageClass::Probe),
         Timer::Election => match monitor.elector.leader_acked() {
             Some(leader) => (RankSet::one(leader), MessageClass::Election),
-            None => (difference(others, monitor.elector.voters()), MessageClass::Election),
+            None => (difference(peer_ranks, monitor.elector.voters()), MessageClass::Election),
         },
         Timer::Collect => {
             (difference(members, monitor.paxos.peers.iter().map(|peer| peer.peer).collect()), MessageClass::Collect)
@@ -94,26 +94,26 @@ fn awaited_peers(monitor: &Monitor, timer: Timer) -> (RankSet, MessageClass) {
 }
 
 /// Returns the event that explains why `timer` expired on `mon`, if any.
-pub(super) fn explain(world: &World, mon: MonId, timer: Timer, arming: ArmedTimer) -> Option<EventId> {
+pub(super) fn explain(world: &World, mon: MonId, timer: Timer, armed: ArmedTimer) -> Option<EventId> {
     let monitor = world.monitor(mon);
     let (peers, class) = awaited_peers(monitor, timer);
-    let ids = || peers.iter().filter_map(|rank| monitor.monmap.addr(rank)).filter_map(|addr| world.owner(addr));
-    let losses = ids().filter_map(|peer| world.losses.first_between(mon, peer, class, arming.armed_by));
+    let peer_ids = || peers.iter().filter_map(|rank| monitor.monmap.addr(rank)).filter_map(|addr| world.owner(addr));
+    let losses = peer_ids().filter_map(|peer| world.losses.first_between(mon, peer, class, armed.armed_by));
     losses
         .min()
-        .or_else(|| ids().find_map(|peer| world.silence_cause(mon, peer, (arming.armed_by, arming.armed_at))))
-        .or_else(|| ids().find_map(|peer| leader_stall_cause(world, peer)))
-        .or_else(|| ids().find_map(|peer| clock_jump(world, (mon, peer), timer, arming)))
+        .or_else(|| peer_ids().find_map(|peer| world.silence_cause(mon, peer, (armed.armed_by, armed.armed_at))))
+        .or_else(|| peer_ids().find_map(|peer| leader_stall_cause(world, peer)))
+        .or_else(|| peer_ids().find_map(|peer| clock_jump_cause(world, (mon, peer), timer, armed)))
 }
 
 /// Returns the clock change that made `timer` fire early, or that delayed the lease that the timer was waiting for.
-fn clock_jump(world: &World, (mon, peer): (MonId, MonId), timer: Timer, arming: ArmedTimer) -> Option<EventId> {
-    let own_jump = world.process(mon).jump.filter(|jump| jump.is_forward && jump.by > arming.armed_by);
+fn clock_jump_cause(world: &World, (mon, peer): (MonId, MonId), timer: Timer, armed: ArmedTimer) -> Option<EventId> {
+    let own_jump = world.process(mon).jump.filter(|jump| jump.is_forward && jump.by > armed.armed_by);
     // Look back to the leader's last renewal, because that lease may still have been in flight when the leader's clock
     // jumped.
     let since = world
         .armed_timer(peer, Timer::LeaseRenew)
-        .map_or(arming.armed_by, |renewal| renewal.armed_by.min(arming.armed_by));
+        .map_or(armed.armed_by, |renewal| renewal.armed_by.min(armed.armed_by));
     let leader_jump = world.process(peer).jump.filter(|jump| !jump.is_forward && jump.by > since);
     own_jump.or(leader_jump.filter(|_| timer == Timer::LeaseTimeout)).map(|jump| jump.by)
 }
@@ -124,10 +124,11 @@ fn leader_stall_cause(world: &World, leader: MonId) -> Option<EventId> {
         return None;
     }
     [Timer::Collect, Timer::Accept, Timer::LeaseAck].into_iter().find_map(|timer| {
-        let arming = world.armed_timer(leader, timer)?;
+        let armed = world.armed_timer(leader, timer)?;
         let monitor = world.monitor(leader);
         let (peers, _) = awaited_peers(monitor, timer);
-        let mut ids = peers.iter().filter_map(|rank| monitor.monmap.addr(rank)).filter_map(|addr| world.owner(addr));
-        ids.find_map(|peer| world.silence_cause(leader, peer, (arming.armed_by, arming.armed_at)))
+        let mut peer_ids =
+            peers.iter().filter_map(|rank| monitor.monmap.addr(rank)).filter_map(|addr| world.owner(addr));
+        peer_ids.find_map(|peer| world.silence_cause(leader, peer, (armed.armed_by, armed.armed_at)))
     })
 }

@@ -144,19 +144,19 @@ impl Event {
 
     /// Packs the event into words for the run's rolling hash.
     fn hash_words(&self) -> [u64; 6] {
-        let id = |event: Option<EventId>| event.map_or(0, |event| u64::from(event.get()));
+        let encode_event_id = |event: Option<EventId>| event.map_or(0, |event| u64::from(event.get()));
         let mon = |mon: Option<MonId>| mon.map_or(255, |mon| u64::from(mon.0));
-        let path = path_word(&self.path[..BRANCHES_PER_WORD]);
-        let kinds = (self.kind as u64) << 32
+        let path = pack_path(&self.path[..BRANCHES_PER_WORD]);
+        let packed_discriminants = (self.kind as u64) << 32
             | self.message.map_or(255, |kind| kind as u64) << 24
             | self.timer.map_or(255, |timer| timer as u64) << 16
             | self.loss.map_or(255, |loss| loss as u64) << 8
             | self.state as u64;
         [
             self.at.0,
-            kinds << 16 | mon(self.mon) << 8 | mon(self.peer),
+            packed_discriminants << 16 | mon(self.mon) << 8 | mon(self.peer),
             u64::from(self.epoch) << 32 | u64::from(self.message_epoch),
-            id(self.cause) << 32 | id(self.missing),
+            encode_event_id(self.cause) << 32 | encode_event_id(self.missing),
             path,
             self.quorum.0,
         ]
@@ -164,7 +164,7 @@ impl Event {
 
     /// Folds the event into a rolling hash that identifies the run's history.
     pub fn fold(&self, hash: u64) -> u64 {
-        let path_tail = path_word(&self.path[BRANCHES_PER_WORD..]);
+        let path_tail = pack_path(&self.path[BRANCHES_PER_WORD..]);
         let words = self.hash_words().into_iter();
         words.chain((path_tail > 0).then_some(path_tail)).fold(hash, |hash, word| {
             let mixed = (hash ^ word).wrapping_mul(0x9e37_79b9_7f4a_7c15);
@@ -173,7 +173,7 @@ impl Event {
     }
 }
 
-fn path_word(path: &[Option<Branch>]) -> u64 {
+fn pack_path(path: &[Option<Branch>]) -> u64 {
     path.iter().fold(0, |word, branch| word << 16 | branch.map_or(0, |branch| branch as u64 + 1))
 }
 
@@ -207,11 +207,11 @@ impl Trace {
 
     /// Appends an event. Replayed events in or before the window are ignored, and a gap in ids starts a new window.
     pub fn record(&mut self, event: Event) {
-        let (id, end) = (event.id.get(), self.window_offset + self.events.len() as u32);
-        if self.is_disabled || id <= end {
+        let (id, last_window_id) = (event.id.get(), self.window_offset + self.events.len() as u32);
+        if self.is_disabled || id <= last_window_id {
             return;
         }
-        if id > end + 1 || self.events.len() == self.events.capacity() {
+        if id > last_window_id + 1 || self.events.len() == self.events.capacity() {
             self.make_room(id);
         }
         self.events.push(event);
@@ -285,9 +285,9 @@ impl Trace {
 
     /// Returns the events in the window with ids greater than `after`, up to and including `until`.
     pub fn between(&self, after: u32, until: u32) -> &[Event] {
-        let index_after = |event: u32| self.events.len().min(event.saturating_sub(self.window_offset) as usize);
-        let until = index_after(until);
-        &self.events[index_after(after).min(until)..until]
+        let index_after = |event_id: u32| self.events.len().min(event_id.saturating_sub(self.window_offset) as usize);
+        let end_index = index_after(until);
+        &self.events[index_after(after).min(end_index)..end_index]
     }
 
     pub fn get(&self, id: EventId) -> Option<&Event> {

@@ -168,8 +168,8 @@ mod tests {
     #[test]
     fn terms_are_short_sorted_and_found_by_every_form() {
         for term in TERMS {
-            let sentences = term.meaning.matches(['.', '?']).count();
-            assert!((1..=3).contains(&sentences), "{}", term.name);
+            let sentence_count = term.meaning.matches(['.', '?']).count();
+            assert!((1..=3).contains(&sentence_count), "{}", term.name);
             for form in term.forms {
                 assert_eq!(Term::of(form), Some(term), "{form}");
             }

@@ -56,8 +56,8 @@ impl Lang {
 
     /// Finds the language of a tag or locale name, such as `zh`, `zh-CN` or `en_US.UTF-8`. Case is ignored.
     pub fn from_tag(tag: &str) -> Option<Self> {
-        let primary = tag.split(['-', '_', '.']).next()?;
-        Self::ALL.iter().copied().find(|lang| lang.code().eq_ignore_ascii_case(primary))
+        let primary_subtag = tag.split(['-', '_', '.']).next()?;
+        Self::ALL.iter().copied().find(|lang| lang.code().eq_ignore_ascii_case(primary_subtag))
     }
 
     /// The BCP 47 tag, as used in a `lang` attribute.

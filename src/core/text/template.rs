@@ -107,12 +107,12 @@ pub(crate) enum Piece<'a> {
 
 pub(crate) fn parse_template<'a>(template: &'a str, emit: &mut dyn FnMut(Piece<'a>)) {
     let mut rest = template;
-    while let Some((literal, after)) = rest.split_once('{') {
+    while let Some((literal, after_open_brace)) = rest.split_once('{') {
         emit(Piece::Text(literal));
-        rest = after;
-        if let Some((name, after)) = after.split_once('}') {
+        rest = after_open_brace;
+        if let Some((name, after_close_brace)) = after_open_brace.split_once('}') {
             emit(Piece::Name(name));
-            rest = after;
+            rest = after_close_brace;
         }
     }
     emit(Piece::Text(rest));

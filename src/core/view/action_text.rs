@@ -7,13 +7,13 @@ use crate::mon::{MonId, Span};
 use crate::scenario::{Action, Address, By, Deed, How, Share};
 
 /// Describes a past action as a clause: `you killed mon.a`.
-pub fn did(performed: &DeedScene, scene: &Scene, lang: Lang) -> String {
-    let actor = lang.say(match performed.by {
+pub fn did(past_action: &DeedScene, scene: &Scene, lang: Lang) -> String {
+    let actor = lang.say(match past_action.by {
         By::User => Phrase::WhoYou,
         By::Author => Phrase::WhoScript,
     });
-    let name = |id: &MonId| scene.mon(*id).map_or("?", |mon| mon.name.as_str());
-    action(&performed.action, &name, Telling::Past { who: actor }, lang)
+    let name_of = |id: &MonId| scene.mon(*id).map_or("?", |mon| mon.name.as_str());
+    action(&past_action.action, &name_of, Telling::Past { who: actor }, lang)
 }
 
 /// The grammatical form in which an action is described.
@@ -26,32 +26,32 @@ pub enum Telling<'a> {
 }
 
 /// Describes an action. `name_of` returns a monitor's name without the `mon.` prefix.
-pub fn action<'n>(action: &Action, name: &dyn Fn(&MonId) -> &'n str, form: Telling<'_>, lang: Lang) -> String {
-    let full_name = |id: &MonId| Phrase::Mon.with("mon", name(id)).text(lang);
-    let [past, command, _] = action.told();
+pub fn action<'n>(action: &Action, name_of: &dyn Fn(&MonId) -> &'n str, form: Telling<'_>, lang: Lang) -> String {
+    let full_name = |id: &MonId| Phrase::Mon.with("mon", name_of(id)).text(lang);
+    let [past_phrase, command_phrase, _] = action.told();
     let target = match action {
-        Action::Partition { groups, .. } => format_groups(groups, name),
+        Action::Partition { groups, .. } => format_groups(groups, name_of),
         Action::Latency { range, .. } => range_words(*range, lang),
         Action::Loss { share, .. } => loss_words(*share, lang),
-        Action::Message { message, .. } => format_message(message, name, lang),
+        Action::Message { message, .. } => format_message(message, name_of, lang),
         Action::SetStrategy(strategy) => strategy.name().to_owned(),
         _ => lang.list(&action.monitors().map(|id| full_name(&id)).collect::<Vec<_>>()),
     };
     let (phrase, actor) = match form {
-        Telling::Past { who } => (past, who),
-        Telling::Command => (command, ""),
+        Telling::Past { who } => (past_phrase, who),
+        Telling::Command => (command_phrase, ""),
     };
-    let count = match action {
+    let amount_text = match action {
         Action::Commit { count: 1, .. } => lang.owned(Phrase::OneCommit),
         Action::Commit { count, .. } => Phrase::Commits.with("n", u64::from(*count)).text(lang),
         Action::Message { deed: Deed::Delay(span), .. } => lang.span_fine(*span),
         Action::Clock { offset, .. } => lang.span_fine(offset.distance(crate::mon::ClockOffset::ZERO)),
         _ => String::new(),
     };
-    let [from, to] = [action.about().0, action.about().1].map(|end| end.map_or("", |end| name(&end)));
+    let [from, to] = [action.about().0, action.about().1].map(|end| end.map_or("", |end| name_of(&end)));
     let text = phrase
         .with("who", actor)
-        .with("count", &count)
+        .with("count", &amount_text)
         .with("mons", &target)
         .with("groups", &target)
         .with("from", from)
@@ -66,12 +66,12 @@ pub fn action<'n>(action: &Action, name: &dyn Fn(&MonId) -> &'n str, form: Telli
 }
 
 /// Identifies a message as scenarios do, by its type, ordinal and link: `propose #3 a → b`.
-fn format_message<'n>(message: &Address, name: &dyn Fn(&MonId) -> &'n str, lang: Lang) -> String {
+fn format_message<'n>(message: &Address, name_of: &dyn Fn(&MonId) -> &'n str, lang: Lang) -> String {
     Phrase::OneMessage
         .with("kind", lang.kind(message.kind))
         .with("n", u64::from(message.ordinal))
-        .with("from", name(&message.from))
-        .with("to", name(&message.to))
+        .with("from", name_of(&message.from))
+        .with("to", name_of(&message.to))
         .text(lang)
 }
 
@@ -80,9 +80,9 @@ pub fn range_words((shortest, longest): (Span, Span), lang: Lang) -> String {
     if shortest == longest {
         return lang.span_fine(shortest);
     }
-    let (phrase, unit) =
+    let (phrase, unit_us) =
         if longest.0 < 1_000_000 { (Phrase::RangeMillis, 1_000) } else { (Phrase::RangeSeconds, 1_000_000) };
-    let (from, to) = (format_in_units(shortest.0, unit), format_in_units(longest.0, unit));
+    let (from, to) = (format_in_units(shortest.0, unit_us), format_in_units(longest.0, unit_us));
     phrase.with("from", &from).with("to", &to).text(lang)
 }
 
@@ -102,7 +102,7 @@ fn format_in_units(n: u64, unit: u64) -> String {
 }
 
 /// Formats the groups of a partition: `a b | c d e`.
-fn format_groups<'n>(groups: &[Vec<MonId>], name: &dyn Fn(&MonId) -> &'n str) -> String {
+fn format_groups<'n>(groups: &[Vec<MonId>], name_of: &dyn Fn(&MonId) -> &'n str) -> String {
     let mut out = String::new();
     for (i, group) in groups.iter().enumerate() {
         if i > 0 {
@@ -112,7 +112,7 @@ fn format_groups<'n>(groups: &[Vec<MonId>], name: &dyn Fn(&MonId) -> &'n str) ->
             if k > 0 {
                 out.push(' ');
             }
-            out.push_str(name(id));
+            out.push_str(name_of(id));
         }
     }
     out

@@ -89,16 +89,18 @@ impl Aloud {
 
     fn announce_status(&mut self, scene: &Scene, now: Time, lang: Lang) -> Option<String> {
         let (previous, current) = (self.last_status, ClusterStatus::from_scene(scene));
-        let outage = scene.unwritable_since.map(|since| now.since(since));
+        let outage_duration = scene.unwritable_since.map(|since| now.since(since));
         if current.has_leader() {
             self.last_status = current;
             return (current != previous).then(|| describe_leadership(scene, now, lang));
         }
-        if let Some(outage) = outage.filter(|outage| *outage >= LONG_OUTAGE_THRESHOLD) {
+        if let Some(outage_duration) =
+            outage_duration.filter(|outage_duration| *outage_duration >= LONG_OUTAGE_THRESHOLD)
+        {
             self.last_status = ClusterStatus::LongOutage;
             let describe_outage = || {
                 [
-                    &Phrase::AloudLong.with("n", outage.0 / Span::from_secs(1).0).text(lang),
+                    &Phrase::AloudLong.with("n", outage_duration.0 / Span::from_secs(1).0).text(lang),
                     " ",
                     &verdict(scene, now, lang).line.text(),
                 ]
@@ -151,7 +153,7 @@ impl Aloud {
 /// Returns the verdict as sentences: `mon.b leads in epoch 6. Quorum b c d e. mon.a is out of quorum.`
 fn describe_leadership(scene: &Scene, now: Time, lang: Lang) -> String {
     let verdict = verdict(scene, now, lang);
-    let sentence = |line: &Line| {
+    let to_sentence = |line: &Line| {
         let text = line.text();
         let text = text.trim_end();
         if text.is_empty() || text.ends_with(['.', '。']) {
@@ -159,7 +161,7 @@ fn describe_leadership(scene: &Scene, now: Time, lang: Lang) -> String {
         }
         Phrase::AloudSentence.with("what", text).text(lang)
     };
-    [sentence(&verdict.headline), sentence(&verdict.line)].join(" ").trim_end().to_owned()
+    [to_sentence(&verdict.headline), to_sentence(&verdict.line)].join(" ").trim_end().to_owned()
 }
 
 /// Returns `An election begins, called by mon.b, epoch 5.`, or `None` if there is no candidate yet.
@@ -169,8 +171,8 @@ fn describe_election_start(scene: &Scene, lang: Lang) -> Option<String> {
     };
     let candidates = || scene.monitors.iter().filter(is_candidate);
     let epoch = candidates().filter_map(|monitor| monitor.epoch).max()?;
-    let name = |monitor: &MonScene| Phrase::Mon.with("mon", &monitor.name).text(lang);
-    let names = lang.list(&candidates().map(name).collect::<Vec<_>>());
+    let full_name = |monitor: &MonScene| Phrase::Mon.with("mon", &monitor.name).text(lang);
+    let names = lang.list(&candidates().map(full_name).collect::<Vec<_>>());
     Some(Phrase::AloudBegins.with("mons", &names).with("epoch", u64::from(epoch)).text(lang))
 }
 

@@ -26,8 +26,8 @@ pub fn file_name(player: &Player, extension: &str, lang: Lang) -> String {
 /// Returns the file name for an export of the whole run, without the extension.
 pub fn run_name(player: &Player, lang: Lang) -> String {
     let scenario = player.scenario();
-    let built_in = GALLERY.iter().find(|entry| entry.title() == scenario.title);
-    built_in.map_or_else(|| slugify(title(scenario, lang)), |entry| entry.slug.to_owned())
+    let gallery_entry = GALLERY.iter().find(|entry| entry.title() == scenario.title);
+    gallery_entry.map_or_else(|| slugify(title(scenario, lang)), |entry| entry.slug.to_owned())
 }
 
 /// Converts a title for use in a file name. Keeps letters and digits of any script, and replaces the rest with hyphens.
@@ -59,7 +59,7 @@ mod tests {
     use super::{Lang, Player, Scenario, file_name};
     use crate::mon::Time;
 
-    fn player(title: &str) -> Player {
+    fn player_with_title(title: &str) -> Player {
         let mut scenario = Scenario::of(1);
         scenario.title = title.to_owned();
         let mut player = Player::new(scenario);
@@ -69,12 +69,12 @@ mod tests {
 
     #[test]
     fn files_are_named_after_run_and_instant() {
-        let name = |title: &str| file_name(&player(title), "svg", Lang::En);
-        assert_eq!(name("The leader dies"), "leader-dies-1.500s.svg");
-        assert_eq!(name("../../etc/pass wd"), "etc-pass-wd-1.500s.svg");
-        assert_eq!(name("主节点失效"), "主节点失效-1.500s.svg");
-        assert_eq!(name("\u{202e}gpj.exe"), "gpj-exe-1.500s.svg");
-        assert_eq!(name("…"), "monscope-1.500s.svg");
-        assert_eq!(name(""), "untitled-1.500s.svg");
+        let svg_file_name = |title: &str| file_name(&player_with_title(title), "svg", Lang::En);
+        assert_eq!(svg_file_name("The leader dies"), "leader-dies-1.500s.svg");
+        assert_eq!(svg_file_name("../../etc/pass wd"), "etc-pass-wd-1.500s.svg");
+        assert_eq!(svg_file_name("主节点失效"), "主节点失效-1.500s.svg");
+        assert_eq!(svg_file_name("\u{202e}gpj.exe"), "gpj-exe-1.500s.svg");
+        assert_eq!(svg_file_name("…"), "monscope-1.500s.svg");
+        assert_eq!(svg_file_name(""), "untitled-1.500s.svg");
     }
 }

@@ -15,49 +15,49 @@ pub(super) const MIN_BLOCKED_DIFFERENCE: Span = Span::from_ms(500);
 
 /// The names of the two runs of a comparison: `classic` and `connectivity`.
 pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
-    let (mut first, mut second) = (Vec::new(), Vec::new());
+    let (mut first_parts, mut second_parts) = (Vec::new(), Vec::new());
     for change in &scenario.compare {
         if let Change::Real(recording) = change {
             let version = RealRun::parse_version(recording).unwrap_or_default();
             return [lang.owned(Strings::RealSimulated), Strings::RealLabel.with("version", version).text(lang)];
         }
         if let Some(counterpart) = change.counterpart(scenario) {
-            first.push(label(scenario, &counterpart, lang));
-            second.push(label(scenario, change, lang));
+            first_parts.push(change_label(scenario, &counterpart, lang));
+            second_parts.push(change_label(scenario, change, lang));
         }
     }
     // Label the runs by their actions only if no setting differs. Otherwise the actions just adapt the script to the
     // setting.
-    if first.is_empty() {
+    if first_parts.is_empty() {
         for change in &scenario.compare {
             match change {
-                Change::Without(..) => first.push(label(scenario, change, lang)),
-                Change::With(..) => second.push(label(scenario, change, lang)),
+                Change::Without(..) => first_parts.push(change_label(scenario, change, lang)),
+                Change::With(..) => second_parts.push(change_label(scenario, change, lang)),
                 _ => {}
             }
         }
     }
     let has_actions = scenario.compare.iter().any(|change| change.action().is_some());
     let fallback = if has_actions { Phrase::CompareNoAction } else { Phrase::CompareUnchanged };
-    let [first, second] =
-        [first, second].map(|parts| if parts.is_empty() { lang.owned(fallback) } else { parts.join(" + ") });
+    let [first, second] = [first_parts, second_parts]
+        .map(|parts| if parts.is_empty() { lang.owned(fallback) } else { parts.join(" + ") });
     if first != second {
         return [first, second];
     }
     // Number identical labels, which occur when the same action runs at two different times, for example.
-    let numbered = |number: u64| Phrase::CompareNumbered.with("label", &first).with("n", number).text(lang);
-    [numbered(1), numbered(2)]
+    let numbered_label = |number: u64| Phrase::CompareNumbered.with("label", &first).with("n", number).text(lang);
+    [numbered_label(1), numbered_label(2)]
 }
 
-fn label(scenario: &Scenario, change: &Change, lang: Lang) -> String {
+fn change_label(scenario: &Scenario, change: &Change, lang: Lang) -> String {
     match change {
         Change::Edition(edition) => edition.name().to_owned(),
         Change::Strategy(strategy) => strategy.name().to_owned(),
         Change::Monitors(1) => lang.owned(Phrase::PageFactMonitor),
         Change::Monitors(count) => Phrase::PageFactMonitors.with("n", *count as u64).text(lang),
         Change::With(_, changed_action) | Change::Without(_, changed_action) => {
-            let name = |id: &MonId| scenario.monitors.get(id.index()).map_or("?", |mon| mon.name.as_str());
-            action(changed_action, &name, Telling::Command, lang)
+            let name_of = |id: &MonId| scenario.monitors.get(id.index()).map_or("?", |mon| mon.name.as_str());
+            action(changed_action, &name_of, Telling::Command, lang)
         }
         _ => scenario.change_words(change).trim_start_matches("option ").to_owned(),
     }
@@ -82,22 +82,27 @@ pub struct Difference {
 impl Difference {
     pub fn of(first: &Player, second: &Player, lang: Lang) -> Self {
         let [first_label, second_label] = labels(first.scenario(), lang);
-        let rows = [row(first, first_label, lang), row(second, second_label, lang)];
-        let stop = |(player, row): (&Player, &Row)| {
+        let rows = [build_row(first, first_label, lang), build_row(second, second_label, lang)];
+        let describe_stop = |(player, row): (&Player, &Row)| {
             let at = lang.span_left(Span(stopped_at(player)?.0));
             Some(Strings::CompareStopped.with("run", &row.label).with("at", at).text(lang))
         };
-        let stop = [first, second].into_iter().zip(&rows).find_map(stop);
-        Self { sentence: stop.unwrap_or_else(|| describe_difference(&rows, lang)), rows }
+        let stop_message = [first, second].into_iter().zip(&rows).find_map(describe_stop);
+        Self { sentence: stop_message.unwrap_or_else(|| describe_difference(&rows, lang)), rows }
     }
 }
 
-pub(super) fn row(player: &Player, label: String, lang: Lang) -> Row {
+pub(super) fn build_row(player: &Player, label: String, lang: Lang) -> Row {
     let Outcome { leader, elections, blocked, .. } = Outcome::of(player.world());
-    if let Some(stop) = stopped_at(player) {
+    if let Some(stop_time) = stopped_at(player) {
         // Exclude the time since the run stopped, during which the clock advanced but nothing was simulated.
-        let unsimulated = if leader.is_none() { player.now().since(stop).min(blocked) } else { Span::ZERO };
-        return Row { label, leader: lang.owned(Strings::CompareUnknown), elections, blocked: blocked - unsimulated };
+        let unsimulated_time = if leader.is_none() { player.now().since(stop_time).min(blocked) } else { Span::ZERO };
+        return Row {
+            label,
+            leader: lang.owned(Strings::CompareUnknown),
+            elections,
+            blocked: blocked - unsimulated_time,
+        };
     }
     let leader = leader_name(player.scenario(), leader, lang);
     // Don't report a brief initial election as blocked time.
@@ -114,21 +119,21 @@ pub(super) fn leader_name(scenario: &Scenario, leader: Option<MonId>, lang: Lang
 
 /// Returns a sentence that states the most important difference between two runs.
 fn describe_difference([first, second]: &[Row; 2], lang: Lang) -> String {
-    let ordered = |is_first_greater: bool| if is_first_greater { (first, second) } else { (second, first) };
-    let (longer, shorter) = ordered(first.blocked > second.blocked);
-    let (more, fewer) = ordered(first.elections > second.elections);
+    let order_rows = |is_first_greater: bool| if is_first_greater { (first, second) } else { (second, first) };
+    let (longer, shorter) = order_rows(first.blocked > second.blocked);
+    let (with_more_elections, with_fewer_elections) = order_rows(first.elections > second.elections);
     let with_labels =
         |phrase: Phrase, subject: &Row, other: &Row| phrase.with("one", &subject.label).with("other", &other.label);
     let has_leader = |row: &Row| row.leader != lang.say(Phrase::CompareNoLeader);
     let message = if longer.blocked - shorter.blocked >= MIN_BLOCKED_DIFFERENCE {
         with_labels(Phrase::CompareBlocked, longer, shorter)
             .with("span", lang.span_left(longer.blocked - shorter.blocked))
-    } else if more.elections > fewer.elections {
-        with_labels(Phrase::CompareMoreElections, more, fewer)
+    } else if with_more_elections.elections > with_fewer_elections.elections {
+        with_labels(Phrase::CompareMoreElections, with_more_elections, with_fewer_elections)
     } else if first.leader != second.leader && has_leader(first) && has_leader(second) {
         with_labels(Phrase::CompareLeaders, first, second).with("first", &first.leader).with("second", &second.leader)
     } else if first.leader != second.leader {
-        let (with_leader, leaderless) = ordered(has_leader(first));
+        let (with_leader, leaderless) = order_rows(has_leader(first));
         with_labels(Phrase::CompareOneBlocked, leaderless, with_leader)
     } else {
         Phrase::CompareSame.into()

@@ -26,8 +26,8 @@ impl HistogramAxis {
 
     /// Returns at most `max_ticks` round values to label, starting at zero. Each value is the start of a bin.
     pub fn ticks(self, max_ticks: u64) -> impl Iterator<Item = u64> {
-        let fits = |step: &u64| step.is_multiple_of(self.bin_width) && self.end().div_ceil(*step) <= max_ticks;
-        let step = round_numbers().find(fits).unwrap_or(self.end());
+        let is_valid_step = |step: &u64| step.is_multiple_of(self.bin_width) && self.end().div_ceil(*step) <= max_ticks;
+        let step = round_numbers().find(is_valid_step).unwrap_or(self.end());
         (0..self.end().div_ceil(step)).map(move |index| index * step)
     }
 }

@@ -24,9 +24,9 @@ pub fn conceal_answer(scene: &mut Scene) {
 
 /// The monitor to highlight: the first one that the current step's note names.
 pub fn highlighted_monitor(lesson: &Lesson, player: &Player, scene: &Scene) -> Option<MonId> {
-    let note = lesson.steps().get(lesson.step_index(player)?)?.note?;
+    let note_index = lesson.steps().get(lesson.step_index(player)?)?.note?;
     let names: Vec<&str> = scene.monitors.iter().map(|mon| mon.name.as_str()).collect();
-    pieces(&player.scenario().notes.get(note)?.text, &names).into_iter().find_map(|piece| match piece {
+    pieces(&player.scenario().notes.get(note_index)?.text, &names).into_iter().find_map(|piece| match piece {
         Piece::Mon(mon, _) => Some(mon),
         _ => None,
     })
@@ -36,8 +36,8 @@ pub fn highlighted_monitor(lesson: &Lesson, player: &Player, scene: &Scene) -> O
 /// compared runs, because the note could refer to either.
 pub fn icon_state(mon: MonId, scene: &Scene, compared: Option<&Scene>) -> Option<StateName> {
     let mon = scene.mon(mon)?;
-    let mut others = compared.iter().flat_map(|scene| &scene.monitors);
-    mon.state.filter(|_| !others.any(|other| other.name == mon.name && other.state != mon.state))
+    let mut compared_mons = compared.iter().flat_map(|scene| &scene.monitors);
+    mon.state.filter(|_| !compared_mons.any(|other| other.name == mon.name && other.state != mon.state))
 }
 
 /// Describes the action that solved the current task, and how long it took. The text stays valid as the run continues.
@@ -62,10 +62,10 @@ pub fn lane_count(player: &Player) -> usize {
     if scenario.asks.is_empty() {
         return scenario.monitors.len();
     }
-    let created = player.script().iter().flat_map(|entry| match &entry.action {
+    let started_mons = player.script().iter().flat_map(|entry| match &entry.action {
         Action::Boot(mons) | Action::Restart(mons) => mons.as_slice(),
         Action::Add(mon) => std::slice::from_ref(mon),
         _ => &[],
     });
-    created.map(|mon| mon.index() + 1).fold(scenario.seats(), usize::max)
+    started_mons.map(|mon| mon.index() + 1).fold(scenario.seats(), usize::max)
 }

@@ -40,8 +40,8 @@ fn split_words<'a>(text: &'a str, names: &[&str], tokens: &mut Vec<Piece<'a>>) {
         // Prefer two-word terms, such as "lease timeout".
         let next_word =
             text[offset + word.len()..].strip_prefix(' ').and_then(|rest| rest.split(|c| !is_word_char(c)).next());
-        let pair = next_word.map(|next| &text[offset..offset + word.len() + 1 + next.len()]);
-        let word = pair.filter(|pair| Term::of(pair.trim_end_matches('.')).is_some()).unwrap_or(word);
+        let two_words = next_word.map(|next| &text[offset..offset + word.len() + 1 + next.len()]);
+        let word = two_words.filter(|two_words| Term::of(two_words.trim_end_matches('.')).is_some()).unwrap_or(word);
         if let Some((piece, consumed)) = recognize_word(word, names, tokens) {
             if text_start < offset {
                 tokens.push(Piece::Text(&text[text_start..offset]));
@@ -50,8 +50,8 @@ fn split_words<'a>(text: &'a str, names: &[&str], tokens: &mut Vec<Piece<'a>>) {
             offset += consumed;
             text_start = offset;
         } else {
-            let next = text[offset + word.len()..].chars().next();
-            offset += word.len() + next.map_or(0, char::len_utf8);
+            let next_char = text[offset + word.len()..].chars().next();
+            offset += word.len() + next_char.map_or(0, char::len_utf8);
         }
     }
     if text_start < text.len() {
@@ -68,9 +68,9 @@ fn recognize_word<'a>(word: &'a str, names: &[&str], tokens: &[Piece<'_>]) -> Op
             rest.is_some_and(|rest| rest.chars().all(|c| "-.+".contains(c)))
         };
         let longest = names.iter().enumerate().filter(is_match).max_by_key(|(_, name)| name.len());
-        let (mon, name) = longest?;
+        let (mon_index, name) = longest?;
         let consumed = "mon.".len() + name.len();
-        return Some((Piece::Mon(MonId(mon as u8), &word[..consumed]), consumed));
+        return Some((Piece::Mon(MonId(mon_index as u8), &word[..consumed]), consumed));
     }
     let word = word.trim_end_matches('.');
     let term = Term::of(word)?;

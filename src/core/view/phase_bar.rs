@@ -50,27 +50,35 @@ impl PhaseBar {
     /// Phases after the next unanswered question are left out.
     pub fn new(player: &Player, phases: &Phases) -> Self {
         let (all_phases, current) = (phases.all(), phases.current(player));
-        let question = player.question_time();
-        let is_hidden = |index: usize| index > current && question.is_some_and(|at| all_phases[index].start >= at);
-        let visible = shown_range(player, phases).filter(|index| !is_hidden(*index));
-        let is_question_open = question == Some(player.now());
+        let question_time = player.question_time();
+        let is_hidden = |index: usize| index > current && question_time.is_some_and(|at| all_phases[index].start >= at);
+        let visible_indices = shown_range(player, phases).filter(|index| !is_hidden(*index));
+        let is_question_open = question_time == Some(player.now());
         // The names Detect and Wait imply a timeout, which could reveal the answer to an open question.
-        let kind = |index: usize| match all_phases[index].kind {
+        let shown_kind = |index: usize| match all_phases[index].kind {
             PhaseKind::Detect | PhaseKind::Wait if is_question_open && index == current => {
                 if player.world().serving().is_some() { PhaseKind::Quorum } else { PhaseKind::Blocked }
             }
             kind => kind,
         };
         let weight = |index: usize| all_phases[index].kind.screen_us().unwrap_or(STEADY_WEIGHT_US) as f32;
-        let total: f32 = visible.clone().map(weight).sum();
-        let segment = |index: usize| {
+        let total_weight: f32 = visible_indices.clone().map(weight).sum();
+        let build_segment = |index: usize| {
             let phase = all_phases[index];
-            let elapsed = player.now().since(phase.start).0 / INITIAL_OPEN_PHASE_LENGTH.0 + 1;
-            let open_end = phase.start + Span(INITIAL_OPEN_PHASE_LENGTH.0 * elapsed.next_power_of_two());
+            let elapsed_units = player.now().since(phase.start).0 / INITIAL_OPEN_PHASE_LENGTH.0 + 1;
+            let open_end = phase.start + Span(INITIAL_OPEN_PHASE_LENGTH.0 * elapsed_units.next_power_of_two());
             // Hide the future end of a steady phase, which would reveal the time of the script's next fault.
-            let end =
-                phase.end.filter(|end| !kind(index).is_steady() || *end <= player.known_until()).unwrap_or(open_end);
-            PhaseSegment { index, kind: kind(index), start: phase.start, end, share: weight(index) / total }
+            let end = phase
+                .end
+                .filter(|end| !shown_kind(index).is_steady() || *end <= player.known_until())
+                .unwrap_or(open_end);
+            PhaseSegment {
+                index,
+                kind: shown_kind(index),
+                start: phase.start,
+                end,
+                share: weight(index) / total_weight,
+            }
         };
         let known_phases = all_phases.iter().take_while(|phase| phase.start <= player.known_until());
         let mut rounds: Vec<u32> =
@@ -79,8 +87,8 @@ impl PhaseBar {
         // Before the first ack, naming the leading candidate would reveal the answer.
         let is_undecided = is_question_open && all_phases[current].kind == PhaseKind::Propose;
         Self {
-            candidate: visible.clone().find_map(|index| all_phases[index].candidate).filter(|_| !is_undecided),
-            segments: visible.map(segment).collect(),
+            candidate: visible_indices.clone().find_map(|index| all_phases[index].candidate).filter(|_| !is_undecided),
+            segments: visible_indices.map(build_segment).collect(),
             current,
             side: phases.followed_side(player.world()).to_vec(),
             is_long_run: rounds.len() > MAX_ROUNDS_WITHOUT_OVERVIEW,

@@ -12,7 +12,7 @@ use crate::scenario::Strategy;
 use crate::text::Strings;
 
 /// The maximum number of missing voters to list by name. Above this limit, only their count is shown.
-const MAX_NAMES: usize = 3;
+const MAX_NAMED_VOTERS: usize = 3;
 
 /// The statement that a phase's sentence makes about the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -93,19 +93,23 @@ pub enum Claim {
 impl Claim {
     pub fn current(player: &Player, phases: &Phases) -> Self {
         let side = phases.focus(player).side;
-        let frame = Frame { player, phase: phases.all()[phases.current(player)], side: &side };
-        let phase_claim = match frame.phase.kind {
+        let builder = ClaimBuilder { player, phase: phases.all()[phases.current(player)], side: &side };
+        let phase_claim = match builder.phase.kind {
             PhaseKind::Quorum | PhaseKind::Blocked => None,
-            PhaseKind::Detect => frame.undetected(),
-            PhaseKind::Probe => frame.synchronizing().or_else(|| frame.probing()).or_else(|| frame.proposing()),
-            PhaseKind::Propose => frame.nak().or_else(|| frame.proposing()).or_else(|| frame.waiting()),
-            PhaseKind::Vote => frame.nak().or_else(|| frame.voting()).or_else(|| frame.waiting()),
-            PhaseKind::Wait => frame.waiting(),
-            PhaseKind::Victory => frame.won(),
-            PhaseKind::Recover => frame.two_leaders().or_else(|| frame.recovering()),
-            PhaseKind::Commit => frame.committing(),
+            PhaseKind::Detect => builder.undetected_claim(),
+            PhaseKind::Probe => {
+                builder.sync_claim().or_else(|| builder.probe_claim()).or_else(|| builder.propose_claim())
+            }
+            PhaseKind::Propose => {
+                builder.nak_claim().or_else(|| builder.propose_claim()).or_else(|| builder.wait_claim())
+            }
+            PhaseKind::Vote => builder.nak_claim().or_else(|| builder.vote_claim()).or_else(|| builder.wait_claim()),
+            PhaseKind::Wait => builder.wait_claim(),
+            PhaseKind::Victory => builder.victory_claim(),
+            PhaseKind::Recover => builder.two_leaders_claim().or_else(|| builder.recovery_claim()),
+            PhaseKind::Commit => builder.commit_claim(),
         };
-        phase_claim.unwrap_or_else(|| frame.steady())
+        phase_claim.unwrap_or_else(|| builder.steady_claim())
     }
 
     pub fn sentence(&self, player: &Player, lang: Lang) -> Line {
@@ -153,7 +157,7 @@ impl Claim {
                     Some(Strategy::Connectivity) => Strings::ClaimVoteByScore,
                     None => Strings::ClaimVoteMixed,
                 };
-                let count = match votes {
+                let vote_summary = match votes {
                     _ if votes >= needed => {
                         with_mon(Strings::ClaimMajority, mon).with("votes", *votes as u64).with("total", *total as u64)
                     }
@@ -161,12 +165,12 @@ impl Claim {
                     _ => with_mon(Strings::ClaimVotes, mon).with("votes", *votes as u64).with("needed", *needed as u64),
                 };
                 let mut line = Said::from(rule).toned_line(Tone::Peon, lang);
-                line.append(&count.line(lang));
+                line.append(&vote_summary.line(lang));
                 return line;
             }
             Self::AwaitingVotes { mon, missing, remaining } => {
                 let missing = match missing.len() {
-                    ..=MAX_NAMES => lang.list(&missing.iter().map(name).collect::<Vec<_>>()),
+                    ..=MAX_NAMED_VOTERS => lang.list(&missing.iter().map(name).collect::<Vec<_>>()),
                     count => Strings::ClaimManyMissing.with("count", count as u64).text(lang),
                 };
                 (with_timer(Strings::ClaimAwaitingVotes, mon, remaining).with("missing", missing), Tone::Electing)
@@ -196,19 +200,19 @@ impl Claim {
 
 /// Derives claims from the current state of the cluster, or of one side of a partition. Methods that return
 /// `Option<Claim>` return `None` if their claim does not hold.
-struct Frame<'a> {
+struct ClaimBuilder<'a> {
     player: &'a Player,
     phase: Phase,
     side: &'a [MonId],
 }
 
-impl Frame<'_> {
+impl ClaimBuilder<'_> {
     fn contains(&self, mon: MonId) -> bool {
         self.side.is_empty() || self.side.contains(&mon)
     }
 
     /// Returns the monitors in `state`, except those that are paused or have left with `quorum exit`.
-    fn in_state(&self, state: State) -> impl Iterator<Item = &Monitor> {
+    fn monitors_in_state(&self, state: State) -> impl Iterator<Item = &Monitor> {
         let world = self.player.world();
         world.monitors().iter().filter(move |monitor| {
             monitor.state == state
@@ -225,7 +229,7 @@ impl Frame<'_> {
     /// Returns the phase's candidate if it is still a candidate, and otherwise the one with the most votes in the
     /// newest epoch.
     fn candidate(&self) -> Option<&Monitor> {
-        self.in_state(State::Electing).filter(|monitor| monitor.elector.electing_me()).max_by_key(|monitor| {
+        self.monitors_in_state(State::Electing).filter(|monitor| monitor.elector.electing_me()).max_by_key(|monitor| {
             let is_phase_candidate = self.phase.candidate == Some(monitor.id);
             (
                 is_phase_candidate,
@@ -240,10 +244,10 @@ impl Frame<'_> {
         let is_winner = |monitor: &&Monitor| {
             (Some(monitor.id), monitor.elector.epoch()) == (self.phase.candidate, self.phase.epoch)
         };
-        self.in_state(State::Leader).find(is_winner)
+        self.monitors_in_state(State::Leader).find(is_winner)
     }
 
-    fn steady(&self) -> Claim {
+    fn steady_claim(&self) -> Claim {
         let (world, is_one_side) = (self.player.world(), !self.side.is_empty());
         match world.serving().filter(|leader| self.contains(*leader)).map(|leader| world.monitor(leader)) {
             Some(leader) => Claim::Leading { mon: leader.id, size: leader.quorum.len(), total: leader.monmap.len() },
@@ -258,21 +262,21 @@ impl Frame<'_> {
         }
     }
 
-    fn undetected(&self) -> Option<Claim> {
+    fn undetected_claim(&self) -> Option<Claim> {
         let (mon, timer) = self.phase.timeout?;
         Some(Claim::Undetected { mon, timer, remaining: self.phase.end?.since(self.player.now()) })
     }
 
-    fn synchronizing(&self) -> Option<Claim> {
-        self.in_state(State::Synchronizing).next().map(|monitor| Claim::Synchronizing { mon: monitor.id })
+    fn sync_claim(&self) -> Option<Claim> {
+        self.monitors_in_state(State::Synchronizing).next().map(|monitor| Claim::Synchronizing { mon: monitor.id })
     }
 
-    fn probing(&self) -> Option<Claim> {
-        let mon = self.in_state(State::Probing).next()?.id;
-        Some(Claim::Probing { mon, count: self.in_state(State::Probing).count() })
+    fn probe_claim(&self) -> Option<Claim> {
+        let mon = self.monitors_in_state(State::Probing).next()?.id;
+        Some(Claim::Probing { mon, count: self.monitors_in_state(State::Probing).count() })
     }
 
-    fn nak(&self) -> Option<Claim> {
+    fn nak_claim(&self) -> Option<Claim> {
         let mut flights = self.player.world().wire().flying();
         let nak = flights.find(|flight| {
             flight.message.body.kind() == Kind::Nak && flight.due.is_some() && self.contains(flight.to)
@@ -280,14 +284,15 @@ impl Frame<'_> {
         Some(Claim::Nak { mon: nak.message.from, peer: nak.to })
     }
 
-    fn proposing(&self) -> Option<Claim> {
+    fn propose_claim(&self) -> Option<Claim> {
         self.candidate().map(|monitor| Claim::Proposing { mon: monitor.id, epoch: monitor.elector.epoch() })
     }
 
-    fn voting(&self) -> Option<Claim> {
+    fn vote_claim(&self) -> Option<Claim> {
         let candidate = self.candidate()?;
-        let strategy_of =
-            |monitor: &Monitor| monitor.elector.modern().map_or(Strategy::Classic, |owner| owner.logic.strategy);
+        let strategy_of = |monitor: &Monitor| {
+            monitor.elector.modern().map_or(Strategy::Classic, |modern_elector| modern_elector.logic.strategy)
+        };
         let strategy = strategy_of(candidate);
         Some(Claim::Voting {
             mon: candidate.id,
@@ -295,62 +300,65 @@ impl Frame<'_> {
             needed: candidate.monmap.majority(),
             total: candidate.monmap.len(),
             strategy: self
-                .in_state(State::Electing)
+                .monitors_in_state(State::Electing)
                 .all(|monitor| strategy_of(monitor) == strategy)
                 .then_some(strategy),
         })
     }
 
-    fn waiting(&self) -> Option<Claim> {
+    fn wait_claim(&self) -> Option<Claim> {
         let awaiting_victory = || {
-            let monitor = self.in_state(State::Electing).find(|monitor| monitor.elector.leader_acked().is_some())?;
+            let monitor =
+                self.monitors_in_state(State::Electing).find(|monitor| monitor.elector.leader_acked().is_some())?;
             Some(Claim::AwaitingVictory { mon: monitor.id, remaining: self.time_left(monitor, Timer::Election)? })
         };
         let probing = || {
             let next_probe = |monitor: &Monitor| Some((self.time_left(monitor, Timer::Probe)?, monitor.id));
-            let (remaining, mon) = self.in_state(State::Probing).filter_map(next_probe).min()?;
+            let (remaining, mon) = self.monitors_in_state(State::Probing).filter_map(next_probe).min()?;
             Some(Claim::ProbingAgain { mon, remaining })
         };
-        self.awaiting_votes().or_else(awaiting_victory).or_else(|| self.synchronizing()).or_else(probing)
+        self.awaiting_votes_claim().or_else(awaiting_victory).or_else(|| self.sync_claim()).or_else(probing)
     }
 
-    fn awaiting_votes(&self) -> Option<Claim> {
+    fn awaiting_votes_claim(&self) -> Option<Claim> {
         let candidate = self.candidate()?;
         let (mon, remaining) = (candidate.id, self.time_left(candidate, Timer::Election)?);
         let (voters, needed) = (candidate.elector.voters(), candidate.monmap.majority());
         if voters.len() < needed {
             return Some(Claim::TooFewVotes { mon, votes: voters.len(), needed, remaining });
         }
-        let silent = candidate.monmap.others(None).iter().filter(|rank| !voters.contains(*rank));
+        let missing_ranks = candidate.monmap.others(None).iter().filter(|rank| !voters.contains(*rank));
         let missing: Vec<_> =
-            silent.filter_map(|rank| self.player.world().owner(candidate.monmap.addr(rank)?)).collect();
+            missing_ranks.filter_map(|rank| self.player.world().owner(candidate.monmap.addr(rank)?)).collect();
         (!missing.is_empty()).then_some(Claim::AwaitingVotes { mon, missing, remaining })
     }
 
-    fn two_leaders(&self) -> Option<Claim> {
+    fn two_leaders_claim(&self) -> Option<Claim> {
         let (mon, epoch) = (self.winner()?.id, self.phase.epoch);
-        let peer =
-            self.in_state(State::Leader).find(|monitor| monitor.id != mon && monitor.elector.epoch() == epoch)?.id;
+        let peer = self
+            .monitors_in_state(State::Leader)
+            .find(|monitor| monitor.id != mon && monitor.elector.epoch() == epoch)?
+            .id;
         Some(Claim::TwoLeaders { mon: mon.min(peer), peer: mon.max(peer), epoch })
     }
 
-    fn won(&self) -> Option<Claim> {
+    fn victory_claim(&self) -> Option<Claim> {
         // The only monitor of a monmap wins without an election, and its epoch can be odd.
         let winner = self.winner().filter(|monitor| monitor.monmap.len() > 1)?;
-        self.two_leaders().or(Some(Claim::Won { mon: winner.id, epoch: self.phase.epoch }))
+        self.two_leaders_claim().or(Some(Claim::Won { mon: winner.id, epoch: self.phase.epoch }))
     }
 
-    fn recovering(&self) -> Option<Claim> {
+    fn recovery_claim(&self) -> Option<Claim> {
         use PaxosPhase::{Recovering, UpdatingPrevious, WritingPrevious};
         let winner = self.winner()?;
         matches!(winner.paxos.phase, Recovering | UpdatingPrevious | WritingPrevious)
             .then_some(Claim::Recovering { mon: winner.id })
     }
 
-    fn committing(&self) -> Option<Claim> {
+    fn commit_claim(&self) -> Option<Claim> {
         let mut flights =
             self.player.world().wire().flying().filter(|flight| flight.due.is_some() && self.contains(flight.to));
-        let is_writing = self.in_state(State::Leader).any(|leader| leader.paxos.phase.is_writing());
+        let is_writing = self.monitors_in_state(State::Leader).any(|leader| leader.paxos.phase.is_writing());
         let is_update = |kind| matches!(kind, Kind::Begin | Kind::Accept | Kind::Commit | Kind::Forward | Kind::Join);
         (is_writing || flights.any(|flight| is_update(flight.message.body.kind()))).then_some(Claim::Committing)
     }

@@ -1,6 +1,6 @@
 //! How the outcome of a simulation differs from that of a real run.
 
-use super::comparison::{Difference, MIN_BLOCKED_DIFFERENCE, Row, labels, leader_name, row};
+use super::comparison::{Difference, MIN_BLOCKED_DIFFERENCE, Row, build_row, labels, leader_name};
 use crate::experiment::Outcome;
 use crate::experiment::real_run::RealRun;
 use crate::mon::Span;
@@ -9,29 +9,31 @@ use crate::scenario::{Change, Scenario};
 use crate::text::{Lang, Phrase, Strings};
 
 /// Compares the simulation with the real run, up to the player's current time.
-pub fn real_difference(player: &Player, real: &RealRun, lang: Lang) -> Difference {
+pub fn real_difference(player: &Player, real_run: &RealRun, lang: Lang) -> Difference {
     let [simulated_label, label] = labels(player.scenario(), lang);
-    let simulated = row(player, simulated_label, lang);
-    if real.events.is_empty() {
-        let unknown = Row { label, leader: lang.owned(Strings::CompareUnknown), elections: 0, blocked: Span::ZERO };
-        return Difference { sentence: lang.owned(Strings::RealUnreadable), rows: [simulated, unknown] };
+    let simulated_row = build_row(player, simulated_label, lang);
+    if real_run.events.is_empty() {
+        let unknown_row = Row { label, leader: lang.owned(Strings::CompareUnknown), elections: 0, blocked: Span::ZERO };
+        return Difference { sentence: lang.owned(Strings::RealUnreadable), rows: [simulated_row, unknown_row] };
     }
-    let Outcome { leader, elections, blocked, .. } = real.outcome(player.now());
-    let gap = Span(blocked.0.abs_diff(simulated.blocked.0));
+    let Outcome { leader, elections, blocked, .. } = real_run.outcome(player.now());
+    let blocked_difference = Span(blocked.0.abs_diff(simulated_row.blocked.0));
     let has_started =
-        real.periods(|_, state| state.serving_leader().is_some()).iter().any(|(from, _)| *from <= player.now());
+        real_run.periods(|_, state| state.serving_leader().is_some()).iter().any(|(from, _)| *from <= player.now());
     let sentence = match (player.world().serving(), leader) {
         _ if !has_started => Strings::RealStarting,
-        _ if gap >= MIN_BLOCKED_DIFFERENCE && blocked > simulated.blocked => Strings::RealBlockedLonger,
-        _ if gap >= MIN_BLOCKED_DIFFERENCE => Strings::RealBlockedShorter,
+        _ if blocked_difference >= MIN_BLOCKED_DIFFERENCE && blocked > simulated_row.blocked => {
+            Strings::RealBlockedLonger
+        }
+        _ if blocked_difference >= MIN_BLOCKED_DIFFERENCE => Strings::RealBlockedShorter,
         (Some(_), None) => Strings::RealOnlySimulatedLeader,
         (None, Some(_)) => Strings::RealOnlyRealLeader,
         (simulated_leader, real_leader) if simulated_leader != real_leader => Strings::RealLeadersDiffer,
-        _ if elections != simulated.elections => Strings::RealElectionsDiffer,
+        _ if elections != simulated_row.elections => Strings::RealElectionsDiffer,
         _ => Phrase::CompareSame,
     };
-    let rows = [simulated, Row { label, leader: leader_name(player.scenario(), leader, lang), elections, blocked }];
-    Difference { sentence: sentence.with("span", lang.span_left(gap)).text(lang), rows }
+    let rows = [simulated_row, Row { label, leader: leader_name(player.scenario(), leader, lang), elections, blocked }];
+    Difference { sentence: sentence.with("span", lang.span_left(blocked_difference)).text(lang), rows }
 }
 
 pub fn has_real_run(scenario: &Scenario) -> bool {

@@ -222,12 +222,12 @@ impl Source for Player {
     }
 
     fn log_rows(&self, mon: Option<MonId>, count: usize, lang: Lang) -> (Vec<Told>, usize) {
-        let is_wanted = |event: &&Event| is_mark(event) && mon.is_none_or(|mon| event.mon == Some(mon));
+        let matches_filter = |event: &&Event| is_mark(event) && mon.is_none_or(|mon| event.mon == Some(mon));
         let (past, future) =
             self.known().split_at(self.known().partition_point(|event| event.id.get() <= self.world().last_event()));
         let (events, past_count) =
-            window_around_now(past.iter().filter(is_wanted), future.iter().filter(is_wanted), count);
-        let row = |event: &Event| {
+            window_around_now(past.iter().filter(matches_filter), future.iter().filter(matches_filter), count);
+        let to_row = |event: &Event| {
             let line = log::line(self, event, lang);
             Told {
                 at_ms: event.at.0 / 1_000,
@@ -238,7 +238,7 @@ impl Source for Player {
                 lines: Vec::new(),
             }
         };
-        (events.into_iter().map(row).collect(), past_count)
+        (events.into_iter().map(to_row).collect(), past_count)
     }
 
     fn caption(&self, lang: Lang) -> (String, String) {

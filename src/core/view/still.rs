@@ -52,17 +52,17 @@ const MAX_THUMBNAIL_WIDTH: f32 = 200.0;
 /// `has_notes` reserves space for the scenario's notes.
 pub fn overlays(width: f32, has_notes: bool) -> Vec<Rect> {
     if width < OVERLAYS_FROM {
-        let tour = Rect { right: 142.0, bottom: 46.0, ..Rect::default() };
-        return if width < MAX_THUMBNAIL_WIDTH { Vec::new() } else { vec![tour] };
+        let tour_link_area = Rect { right: 142.0, bottom: 46.0, ..Rect::default() };
+        return if width < MAX_THUMBNAIL_WIDTH { Vec::new() } else { vec![tour_link_area] };
     }
-    let verdict = Rect {
+    let verdict_area = Rect {
         left: 0.0,
         top: 0.0,
         right: f32::min(368.0, width * 0.42 + 24.0),
         bottom: if has_notes { 164.0 } else { 108.0 },
     };
-    let legend = Rect { left: width - 160.0, top: 0.0, right: width, bottom: 170.0 };
-    vec![verdict, legend]
+    let legend_area = Rect { left: width - 160.0, top: 0.0, right: width, bottom: 170.0 };
+    vec![verdict_area, legend_area]
 }
 
 /// Returns the area of the stage that text covers during a story: only the verdict's headline.
@@ -133,7 +133,7 @@ pub(super) fn picture_of_scene(source: &dyn Source, scene: &Scene, bar: Option<&
     let timeline_height = if is_snapshot { 0.0 } else { margins + lane_count * lane_height };
     let height = still.height + CAPTION_HEIGHT + timeline_height + 8.0;
     let verdict = source.verdict(scene, still.lang);
-    let (name, facts) = source.caption(still.lang);
+    let (name, details) = source.caption(still.lang);
     let clock_text = source.clock_text(still.lang);
     let headline = [verdict.headline.text(), verdict.count.text()].concat();
     let title = [name.as_str(), if clock_text.is_empty() { "" } else { ", " }, &clock_text, ": ", &headline].concat();
@@ -141,7 +141,7 @@ pub(super) fn picture_of_scene(source: &dyn Source, scene: &Scene, bar: Option<&
     let mut shapes = stage_shapes(scene, &provenance, overlays(still.width, false), still);
     let verdict_width = f32::min(344.0, still.width * 0.42);
     shapes.extend(verdict_shapes(&verdict, verdict_width, still.text));
-    shapes.extend(if provenance.is_empty() { legend(scene, still) } else { provenance_legend(still) });
+    shapes.extend(if provenance.is_empty() { message_legend(scene, still) } else { provenance_legend(still) });
 
     let panel_rect = [0.0, still.height, still.width, height - still.height];
     shapes.push(Shape::filled_box("panel", panel_rect));
@@ -151,11 +151,11 @@ pub(super) fn picture_of_scene(source: &dyn Source, scene: &Scene, bar: Option<&
     shapes.push(Shape::text(Line::plain(clock_text), (20.0, baseline), HEADLINE_STYLE));
 
     let right = still.width - RIGHT_MARGIN;
-    let name_width = right - text_width(&facts, 12.0, false, still.text) - 20.0 - left;
-    let name = Line::plain(truncate(&name, name_width, still.text));
+    let name_width = right - text_width(&details, 12.0, false, still.text) - 20.0 - left;
+    let name = Line::plain(truncate_to_width(&name, name_width, still.text));
     shapes.push(Shape::text(name, (left, baseline), Type::new("ink", 13.0)));
     let style = SMALL_STYLE.anchor(Anchor::End);
-    shapes.push(Shape::text(Line::plain(facts), (right, baseline), style));
+    shapes.push(Shape::text(Line::plain(details), (right, baseline), style));
     let mut timeline = if is_snapshot { Vec::new() } else { timeline_shapes(source, bar, still, timeline_height) };
     timeline.iter_mut().for_each(|shape| shape.move_by(0.0, still.height + CAPTION_HEIGHT));
     shapes.extend(timeline);
@@ -166,8 +166,8 @@ pub(super) fn picture_of_scene(source: &dyn Source, scene: &Scene, bar: Option<&
 pub fn ring(scene: &Scene, still: &Still) -> Picture {
     let verdict = stage_verdict(scene, scene.now, still.lang);
     let labels: Vec<Shape> = verdict_shapes(&verdict, f32::MAX, still.text).collect();
-    let reserved = labels.iter().map(|label| text_bounds(label, still.text));
-    let mut shapes = stage_shapes(scene, &[], reserved.collect(), still);
+    let reserved_areas = labels.iter().map(|label| text_bounds(label, still.text));
+    let mut shapes = stage_shapes(scene, &[], reserved_areas.collect(), still);
     shapes.extend(labels);
     Picture::new((still.width, still.height), String::new(), shapes)
 }
@@ -186,10 +186,10 @@ pub(crate) fn thumbnail(scenario: Scenario, at: Time) -> String {
     player.advance_to(at);
     let mut scene = gather(&player);
     scene.monitors.retain(MonScene::exists);
-    let count = scene.monitors.len();
+    let monitor_count = scene.monitors.len();
     let position = |mon: MonId| {
-        let (x, y) = unit_vector(f32::from(mon.0) / count as f32);
-        let radius = if count > 1 { 17.0 } else { 0.0 };
+        let (x, y) = unit_vector(f32::from(mon.0) / monitor_count as f32);
+        let radius = if monitor_count > 1 { 17.0 } else { 0.0 };
         (SIGN / 2.0 + x * radius, SIGN / 2.0 + y * radius)
     };
     let mut shapes = Vec::new();
@@ -239,7 +239,7 @@ pub(crate) fn text_bounds(shape: &Shape, text_scale: f32) -> Rect {
 }
 
 /// Truncates `text` to `width` pixels, appending an ellipsis if it was too long.
-fn truncate(text: &str, width: f32, scale: f32) -> String {
+fn truncate_to_width(text: &str, width: f32, scale: f32) -> String {
     let mut used_width = 0.0;
     let overflow = text.char_indices().find(|(offset, c)| {
         used_width += text_width(&text[*offset..*offset + c.len_utf8()], 13.0, false, scale);
@@ -248,8 +248,8 @@ fn truncate(text: &str, width: f32, scale: f32) -> String {
     overflow.map_or_else(|| text.to_owned(), |(offset, _)| [&text[..offset], "…"].concat())
 }
 
-fn stage_shapes(scene: &Scene, provenance: &[Provenance], reserved: Vec<Rect>, still: &Still) -> Vec<Shape> {
-    let room = Room { width: still.width, height: still.height, text: still.text, clear: reserved };
+fn stage_shapes(scene: &Scene, provenance: &[Provenance], reserved_areas: Vec<Rect>, still: &Still) -> Vec<Shape> {
+    let room = Room { width: still.width, height: still.height, text: still.text, clear: reserved_areas };
     let layout = Layout::new(&room, scene, still.lang);
     let mut moving = Moving::default();
     moving.update(scene, &layout, scene.now, still.calm);
@@ -272,13 +272,13 @@ fn provenance_legend(still: &Still) -> Vec<Shape> {
     (0..).zip(Known::ALL).flat_map(row).collect()
 }
 
-fn legend(scene: &Scene, still: &Still) -> Vec<Shape> {
+fn message_legend(scene: &Scene, still: &Still) -> Vec<Shape> {
     let (left, right) = (still.width - 152.0, still.width - 20.0);
     let counts = counts(scene);
-    let number = |n: u32| Line::plain(n.to_string());
+    let number_line = |n: u32| Line::plain(n.to_string());
     let heading_style = Type::new("ink-3", 12.0).weight(600);
     let label = |phrase| still.lang.plain(phrase);
-    let total = number(counts.iter().sum());
+    let total = number_line(counts.iter().sum());
     let mut shapes = vec![
         Shape::text(label(Phrase::PageInFlight), (left, 30.0), heading_style),
         Shape::text(total, (right, 30.0), heading_style.anchor(Anchor::End)),
@@ -288,7 +288,11 @@ fn legend(scene: &Scene, still: &Still) -> Vec<Shape> {
         let (y, glyph) = (54.0 + 20.0 * row as f32, glyph::of(kind));
         shapes.push(Shape::path(glyph.pen(), glyph.path, [left + 7.0, y - 4.0, 0.0, 0.7]));
         shapes.push(Shape::text(Line::plain(word(kind, still.lang)), (left + 20.0, y), SMALL_STYLE));
-        shapes.push(Shape::text(number(count), (right, y), Type::new("ink", 12.0).weight(600).anchor(Anchor::End)));
+        shapes.push(Shape::text(
+            number_line(count),
+            (right, y),
+            Type::new("ink", 12.0).weight(600).anchor(Anchor::End),
+        ));
     }
     shapes
 }
@@ -325,20 +329,20 @@ mod tests {
     use crate::scenario::{gallery, read};
     use crate::view::draw::{Palette, svg};
 
-    fn player(title: &str, monitors: usize) -> Player {
-        let mut scenario = Scenario::of(monitors);
+    fn titled_player(title: &str, monitor_count: usize) -> Player {
+        let mut scenario = Scenario::of(monitor_count);
         scenario.title = title.to_owned();
         let mut player = Player::new(scenario);
         player.advance_to(Time::from_ms(1_500));
         player
     }
 
-    fn svg(player: &Player) -> String {
-        let picture = picture(player, &STILL);
+    fn render_svg(player: &Player) -> String {
+        let picture = picture(player, &IMAGE_OPTIONS);
         svg::file(&picture.shapes, picture.size, &picture.title, &Palette::default())
     }
 
-    const STILL: Still = Still {
+    const IMAGE_OPTIONS: Still = Still {
         width: 1280.0,
         height: 532.0,
         text: 0.9,
@@ -351,7 +355,7 @@ mod tests {
     fn picture_contains_the_text_of_the_page() {
         let mut player = Player::new(gallery::first());
         player.advance_to(Time::from_ms(25_482));
-        let text = svg(&player);
+        let text = render_svg(&player);
         for expected in ["mon.a</text>", "The leader dies", "mon.b leads in epoch 6", "25.482 s", "killed at 12.000 s"]
         {
             assert!(text.contains(expected), "{expected}");
@@ -361,7 +365,7 @@ mod tests {
     #[test]
     fn markup_in_title_is_escaped() {
         let title = "<script>alert(1)</script>\"]]>&lt; ".repeat(40);
-        let text = svg(&player(&title, 3));
+        let text = render_svg(&titled_player(&title, 3));
         assert!(!text.contains("<script") && !text.contains("]]>"));
         assert!(text.contains("&lt;script&gt;"));
         assert!(text.contains("…</text>"), "it is cut where the room ends");
@@ -370,7 +374,7 @@ mod tests {
     #[test]
     fn renders_any_cluster_size() {
         for monitors in [1, 2, 9, 31] {
-            assert!(svg(&player("", monitors)).ends_with("</svg>"));
+            assert!(render_svg(&titled_player("", monitors)).ends_with("</svg>"));
         }
     }
 

@@ -35,30 +35,30 @@ pub fn verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
     let builder = VerdictBuilder { scene, lang };
     let mut verdict = Verdict {
         since: match scene.leader {
-            Some(_) => builder.warning(),
+            Some(_) => builder.netsplit_warning(),
             None => builder.describe_cause(now),
         },
         ..Verdict::default()
     };
     if let Some(leader) = scene.leader.and_then(|id| scene.mon(id)) {
         (verdict.headline, verdict.line) = builder
-            .double_victory(leader)
-            .unwrap_or_else(|| (builder.leader_line(Phrase::VerdictLeader, leader), builder.quorum(leader)));
+            .describe_double_victory(leader)
+            .unwrap_or_else(|| (builder.leader_line(Phrase::VerdictLeader, leader), builder.describe_quorum(leader)));
         return verdict;
     }
-    let since = scene.unwritable_since.filter(|t| *t > Time::ZERO);
-    let startup = startup(scene, now);
+    let outage_start = scene.unwritable_since.filter(|t| *t > Time::ZERO);
+    let startup = startup_status(scene, now);
     if startup == Some(Startup::NotStarted) {
         return Verdict { headline: lang.plain(Phrase::VerdictNotStarted), ..Verdict::default() };
     }
-    let phrase = match since {
+    let phrase = match outage_start {
         Some(_) if lacks_majority(scene) => Phrase::VerdictNoQuorum,
         Some(_) => Phrase::VerdictNone,
         None if startup.is_some() => Phrase::VerdictStarting,
         None => Phrase::VerdictNoneYet,
     };
     verdict.headline = Said::from(phrase).line(lang);
-    verdict.count = blocked_for(since, now, lang);
+    verdict.count = outage_duration_line(outage_start, now, lang);
     verdict.line = builder.blocked_reason();
     verdict
 }
@@ -70,14 +70,14 @@ pub(super) enum Startup {
 }
 
 /// Returns the progress of a leaderless cluster's first election, or `None` once something has gone wrong.
-pub(super) fn startup(scene: &Scene, now: Time) -> Option<Startup> {
-    let is_first = scene.unwritable_since.is_none_or(|since| since == Time::ZERO) && now <= STARTUP_DEADLINE;
+pub(super) fn startup_status(scene: &Scene, now: Time) -> Option<Startup> {
+    let is_first_election = scene.unwritable_since.is_none_or(|since| since == Time::ZERO) && now <= STARTUP_DEADLINE;
     let has_fault = scene.last_deed.as_ref().is_some_and(|last| !matches!(last.action, Action::Boot(_)));
-    if !is_first || has_fault || !scene.cuts.is_empty() || now >= BOOT_DEADLINE && lacks_majority(scene) {
+    if !is_first_election || has_fault || !scene.cuts.is_empty() || now >= BOOT_DEADLINE && lacks_majority(scene) {
         return None;
     }
-    let is_down = scene.monitors.iter().all(|mon| mon.state == Some(StateName::Down));
-    Some(if is_down { Startup::NotStarted } else { Startup::Electing })
+    let all_down = scene.monitors.iter().all(|mon| mon.state == Some(StateName::Down));
+    Some(if all_down { Startup::NotStarted } else { Startup::Electing })
 }
 
 /// Whether too few monitors are running, or connected to each other, for any election to succeed.
@@ -90,14 +90,14 @@ pub(super) fn lacks_majority(scene: &Scene) -> bool {
 }
 
 /// Formats the duration of an outage: `for 3.0 s`.
-pub(super) fn blocked_for(since: Option<Time>, now: Time, lang: Lang) -> Line {
+pub(super) fn outage_duration_line(since: Option<Time>, now: Time, lang: Lang) -> Line {
     let span = since.and_then(|since| format_nonzero_span(now.since(since), lang));
     span.map(|span| Phrase::VerdictFor.with("span", &span).line(lang)).unwrap_or_default()
 }
 
 /// Lists the quorum and the monitors that are out of it.
 pub(super) fn quorum_line(scene: &Scene, leader: &MonScene, lang: Lang) -> Line {
-    VerdictBuilder { scene, lang }.quorum(leader)
+    VerdictBuilder { scene, lang }.describe_quorum(leader)
 }
 
 struct VerdictBuilder<'a> {
@@ -121,12 +121,13 @@ impl VerdictBuilder<'_> {
     }
 
     /// The headline and the line below it, if another monitor has won the leader's epoch too.
-    fn double_victory(&self, leader: &MonScene) -> Option<(Line, Line)> {
+    fn describe_double_victory(&self, leader: &MonScene) -> Option<(Line, Line)> {
         let epoch = leader.epoch?;
         let has_won = |mon: &&MonScene| mon.state == Some(StateName::Leader) && mon.epoch == Some(epoch);
         let winners: Vec<&MonScene> = self.scene.monitors.iter().filter(has_won).collect();
         (winners.len() == 2).then(|| {
-            let headline = Strings::VerdictBothWon.with("mons", self.names(&winners)).with("epoch", u64::from(epoch));
+            let headline =
+                Strings::VerdictBothWon.with("mons", self.format_names(&winners)).with("epoch", u64::from(epoch));
             let quorum = self.scene.names_of(leader.quorum);
             let line = Strings::VerdictOnlyQuorum.with("mon", &leader.name).with("quorum", quorum);
             (headline.line(self.lang), line.line(self.lang))
@@ -134,7 +135,7 @@ impl VerdictBuilder<'_> {
     }
 
     /// Lists the quorum, followed by either a stale leader or the monitors that are out of quorum.
-    fn quorum(&self, leader: &MonScene) -> Line {
+    fn describe_quorum(&self, leader: &MonScene) -> Line {
         let is_out_of_quorum = |mon: &&MonScene| mon.rank.is_some_and(|r| !leader.quorum.contains(r));
         let absent: Vec<&MonScene> = self.scene.monitors.iter().filter(is_out_of_quorum).collect();
         let names = self.scene.names_of(leader.quorum);
@@ -146,7 +147,7 @@ impl VerdictBuilder<'_> {
             None if absent.is_empty() => return line,
             None => {
                 let phrase = if absent.len() == 1 { Phrase::VerdictOutsideOne } else { Phrase::VerdictOutside };
-                phrase.with("mons", self.names(&absent)).line(self.lang)
+                phrase.with("mons", self.format_names(&absent)).line(self.lang)
             }
         };
         line.push(super::wording::Role::Plain, self.lang.say(Phrase::VerdictStop));
@@ -154,7 +155,7 @@ impl VerdictBuilder<'_> {
         line
     }
 
-    fn names(&self, mons: &[&MonScene]) -> String {
+    fn format_names(&self, mons: &[&MonScene]) -> String {
         let name = |mon: &&MonScene| Phrase::Mon.with("mon", &mon.name).text(self.lang);
         self.lang.list(&mons.iter().map(name).collect::<Vec<_>>())
     }
@@ -169,21 +170,22 @@ impl VerdictBuilder<'_> {
             .iter()
             .filter(|mon| mon.rank.is_some() && mon.state != Some(StateName::Down) && !mon.paused)
             .count();
-        let candidates = in_state(StateName::Electing).filter(|mon| mon.electing_me && mon.participating).count();
-        let (electing, probing) = (in_state(StateName::Electing).count(), in_state(StateName::Probing).count());
+        let candidate_count = in_state(StateName::Electing).filter(|mon| mon.electing_me && mon.participating).count();
+        let (electing_count, probing_count) =
+            (in_state(StateName::Electing).count(), in_state(StateName::Probing).count());
         if let Some(leaders) = self.describe_blocked_leaders() {
             return leaders;
         }
-        let (phrase, count) = match (candidates, electing, probing) {
+        let (phrase, count) = match (candidate_count, electing_count, probing_count) {
             _ if running_count == 0 => (Phrase::VerdictNothingRuns, 0),
             _ if running_count < member_count / 2 + 1 => (Phrase::VerdictTooFew, running_count),
             (0, 0, 0) => return self.describe_undetected_failure(),
             (1, _, _) => (Phrase::VerdictCandidate, 1),
-            (2.., _, _) => (Phrase::VerdictCandidates, candidates),
+            (2.., _, _) => (Phrase::VerdictCandidates, candidate_count),
             (0, 0, 1) => (Phrase::VerdictProbingOne, 1),
-            (0, 0, _) => (Phrase::VerdictProbing, probing),
+            (0, 0, _) => (Phrase::VerdictProbing, probing_count),
             (0, 1, _) => (Phrase::VerdictElectingOne, 1),
-            (0, _, _) => (Phrase::VerdictElecting, electing),
+            (0, _, _) => (Phrase::VerdictElecting, electing_count),
         };
         phrase
             .with("count", self.lang.number(count))
@@ -211,7 +213,7 @@ impl VerdictBuilder<'_> {
     /// Explains why a leader's quorum is incomplete: its peons are unreachable, have not yet received the victory, or
     /// are in a newer epoch.
     fn describe_incomplete_quorum(&self, leader: &MonScene) -> Line {
-        let members: Vec<&MonScene> = leader.quorum.iter().filter_map(|rank| self.by_rank(rank)).collect();
+        let members: Vec<&MonScene> = leader.quorum.iter().filter_map(|rank| self.monitor_by_rank(rank)).collect();
         let is_blocked = |from, to, kind: Kind| {
             let drops_kind =
                 |&(a, b, kinds): &(MonId, MonId, u32)| (a, b) == (from, to) && kinds & (1 << kind as u32) != 0;
@@ -240,11 +242,11 @@ impl VerdictBuilder<'_> {
             .with("epoch", format_optional(leader.epoch))
             .with("have", peon_count.saturating_sub(missing.len()) as u64)
             .with("all", peon_count as u64)
-            .with("mons", self.names(&missing))
+            .with("mons", self.format_names(&missing))
             .line(self.lang)
     }
 
-    fn by_rank(&self, rank: Rank) -> Option<&MonScene> {
+    fn monitor_by_rank(&self, rank: Rank) -> Option<&MonScene> {
         self.scene.monitors.iter().find(|mon| mon.rank == Some(rank))
     }
 
@@ -258,7 +260,7 @@ impl VerdictBuilder<'_> {
     }
 
     /// Returns Ceph's warning about monitors that cannot reach each other, if there is one.
-    fn warning(&self) -> Line {
+    fn netsplit_warning(&self) -> Line {
         let splits = &self.scene.splits;
         let phrase = match splits.len() {
             0 => return Line::default(),
@@ -267,7 +269,7 @@ impl VerdictBuilder<'_> {
         };
         let ends = splits.first().map(|(a, b)| [*a, *b]);
         let ends = ends.iter().flatten().filter_map(|id| self.scene.mon(*id));
-        phrase.with("mons", self.names(&ends.collect::<Vec<_>>())).with("n", splits.len() as u64).line(self.lang)
+        phrase.with("mons", self.format_names(&ends.collect::<Vec<_>>())).with("n", splits.len() as u64).line(self.lang)
     }
 
     /// Names the action that caused the outage: `Because you killed mon.a.` Adds the total time blocked since that

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::page::widgets::focus;
 
 /// Pairs of selectors: a container, and the element to focus when a focused control in that container disappears.
-const SUCCESSORS: [(&str, &str); 5] = [
+const FOCUS_SUCCESSORS: [(&str, &str); 5] = [
     (".hint", ".tools .row [tabindex='0']"),
     (".summary, .fold", "[role=tab].on"),
     (".stops", ".more > .chip"),
@@ -28,7 +28,7 @@ impl FocusedControl {
         // After a click, the space bar should play or pause rather than press the successor.
         let is_keyboard_focus = element.matches(":focus-visible").unwrap_or_default();
         let part =
-            SUCCESSORS.iter().find(|(part, _)| is_keyboard_focus && matches!(element.closest(part), Ok(Some(_))));
+            FOCUS_SUCCESSORS.iter().find(|(part, _)| is_keyboard_focus && matches!(element.closest(part), Ok(Some(_))));
         Self { successor: part.map(|(_, successor)| *successor), element }
     }
 }
@@ -45,9 +45,11 @@ pub fn use_focus_retention<T: PartialEq + 'static>(
     {
         let (root, focused) = (root.clone(), focused.clone());
         use_effect(move || {
-            let last = focused.borrow().clone();
-            if let Some(last) = last.filter(|last| is_removed_or_disabled(&last.element)) {
-                restore_focus(&root, last.successor);
+            let last_focused = focused.borrow().clone();
+            if let Some(last_focused) =
+                last_focused.filter(|last_focused| is_removed_or_disabled(&last_focused.element))
+            {
+                restore_focus(&root, last_focused.successor);
             }
         });
     }
@@ -55,7 +57,7 @@ pub fn use_focus_retention<T: PartialEq + 'static>(
         // Check visibility only when `layout` changes: the check forces a reflow, which is too slow for every render.
         let (root, focused) = (root.clone(), focused.clone());
         use_effect_with(layout, move |_| {
-            let element = focused.borrow().clone().map(|last| last.element);
+            let element = focused.borrow().clone().map(|last_focused| last_focused.element);
             if element.as_ref().is_some_and(is_hidden) {
                 root.cast::<HtmlElement>().map(|root| root.focus());
             }
@@ -73,9 +75,9 @@ pub fn use_focus_retention<T: PartialEq + 'static>(
         let (root, focused, is_focus_lost) = (root.clone(), focused.clone(), event.related_target().is_none());
         // Defer the check, because Chromium fires `focusout` just before it removes the element.
         wasm_bindgen_futures::spawn_local(async move {
-            let last = focused.borrow_mut().take_if(|last| last.element == element);
+            let last_focused = focused.borrow_mut().take_if(|last_focused| last_focused.element == element);
             if is_focus_lost && (is_removed_or_disabled(&element) || is_hidden(&element)) {
-                restore_focus(&root, last.and_then(|last| last.successor));
+                restore_focus(&root, last_focused.and_then(|last_focused| last_focused.successor));
             }
         });
     });

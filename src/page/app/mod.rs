@@ -67,7 +67,7 @@ pub struct AppProps {
 
 /// The content of the text column, which determines the layout.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Column {
+enum ColumnContent {
     /// The panels alone.
     Sandbox,
     /// A story or lesson above the panels.
@@ -80,7 +80,7 @@ enum Column {
     Report,
 }
 
-impl Column {
+impl ColumnContent {
     fn from_page(page: &PageHandle) -> Self {
         match page.view {
             View::Lessons => Self::Learn,
@@ -127,14 +127,14 @@ pub fn App(props: &AppProps) -> Html {
     let (run, story, parts) = (&page.run, page.run.story(), &page.parts);
     let (root, clock) = (use_node_ref(), use_node_ref());
     let (revision, _) = use_run(run, |run| (run.revision(), run.export_progress()));
-    let loads = revision.loads;
-    let column = Column::from_page(&page);
-    let (is_run, in_story, is_question_open) =
-        (page.view == View::Run, column == Column::Story, story.is_question_open());
-    let has_panels = is_run && panels::available(&page).next().is_some();
-    let shows_editor = is_run && page.tab == EDITOR_TAB;
+    let load_count = revision.loads;
+    let column = ColumnContent::from_page(&page);
+    let (is_run_view, in_story, is_question_open) =
+        (page.view == View::Run, column == ColumnContent::Story, story.is_question_open());
+    let has_panels = is_run_view && panels::available(&page).next().is_some();
+    let shows_editor = is_run_view && page.tab == EDITOR_TAB;
     let has_duration = run.recording().is_none_or(|recording| recording.has_duration());
-    let has_cluster = !matches!(column, Column::Learn | Column::Symptoms);
+    let has_cluster = !matches!(column, ColumnContent::Learn | ColumnContent::Symptoms);
     let has_time_bar = (parts.has(Panel::Transport) || parts.has(Panel::Timeline)) && has_cluster && has_duration;
 
     use_playback(initial, &root);
@@ -147,15 +147,17 @@ pub fn App(props: &AppProps) -> Html {
     use_editor(&page);
     use_history(&page, standalone, initial.restored);
     transfer::use_paste(&page, &root, standalone);
-    let (onfocusin, onfocusout) =
-        focus::use_focus_retention(&root, (column, is_question_open, page.is_presenting, page.sheet(), page.is_blank));
+    let (onfocusin, onfocusout) = focus::use_focus_retention(
+        &root,
+        (column, is_question_open, page.is_presenting, page.sheet(), page.is_screen_blank),
+    );
     use_scroll_on_open(&root, ".tools", page.shows_all_tools);
     use_scroll_on_open(&root, ".transport", page.shows_time_controls);
     use_scroll_on_open(&root, ".stops", page.shows_breakpoints);
     // An embedded element that starts with one of these panels open must not scroll its host page.
     use_scroll_on_open(&root, ".body", standalone && (panels::shows_sequence(&page) || shows_editor));
-    let first_load = *use_memo((), |()| loads);
-    let last_run = initial.last_run.clone().filter(|_| loads == first_load && in_story);
+    let initial_load_count = *use_memo((), |()| load_count);
+    let last_run = initial.last_run.clone().filter(|_| load_count == initial_load_count && in_story);
 
     // Detect theme changes through the background's CSS transition, because no other event reports a change of colors.
     let ontransitionend = page.callback(|page, event: TransitionEvent| {
@@ -166,16 +168,16 @@ pub fn App(props: &AppProps) -> Html {
     });
     let verdict = verdict::current(&page);
     let headline = [verdict.headline.text(), verdict.count.text()].concat();
-    let has_notes = is_run && !in_story && run.with_player(|player| !player.scenario().notes.is_empty());
+    let has_notes = is_run_view && !in_story && run.with_player(|player| !player.scenario().notes.is_empty());
 
-    let layout = match (parts.has(Panel::Stage), has_panels || !is_run) {
+    let layout = match (parts.has(Panel::Stage), has_panels || !is_run_view) {
         (true, true) => "both",
         (true, false) => "stage",
         _ => "panels",
     };
-    let by_phase = has_phase_axis(&page);
+    let uses_phase_axis = has_phase_axis(&page);
     // In a story, hide the button that ends a playback loop until the time controls are expanded.
-    let is_folded = in_story && !page.shows_time_controls;
+    let hides_time_controls = in_story && !page.shows_time_controls;
     let flag = |is_set: bool| is_set.then_some("");
     let content = html! {
         <section class="monscope" aria-label={page.lang.say(Phrase::PageRegion)} lang={page.lang.tag()} tabindex="-1"
@@ -187,7 +189,8 @@ pub fn App(props: &AppProps) -> Html {
             data-expanded={flag(in_story && has_panels && panels::is_expanded(&page))}
             data-sequence={flag(panels::shows_sequence(&page))} data-editor={flag(shows_editor)}
             data-over={page.sheet()} data-stops={flag(page.shows_breakpoints)}
-            data-armed={flag(page.tool != Tool::Select)} data-noted={flag(has_notes)} data-blank={flag(page.is_blank)}
+            data-armed={flag(page.tool != Tool::Select)} data-noted={flag(has_notes)}
+            data-blank={flag(page.is_screen_blank)}
             data-presents={page.is_presenting.then_some(if page.has_presenter_panel { "panel" } else { "" })}
             data-time={if parts.has(Panel::Timeline) { "strip" } else { "row" }}
             {ontransitionend} {onfocusin} {onfocusout} onkeydown={page.callback(keyboard::on_key)}
@@ -200,20 +203,20 @@ pub fn App(props: &AppProps) -> Html {
             if parts.has(Panel::Stage) {
                 <div class={classes!("stage", (!parts.has_all()).then_some("beside"))} part="stage">
                     if let Some(second) = &second {
-                        { comparison::difference(&page, second, has_notes) }
-                        { comparison::heading(&page) }
+                        { comparison::difference_view(&page, second, has_notes) }
+                        { comparison::run_heading(&page) }
                     } else {
-                        { verdict::with_note(&page, has_notes) }
-                        if parts.has_all() && is_run {
+                        { verdict::view_with_note(&page, has_notes) }
+                        if parts.has_all() && is_run_view {
                             <legend::Legend />
                         }
                     }
-                    { stage(&page, &initial.ring) }
+                    { render_stage(&page, &initial.ring) }
                     if let Some((second, ring)) = second.as_ref().zip(second_ring.as_ref()) {
-                        { comparison::heading(second) }
-                        { with_page(second, stage(second, ring)) }
+                        { comparison::run_heading(second) }
+                        { with_page(second, render_stage(second, ring)) }
                     }
-                    if column == Column::Sandbox && !run.is_playing() && run.now() == Time::ZERO {
+                    if column == ColumnContent::Sandbox && !run.is_playing() && run.now() == Time::ZERO {
                         { start_button(&page) }
                     }
                     { share::standalone_link(&page) }
@@ -221,24 +224,24 @@ pub fn App(props: &AppProps) -> Html {
             }
             { notifications::view(&page) }
             <LiveRegion waits_for_focus={initial.autoplay && !standalone} />
-            if parts.has_all() && is_run {
+            if parts.has_all() && is_run_view {
                 <Toolbar {in_story} />
             }
             if has_panels {
                 { with_page(&inspected, html! { <Panels {in_story} /> }) }
             }
             if has_time_bar {
-                <div class={classes!("time", by_phase.then_some("by-phase"))} part="time">
+                <div class={classes!("time", uses_phase_axis.then_some("by-phase"))} part="time">
                     if parts.has(Panel::Transport) {
                         <Transport {clock} state={clock_state(run, page.lang)} />
                     }
-                    if page.shows_breakpoints && is_run {
+                    if page.shows_breakpoints && is_run_view {
                         { breakpoints::view(&page) }
                     }
-                    if parts.has(Panel::Transport) && !is_folded && !is_question_open {
+                    if parts.has(Panel::Transport) && !hides_time_controls && !is_question_open {
                         { timeline_options::overlay(&page) }
                     }
-                    if by_phase {
+                    if uses_phase_axis {
                         <PhaseButtons run={run.clone()} lang={page.lang} />
                     }
                     <Timeline verdict={headline} cover={html! { <TimelineCover /> }} />
@@ -255,7 +258,7 @@ pub fn App(props: &AppProps) -> Html {
                 <PresenterHelp />
             }
             { with_page(&inspected, context_menu::view(&page, inspected_ring)) }
-            { dialog(&page, standalone) }
+            { render_dialog(&page, standalone) }
             <PrintSheet {standalone} />
             if page.is_dragging {
                 <div class="drop"><p>{ page.lang.say(Phrase::PasteDrop) }</p></div>
@@ -270,7 +273,7 @@ fn with_page(page: &PageHandle, content: Html) -> Html {
     html! { <ContextProvider<PageHandle> context={page.clone()}>{ content }</ContextProvider<PageHandle>> }
 }
 
-fn stage(page: &PageHandle, ring: &Ring) -> Html {
+fn render_stage(page: &PageHandle, ring: &Ring) -> Html {
     html! { <Stage ring={ring.clone()} on_monitor={page.callback(on_monitor)} on_link={page.callback(on_link)} /> }
 }
 
@@ -344,7 +347,7 @@ fn use_playback(initial: &InitialState, root: &NodeRef) {
     });
 }
 
-fn dialog(page: &PageHandle, standalone: bool) -> Html {
+fn render_dialog(page: &PageHandle, standalone: bool) -> Html {
     match page.dialog.clone() {
         Some(Dialog::Help) => help::view(page),
         Some(Dialog::Share) => html! { <ShareDialog {standalone} /> },

@@ -46,8 +46,8 @@ pub fn TopBar(props: &TopBarProps) -> Html {
     let lang = page.lang;
     let has_settings = page.view == View::Run && (!props.in_story || page.shows_all_tools);
     let has_overlays = page.view == View::Run && !page.run.is_recorded();
-    let (theme, theme_icon) = theme(page.theme);
-    let next_theme = page.on_click(Change::Theme(page.next_theme()));
+    let (theme_label, theme_icon) = theme_label_and_icon(page.theme);
+    let cycle_theme = page.on_click(Change::Theme(page.next_theme()));
     let (help, open_help) = (lang.say(Phrase::PageHelp), page.on_click(Change::Dialog(Dialog::Help)));
     let other_lang_tag = lang.say(Phrase::PageSwitchTag);
     let switch_language = page.callback(move |page, _: MouseEvent| {
@@ -55,7 +55,7 @@ pub fn TopBar(props: &TopBarProps) -> Html {
     });
     let last_run = props.last_run.clone().map(|saved| {
         let label = Phrase::NavLastRun.with("title", title(&saved.scenario, lang)).text(lang);
-        (label, page.callback(move |page, _: MouseEvent| navigation::restore(page, &saved, "")))
+        (label, page.callback(move |page, _: MouseEvent| navigation::restore_saved_run(page, &saved, "")))
     });
     let go_home =
         page.callback(|page, ()| gallery::find(gallery::FIRST).into_iter().for_each(|entry| page.open_built_in(entry)));
@@ -84,7 +84,7 @@ pub fn TopBar(props: &TopBarProps) -> Html {
                     <button type="button" lang={other_lang_tag} onclick={switch_language.clone()}>
                         { lang.say(Phrase::PageSwitchName) }</button>
                 }
-                { icon_button(theme_icon, lang.say(theme), next_theme.clone()) }
+                { icon_button(theme_icon, lang.say(theme_label), cycle_theme.clone()) }
                 <button type="button" class="icon-only" aria-label={help} title={with_shortcut(lang, help, "?")}
                     aria-keyshortcuts="?" onclick={open_help.clone()}>{ icon::HELP.view() }</button>
             </span>
@@ -96,7 +96,7 @@ pub fn TopBar(props: &TopBarProps) -> Html {
                 if props.standalone {
                     { menu_item(lang.say(Phrase::PageSwitchName), switch_language) }
                 }
-                { menu_item(lang.say(theme), next_theme) }
+                { menu_item(lang.say(theme_label), cycle_theme) }
                 { menu_item(help, open_help) }
                 if has_overlays {
                     <div role="group" aria-label={lang.say(Phrase::OverlayMenu)}>
@@ -126,7 +126,7 @@ fn mode_links(page: &PageHandle, standalone: bool) -> Html {
     }
 }
 
-const fn theme(theme: Theme) -> (Phrase, Icon) {
+const fn theme_label_and_icon(theme: Theme) -> (Phrase, Icon) {
     match theme {
         Theme::Auto => (Phrase::PageThemeAuto, icon::THEME),
         Theme::Light => (Phrase::PageThemeLight, icon::SUN),

@@ -15,7 +15,7 @@ use crate::page::panels::what_if;
 use crate::page::stage::ring::Ring;
 use crate::page::stage::svg::{glyph, line};
 use crate::page::state::{Change, Menu, PageHandle, use_page};
-use crate::page::widgets::{close_on_blur, focus, keep_focus, siblings, use_popup_focus};
+use crate::page::widgets::{close_on_blur, focus, keep_focus, sibling_buttons, use_popup_focus};
 
 /// The distance from the left edge of the message list to the right edge of the stage.
 pub(super) const MESSAGE_LIST_WIDTH_PX: f32 = 216.0;
@@ -48,7 +48,7 @@ fn build_menu(page: &PageHandle, target: Menu) -> Option<menu::Menu> {
         Menu::Monitor(id) | Menu::MonitorMore(id) => {
             let mut menu = menu::monitor(player, id, lang)?;
             menu.groups.retain_mut(|group| {
-                group.items.retain(|item| is_second_level(item) == (target == Menu::MonitorMore(id)));
+                group.items.retain(|item| belongs_in_submenu(item) == (target == Menu::MonitorMore(id)));
                 !group.items.is_empty()
             });
             Some(menu)
@@ -62,7 +62,7 @@ fn build_menu(page: &PageHandle, target: Menu) -> Option<menu::Menu> {
 
 /// Whether a monitor's menu item belongs in the More submenu, because it is rarely needed or unsupported in this
 /// cluster.
-fn is_second_level(item: &Item) -> bool {
+fn belongs_in_submenu(item: &Item) -> bool {
     match item.does {
         Does::Link(..) | Does::Act(Action::Wipe(_) | Action::Commit { .. } | Action::Clock { .. }) => true,
         Does::Act(Action::Allow(_) | Action::Disallow(_)) => !item.refused.is_empty(),
@@ -75,7 +75,7 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
     let page = &use_page();
     let (ring, target, lang) = (&props.ring, props.menu, page.lang);
     let (card, highlight) = (use_node_ref(), use_node_ref());
-    let hovered = use_state(|| None::<u32>);
+    let hovered_message = use_state(|| None::<u32>);
     use_popup_focus(&card, target, "[role^=menuitem]");
     let run = page.run.clone();
     use_element(&card, (), move |_: Element| run.suspend());
@@ -95,7 +95,7 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
     }
     let message = match target {
         Menu::Message(id) => Some(id),
-        Menu::MessageList => *hovered,
+        Menu::MessageList => *hovered_message,
         _ => None,
     };
     {
@@ -116,18 +116,18 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
             move || drop(observer)
         });
     }
-    let (name, head, items) = if target == Menu::MessageList {
+    let (name, header, items) = if target == Menu::MessageList {
         let name = lang.say(Phrase::MenuFlights);
         let (messages, hidden_count) = page.run.with_player(|player| flight::coming(player, MAX_LISTED_MESSAGES, lang));
-        let head = html! {
+        let header = html! {
             <>
                 <h2><span><b>{ name }</b></span></h2>
                 if messages.is_empty() { <p>{ lang.say(Phrase::FlightNone) }</p> }
             </>
         };
-        (name.to_owned(), head, message_list(page, &messages, hidden_count, &hovered))
+        (name.to_owned(), header, message_list(page, &messages, hidden_count, &hovered_message))
     } else if let Some(menu) = build_menu(page, target) {
-        let head = html! {
+        let header = html! {
             <>
                 <h2>{ menu.icon.map(|icon| glyph(icon, "14")) }<span>{ line(&menu.title) }</span></h2>
                 if !menu.about.is_empty() {
@@ -150,10 +150,10 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
                 }
             </>
         };
-        (menu.name, head, items)
+        (menu.name, header, items)
     } else {
-        let head = html! { <p>{ lang.say(Phrase::FlightGone) }</p> };
-        (String::new(), head, Html::default())
+        let header = html! { <p>{ lang.say(Phrase::FlightGone) }</p> };
+        (String::new(), header, Html::default())
     };
     let list_class = (target == Menu::MessageList).then_some("flights");
     html! {
@@ -162,7 +162,7 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
             <div class={classes!("card", list_class)} tabindex="-1" ref={card} onmousedown={Callback::from(keep_focus)}
                 onkeydown={page.callback(on_key)} onfocusout={close_on_blur(page, ".card")}>
                 <header>
-                    <div id="menu-about">{ head }</div>
+                    <div id="menu-about">{ header }</div>
                     <button type="button" class="icon-only" tabindex="-1" aria-label={lang.say(Phrase::PageClose)}
                         onclick={page.on_click(Change::CloseMenu)}>{ icon::CROSS.view() }</button>
                 </header>
@@ -183,8 +183,8 @@ fn groups<'a>(page: &PageHandle, groups: &'a [Group]) -> Html {
         items.any(|item| matches!(item.does, Does::WhatIf(_)))
     };
     let visible_groups = groups.iter().filter(|group| page.parts.has_all() || !is_what_if(group));
-    let group = |group: &'a Group| {
-        let first_new = reasons.len();
+    let render_group = |group: &'a Group| {
+        let first_new_reason = reasons.len();
         for item in &group.items {
             let reason = item.refused.as_str();
             if !reason.is_empty() && !reasons.contains(&reason) {
@@ -201,17 +201,17 @@ fn groups<'a>(page: &PageHandle, groups: &'a [Group]) -> Html {
                 if let Some(title) = label {
                     <span aria-hidden="true">{ title }</span>
                 }
-                { for group.items.iter().map(|item| button(page, group, item, reason_id(&item.refused))) }
-                { for reasons[first_new..].iter().map(|reason| html! {
+                { for group.items.iter().map(|item| item_button(page, group, item, reason_id(&item.refused))) }
+                { for reasons[first_new_reason..].iter().map(|reason| html! {
                     <span class="reason" id={reason_id(reason)}>{ *reason }</span>
                 }) }
             </div>
         }
     };
-    visible_groups.map(group).collect()
+    visible_groups.map(render_group).collect()
 }
 
-fn button(page: &PageHandle, group: &Group, item: &Item, reason_id: Option<String>) -> Html {
+fn item_button(page: &PageHandle, group: &Group, item: &Item, reason_id: Option<String>) -> Html {
     let (effect, is_disabled) = (item.does.clone(), reason_id.is_some());
     let onclick = page.callback(move |page, event: MouseEvent| match &effect {
         _ if is_disabled => {}
@@ -248,13 +248,13 @@ fn message_list(
     page: &PageHandle,
     messages: &[Coming],
     hidden_count: usize,
-    hovered: &UseStateHandle<Option<u32>>,
+    hovered_message: &UseStateHandle<Option<u32>>,
 ) -> Html {
     let row = |message: &Coming| {
         let id = message.id;
         let onclick = page.callback(move |page, event: MouseEvent| switch_menu(page, &event, Menu::Message(id)));
-        let hovered = hovered.setter();
-        let on_hover = Callback::from(move |()| hovered.set(Some(id)));
+        let hovered_message = hovered_message.setter();
+        let on_hover = Callback::from(move |()| hovered_message.set(Some(id)));
         let (onfocus, onmouseenter) = (on_hover.reform(|_: FocusEvent| ()), on_hover.reform(|_: MouseEvent| ()));
         html! {
             <button type="button" role="menuitem" tabindex="-1" {onclick} {onfocus} {onmouseenter}>
@@ -277,42 +277,42 @@ fn on_key(page: &PageHandle, event: KeyboardEvent) {
     event.stop_propagation();
     let key = event.key();
     let should_close = matches!(key.as_str(), "Escape" | "Tab");
-    let to = event.target_dyn_into().and_then(|from: Element| item_for_key(&from, &key));
-    if should_close || to.is_some() {
+    let next_item = event.target_dyn_into().and_then(|from: Element| item_for_key(&from, &key));
+    if should_close || next_item.is_some() {
         event.prevent_default();
     }
     if should_close {
         // Closing the menu restores the previous focus.
         page.dispatch(Change::CloseMenu);
     }
-    focus(to);
+    focus(next_item);
 }
 
 fn item_for_key(from: &Element, key: &str) -> Option<Element> {
-    let (items, current) = siblings(from)?;
+    let (items, current_index) = sibling_buttons(from)?;
     let count = items.len();
     // Items in the same row have the same top coordinate.
     let position = |i: usize| {
         let bounds = items[i].get_bounding_client_rect();
         (bounds.top() as i32, bounds.left() as i32)
     };
-    let (top, left) = position(current);
+    let (top, left) = position(current_index);
     // Finds the nearest item in the adjacent row. A `step` of `count - 1` searches backward.
     let adjacent_row = |step: usize| {
-        let candidates = (1..count).map(|i| (current + i * step) % count);
+        let candidates = (1..count).map(|i| (current_index + i * step) % count);
         let mut candidates = candidates.skip_while(|i| position(*i).0 == top).peekable();
         let row_top = position(*candidates.peek()?).0;
         let row_items = candidates.take_while(|i| position(*i).0 == row_top);
         row_items.min_by_key(|i| (position(*i).1 - left).abs())
     };
-    let to = match key {
-        "ArrowRight" => (current + 1) % count,
-        "ArrowLeft" => (current + count - 1) % count,
+    let next_index = match key {
+        "ArrowRight" => (current_index + 1) % count,
+        "ArrowLeft" => (current_index + count - 1) % count,
         "ArrowDown" => adjacent_row(1)?,
         "ArrowUp" => adjacent_row(count - 1)?,
         "Home" => 0,
         "End" => count - 1,
         _ => return None,
     };
-    items.into_iter().nth(to)
+    items.into_iter().nth(next_index)
 }

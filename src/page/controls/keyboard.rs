@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::breakpoints;
 use super::toolbar::{HEAL_KEY, TOOLS, UNDO_KEY};
-use super::transport::{SPEEDS, toggle_playback};
+use super::transport::{SPEEDS_MILLI, toggle_playback};
 use crate::page::dialogs::help::{PASTE_KEY, PRESENT_KEY};
 use crate::page::navigation::Mode;
 use crate::page::panels;
@@ -65,20 +65,20 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
         "," => page.run.skip(Stride::Event, Direction::Back),
         "PageDown" if has_steps => story::next_step(page),
         "PageUp" if has_steps => story::previous_step(page),
-        "b" | "B" if page.is_presenting => page.dispatch(Change::Blank(!page.is_blank)),
+        "b" | "B" if page.is_presenting => page.dispatch(Change::Blank(!page.is_screen_blank)),
         "[" => breakpoints::set_loop_bound(&page.run, true),
         "]" => breakpoints::set_loop_bound(&page.run, false),
         // If there is nothing to close, let Escape reach any dialog of the host page that contains this element.
         "Escape" if !page.handles_escape() => return,
         "Escape" => page.dispatch(Change::Escape),
         "?" => page.dispatch(Change::Dialog(Dialog::Help)),
-        "+" | "=" => change_speed(page, SPEEDS.iter().find(|speed| **speed > page.run.clock().speed_milli())),
+        "+" | "=" => change_speed(page, SPEEDS_MILLI.iter().find(|speed| **speed > page.run.clock().speed_milli())),
         "-" => {
-            let mut descending = SPEEDS.iter().rev();
+            let mut descending = SPEEDS_MILLI.iter().rev();
             change_speed(page, descending.find(|speed| **speed < page.run.clock().speed_milli()));
         }
         key => {
-            if !on_letter(page, &target, &key.to_ascii_uppercase(), event.shift_key()) {
+            if !handle_letter_key(page, &target, &key.to_ascii_uppercase(), event.shift_key()) {
                 return;
             }
         }
@@ -88,11 +88,11 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
 
 /// Whether the timeline has the focus and handles `key` itself.
 fn is_timeline_key(target: &Element, key: &str) -> bool {
-    const KEYS: [&str; 9] = ["PageUp", "PageDown", "Home", "End", "Enter", "+", "=", "-", "0"];
-    target.matches(".lanes").unwrap_or_default() && (KEYS.contains(&key) || key.starts_with("Arrow"))
+    const TIMELINE_KEYS: [&str; 9] = ["PageUp", "PageDown", "Home", "End", "Enter", "+", "=", "-", "0"];
+    target.matches(".lanes").unwrap_or_default() && (TIMELINE_KEYS.contains(&key) || key.starts_with("Arrow"))
 }
 
-fn on_letter(page: &PageHandle, target: &Element, letter: &str, shift: bool) -> bool {
+fn handle_letter_key(page: &PageHandle, target: &Element, letter: &str, shift: bool) -> bool {
     match letter {
         "N" if shift && !page.run.is_recorded() => page.run.skip_phase(Direction::Forward),
         "B" if shift && !page.run.is_recorded() => page.run.skip_phase(Direction::Back),
@@ -115,8 +115,8 @@ fn on_letter(page: &PageHandle, target: &Element, letter: &str, shift: bool) -> 
                 return false;
             };
             // If a monitor has the focus, apply the tool to it immediately.
-            let focused = monitor_at(target);
-            let direct_target = focused.filter(|_| !matches!(tool, Tool::Cut | Tool::Partition));
+            let focused_mon = monitor_at(target);
+            let direct_target = focused_mon.filter(|_| !matches!(tool, Tool::Cut | Tool::Partition));
             if !direct_target.is_some_and(|id| page.apply_to_monitor(*tool, id)) {
                 page.dispatch(Change::Tool(*tool));
             }

@@ -10,7 +10,7 @@ use crate::page::state::Menu;
 use crate::page::widgets::position_beside;
 
 /// Returns the menu's anchor in ring coordinates, as `(x, y, gap)`.
-fn anchor(ring: &Ring, target: Menu) -> (f32, f32, f32) {
+fn menu_anchor(ring: &Ring, target: Menu) -> (f32, f32, f32) {
     let position = match target {
         Menu::Monitor(id) | Menu::MonitorMore(id) => ring.monitor_circle(id).map(|(x, y, r)| (x, y, r + 8.0)),
         Menu::Link(_, _, Some((x, y))) | Menu::Selection(x, y) => Some((x, y, 10.0)),
@@ -37,9 +37,9 @@ pub(super) fn link_element(ring: &Ring, target: Menu) -> Option<Element> {
 
 /// Returns the ring's top left corner relative to the offset parent of `element`.
 fn ring_origin(element: &HtmlElement, ring: &Ring) -> Option<(f32, f32)> {
-    let page = element.offset_parent()?.get_bounding_client_rect();
-    let ring = ring.element().get_bounding_client_rect();
-    let (left, top) = (ring.left() - page.left(), ring.top() - page.top());
+    let parent_bounds = element.offset_parent()?.get_bounding_client_rect();
+    let ring_bounds = ring.element().get_bounding_client_rect();
+    let (left, top) = (ring_bounds.left() - parent_bounds.left(), ring_bounds.top() - parent_bounds.top());
     Some((left as f32, top as f32))
 }
 
@@ -54,7 +54,7 @@ pub(super) fn highlight_message(highlight: &HtmlElement, ring: &Ring, message: O
 
 /// Positions the menu beside its anchor or link, inside the page and below the top bar.
 pub(super) fn position_menu(card: &HtmlElement, ring: &Ring, target: Menu) {
-    let (x, y, gap) = anchor(ring, target);
+    let (x, y, gap) = menu_anchor(ring, target);
     let (Some(page), Some((left, top))) = (card.offset_parent(), ring_origin(card, ring)) else {
         return;
     };

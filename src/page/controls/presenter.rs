@@ -10,26 +10,26 @@ use yew::prelude::*;
 use crate::page::browser::{listen, use_element};
 use crate::page::state::{Change, use_page};
 
-const VISIBLE_MS: u32 = 4_000;
+const HIDE_DELAY_MS: u32 = 4_000;
 
 #[component]
 pub fn PresenterHelp() -> Html {
     let page = &use_page();
     let node = use_node_ref();
-    let idle = use_state_eq(|| false);
-    let set_idle = idle.setter();
+    let is_idle = use_state_eq(|| false);
+    let set_idle = is_idle.setter();
     use_element(&node, (), move |node: Element| {
         let timer = RefCell::new(None);
-        let wake = move || {
+        let show_temporarily = move || {
             set_idle.set(false);
             let set_idle = set_idle.clone();
-            timer.replace(Some(Timeout::new(VISIBLE_MS, move || set_idle.set(true))));
+            timer.replace(Some(Timeout::new(HIDE_DELAY_MS, move || set_idle.set(true))));
         };
-        wake();
-        Some(listen(&node.parent_element()?, &["pointermove", "pointerdown"], move |_| wake()))
+        show_temporarily();
+        Some(listen(&node.parent_element()?, &["pointermove", "pointerdown"], move |_| show_temporarily()))
     });
     html! {
-        <div class={classes!("presenter-help", idle.then_some("idle"))} ref={node}>
+        <div class={classes!("presenter-help", is_idle.then_some("idle"))} ref={node}>
             <p>{ page.lang.say(Phrase::PresentKeys) }</p>
             <button type="button" class="line" onclick={page.on_click(Change::Present(false))}>
                 { page.lang.say(Phrase::PresentExit) }</button>

@@ -11,9 +11,9 @@ use crate::page::state::{Axis, Change, PageHandle};
 pub fn view(page: &PageHandle) -> Html {
     let lang = page.lang;
     let is_recorded = page.run.is_recorded();
-    let current = if is_recorded && page.axis == Axis::Phases { Axis::Compressed } else { page.axis };
+    let current_axis = if is_recorded && page.axis == Axis::Phases { Axis::Compressed } else { page.axis };
     let scale_button = |axis: Axis, phrase: Phrase| {
-        let is_selected = current == axis;
+        let is_selected = current_axis == axis;
         html! {
             <button type="button" class={is_selected.then_some("on")} aria-pressed={is_selected.to_string()}
                 onclick={page.on_click(Change::Axis(axis))}>{ lang.say(phrase) }</button>
@@ -37,7 +37,7 @@ pub fn view(page: &PageHandle) -> Html {
 /// The buttons over the timeline's corner. They end the loop, and return to the run that the user left.
 pub fn overlay(page: &PageHandle) -> Html {
     let (lang, recording) = (page.lang, page.run.recording());
-    let section = page.run.loop_range().map(|(from, to)| {
+    let end_loop_button = page.run.loop_range().map(|(from, to)| {
         let text = match &recording {
             Some(logs) => Phrase::RecordedSection.with("from", logs.clock(from)).with("to", logs.clock(to)),
             None => Phrase::TimeSection.with("from", tenths(from.0)).with("to", tenths(to.0)),
@@ -52,7 +52,7 @@ pub fn overlay(page: &PageHandle) -> Html {
     });
     html! {
         <div class="asides">
-            { for section }
+            { for end_loop_button }
             if recording.is_none() && page.run.with_player(|player| player.has_left()) {
                 <button type="button" class="chip"
                     onclick={page.callback(|page, _| page.run.return_to_abandoned_run())}>

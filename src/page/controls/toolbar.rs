@@ -63,16 +63,16 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     } else {
         tooltip_text(lang, Phrase::ToolUndo, UNDO_KEY, Phrase::HintUndo)
     };
-    let (common, rare) = TOOLS.split_at(COMMON_TOOL_COUNT);
+    let (common_tools, extra_tools) = TOOLS.split_at(COMMON_TOOL_COUNT);
     // The toolbar is one tab stop.
-    let tab_stop = if common.iter().any(|(tool, ..)| *tool == page.tool) { page.tool } else { Tool::Kill };
+    let tab_stop = if common_tools.iter().any(|(tool, ..)| *tool == page.tool) { page.tool } else { Tool::Kill };
     let on_key = |event: KeyboardEvent| focus(arrow_key_target(&event));
     let tool = |&(tool, name, key): &(Tool, Phrase, &'static str)| {
-        let pressed = page.tool == tool;
+        let is_pressed = page.tool == tool;
         html! {
-            <button type="button" class={if pressed { "solid" } else { "line" }}
+            <button type="button" class={if is_pressed { "solid" } else { "line" }}
                 tabindex={if tool == tab_stop { "0" } else { "-1" }}
-                aria-pressed={pressed.to_string()} aria-keyshortcuts={key}
+                aria-pressed={is_pressed.to_string()} aria-keyshortcuts={key}
                 title={tooltip_text(lang, name, key, default_hint(tool))} onclick={page.on_click(Change::Tool(tool))}>
                 { lang.say(name) }
             </button>
@@ -83,7 +83,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
             role="toolbar" aria-label={lang.say(Phrase::ToolLabel)}>
             { hint(page) }
             <div class="row" onkeydown={Callback::from(on_key)}>
-                <>{ for common.iter().map(tool) }</>
+                <>{ for common_tools.iter().map(tool) }</>
                 <button type="button" class="unfold" tabindex="-1" aria-expanded={page.shows_all_tools.to_string()}
                     aria-label={lang.say(Phrase::ToolMore)}
                     onclick={page.on_click(Change::ShowAllTools(!page.shows_all_tools))}>
@@ -91,7 +91,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                 </button>
                 if page.shows_all_tools {
                     <div class="more-tools">
-                        { for rare.iter().filter(|(tool, ..)| *tool != Tool::Select).map(tool) }
+                        { for extra_tools.iter().filter(|(tool, ..)| *tool != Tool::Select).map(tool) }
                         <button type="button" class="line" tabindex="-1" aria-keyshortcuts={HEAL_KEY}
                             title={tooltip_text(lang, Phrase::ToolHeal, HEAL_KEY, Phrase::HintHeal)}
                             onclick={page.callback(|page, _| page.apply(Action::Heal(None)))}>
@@ -127,12 +127,12 @@ fn experiment_button(page: &PageHandle, experiment: Experiment) -> Html {
 
 /// Describes what Undo would do, if anything.
 fn undo_description(page: &PageHandle) -> Option<String> {
-    let Some(last) = page.last_action() else {
+    let Some(last_action) = page.last_action() else {
         return page.previous_run_label().filter(|_| !page.is_editing());
     };
     let scene = page.run.scene();
     let name = |id: &MonId| scene.mon(*id).map_or("?", |mon| mon.name.as_str());
-    Some(describe_action(&last, &name, Telling::Command, page.lang))
+    Some(describe_action(&last_action, &name, Telling::Command, page.lang))
 }
 
 /// Renders the instructions for the active tool.

@@ -16,7 +16,7 @@ use crate::page::state::{Change, Pace, PageHandle, RunHandle, use_page, use_run}
 use crate::page::widgets::with_shortcut;
 
 /// The slider's speeds, in thousandths of real time, spaced roughly logarithmically.
-pub const SPEEDS: [u32; 13] = [10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000];
+pub const SPEEDS_MILLI: [u32; 13] = [10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000];
 
 /// The speed at which a simulated second takes a second.
 const REAL_TIME_SPEED_MILLI: u32 = 1_000;
@@ -37,7 +37,7 @@ pub fn Transport(props: &TransportProps) -> Html {
     let (lang, is_recorded) = (page.lang, page.run.is_recorded());
     let (phrase, play_icon) =
         if page.run.is_playing() { (Phrase::TimePause, icon::PAUSE) } else { (Phrase::TimePlay, icon::PLAY) };
-    let play = button(page, "solid", phrase, "Space", play_icon, toggle_playback);
+    let play_button = button(page, "solid", phrase, "Space", play_icon, toggle_playback);
     let clock = html! {
         <div class="when">
             <output class="clock" aria-live="off"
@@ -52,11 +52,11 @@ pub fn Transport(props: &TransportProps) -> Html {
     html! {
         <div class="playback" role="group" aria-label={lang.say(Phrase::TimeLabel)}>
             if !is_recorded {
-                { phase_row(page, play.clone(), clock.clone()) }
+                { phase_row(page, play_button.clone(), clock.clone()) }
             }
             if is_recorded || page.shows_time_controls {
                 <div class={classes!("transport", is_recorded.then_some("recorded"))}>
-                    { event_buttons(page, is_recorded.then_some(play)) }
+                    { event_buttons(page, is_recorded.then_some(play_button)) }
                     if is_recorded {
                         { clock }{ provenance_legend(lang) }
                     }
@@ -89,7 +89,7 @@ fn button(
     }
 }
 
-fn phase_row(page: &PageHandle, play: Html, clock: Html) -> Html {
+fn phase_row(page: &PageHandle, play_button: Html, clock: Html) -> Html {
     let (lang, speed_milli) = (page.lang, page.run.clock().speed_milli());
     let is_real_time = page.run.real_time_speed().is_some();
     let previous = |run: &RunHandle| run.skip_phase(Direction::Back);
@@ -102,7 +102,7 @@ fn phase_row(page: &PageHandle, play: Html, clock: Html) -> Html {
         <div class="phase-row">
             <div class="moves">
                 { button(page, "icon-only", Strings::PhasesPrevious, "Shift+B", icon::STEP_BACK, previous) }
-                { play }
+                { play_button }
                 { button(page, "icon-only", Strings::PhasesNext, "Shift+N", icon::STEP, next) }
             </div>
             // Hide the phase sentence in a comparison, because it can describe only one run.
@@ -124,14 +124,14 @@ fn phase_row(page: &PageHandle, play: Html, clock: Html) -> Html {
 }
 
 /// The buttons that step by event, on both sides of `play`.
-fn event_buttons(page: &PageHandle, play: Option<Html>) -> Html {
+fn event_buttons(page: &PageHandle, play_button: Option<Html>) -> Html {
     let step = |name, key, icon, action| button(page, "icon-only", name, key, icon, action);
     html! {
         <div class="moves">
             { step(Phrase::TimeRestart, "Home", icon::START, RunHandle::restart) }
             { step(Phrase::TimePrevious, "B", icon::PREVIOUS, |run| run.skip(Stride::Election, Direction::Back)) }
             { step(Phrase::TimeStepBack, ",", icon::STEP_BACK, |run| run.skip(Stride::Event, Direction::Back)) }
-            { for play }
+            { for play_button }
             { step(Phrase::TimeStep, ".", icon::STEP, |run| run.skip(Stride::Event, Direction::Forward)) }
             { step(Phrase::TimeNext, "N", icon::NEXT, |run| run.skip(Stride::Election, Direction::Forward)) }
         </div>
@@ -203,7 +203,7 @@ pub fn use_clock(run: &RunHandle, lang: Lang, clock: &NodeRef, is_mounted: bool)
     // Rerun when `is_recorded` changes: recordings use a different clock element.
     use_effect_with((is_mounted, run.is_recorded()), move |_| {
         let handle = run.clone();
-        let write = move || {
+        let update_clock_text = move || {
             if let Some(element) = clock.cast::<Element>() {
                 let text = handle.with_source(|source| source.clock_text(lang));
                 // Changing the text node is cheaper than replacing it.
@@ -213,8 +213,8 @@ pub fn use_clock(run: &RunHandle, lang: Lang, clock: &NodeRef, is_mounted: bool)
                 }
             }
         };
-        write();
-        let subscription = run.subscribe(Pace::Picture, write);
+        update_clock_text();
+        let subscription = run.subscribe(Pace::Picture, update_clock_text);
         move || drop(subscription)
     });
 }
@@ -222,13 +222,13 @@ pub fn use_clock(run: &RunHandle, lang: Lang, clock: &NodeRef, is_mounted: bool)
 /// Renders the speed slider, with a tick at each power of ten.
 fn speed_slider(page: &PageHandle) -> Html {
     let (lang, speed) = (page.lang, page.run.clock().speed_milli());
-    let index = SPEEDS.iter().position(|preset| *preset >= speed);
-    let index = index.unwrap_or(SPEEDS.len() - 1);
+    let index = SPEEDS_MILLI.iter().position(|preset| *preset >= speed);
+    let index = index.unwrap_or(SPEEDS_MILLI.len() - 1);
     let speed_label = speed_text(speed);
     let oninput = page.callback(|page, event: InputEvent| {
         let input = event.target_dyn_into::<HtmlInputElement>();
         let index = input.and_then(|input| input.value().parse::<usize>().ok());
-        if let Some(speed) = index.and_then(|index| SPEEDS.get(index)) {
+        if let Some(speed) = index.and_then(|index| SPEEDS_MILLI.get(index)) {
             page.run.set_clock(|clock| clock.set_speed_milli(*speed));
         }
     });

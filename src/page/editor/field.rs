@@ -22,45 +22,47 @@ pub(super) struct Field {
 }
 
 impl Field {
-    fn area(&self) -> Option<HtmlTextAreaElement> {
+    fn text_area(&self) -> Option<HtmlTextAreaElement> {
         self.node.cast()
     }
 
     pub fn text(&self) -> String {
-        self.area().map(|area| area.value()).unwrap_or_default()
+        self.text_area().map(|area| area.value()).unwrap_or_default()
     }
 
     /// The byte offset of the caret in `text`.
-    pub fn caret(&self, text: &str) -> usize {
-        let mut units = self.area().and_then(|area| area.selection_end().ok()?).unwrap_or_default() as usize;
-        text.find(|c: char| units.checked_sub(c.len_utf16()).map(|rest| units = rest).is_none()).unwrap_or(text.len())
+    pub fn caret_offset(&self, text: &str) -> usize {
+        let mut remaining_units =
+            self.text_area().and_then(|area| area.selection_end().ok()?).unwrap_or_default() as usize;
+        text.find(|c: char| remaining_units.checked_sub(c.len_utf16()).map(|rest| remaining_units = rest).is_none())
+            .unwrap_or(text.len())
     }
 
     /// Focuses the text box, and selects a range of bytes.
     pub fn select(&self, range: &Range<usize>) {
-        let (Some(area), text) = (self.area(), self.text()) else { return };
-        let units = |offset| text.get(..offset).unwrap_or(&text).encode_utf16().count() as u32;
+        let (Some(area), text) = (self.text_area(), self.text()) else { return };
+        let utf16_offset = |offset| text.get(..offset).unwrap_or(&text).encode_utf16().count() as u32;
         focus_without_scrolling(&area);
-        let _ = area.set_selection_range(units(range.start), units(range.end));
+        let _ = area.set_selection_range(utf16_offset(range.start), utf16_offset(range.end));
     }
 
     /// Makes an edit as if the user had typed it.
     pub fn edit(&self, page: &PageHandle, edit: &TextEdit) {
-        self.write(edit);
+        self.write_edit(edit);
         self.select(&edit.selection);
-        page.type_text(&self.text());
+        page.on_text_input(&self.text());
         page.finish_typing();
     }
 
     /// Shows a text that was changed elsewhere. The focus stays where it is.
-    pub fn show(&self, text: &str, is_undoable: bool) {
-        let Some(area) = self.area().filter(|area| area.value() != text || !is_undoable) else { return };
+    pub fn sync_text(&self, text: &str, is_undoable: bool) {
+        let Some(area) = self.text_area().filter(|area| area.value() != text || !is_undoable) else { return };
         let focused = area.get_root_node().dyn_into::<ShadowRoot>().ok().and_then(|root| root.active_element());
         // An undoable edit must focus the text box. Skip it if that could open the on-screen keyboard or take the focus
         // from the host page.
         match focused.filter(|_| is_undoable && !has_coarse_pointer()) {
             Some(focused) => {
-                self.write(&TextEdit::between(&area.value(), text));
+                self.write_edit(&TextEdit::between(&area.value(), text));
                 // The cast is also valid for SVG elements, which have the same `focus` method.
                 focus_without_scrolling(focused.unchecked_ref());
             }
@@ -71,9 +73,9 @@ impl Field {
         }
     }
 
-    fn write(&self, edit: &TextEdit) {
-        let Some(area) = self.area().filter(|area| area.value().get(edit.range.clone()).is_some()) else { return };
-        let expected = edit.apply(&area.value());
+    fn write_edit(&self, edit: &TextEdit) {
+        let Some(area) = self.text_area().filter(|area| area.value().get(edit.range.clone()).is_some()) else { return };
+        let expected_text = edit.apply(&area.value());
         self.is_writing.set(true);
         self.select(&edit.range);
         // `execCommand` is deprecated, but nothing else adds to the undo history. It acts on the focused element.
@@ -84,8 +86,8 @@ impl Field {
             let command = if edit.text.is_empty() { "delete" } else { "insertText" };
             let _ = document.exec_command_with_show_ui_and_value(command, false, &edit.text);
         }
-        if area.value() != expected {
-            area.set_value(&expected);
+        if area.value() != expected_text {
+            area.set_value(&expected_text);
         }
         self.is_writing.set(false);
     }

@@ -31,18 +31,18 @@ pub(super) struct LineProps {
 pub(super) fn lines(
     text: &str,
     draft: &Draft,
-    current: Option<usize>,
+    current_line: Option<usize>,
     checks: &Checks,
     lang: Lang,
 ) -> Option<Vec<LineProps>> {
     if text.len() > MAX_BYTES || text.lines().count() > MAX_LINES {
         return None;
     }
-    let (analysis, mut parsed, mut next_offset) = (draft.analysis(), draft.text().split('\n'), 0);
+    let (analysis, mut parsed_lines, mut next_offset) = (draft.analysis(), draft.text().split('\n'), 0);
     let line = |(index, text): (usize, &str)| {
-        let (plain, offset) = (LineProps { text: text.to_owned().into(), ..LineProps::default() }, next_offset);
-        if parsed.next().inspect(|line| next_offset += line.len() + 1) != Some(text) {
-            return plain;
+        let (unmarked_line, offset) = (LineProps { text: text.to_owned().into(), ..LineProps::default() }, next_offset);
+        if parsed_lines.next().inspect(|line| next_offset += line.len() + 1) != Some(text) {
+            return unmarked_line;
         }
         let problem = analysis.problems.iter().find(|problem| problem.line == Some(index));
         let mark = match checks.results.iter().find(|(line, _)| *line == index) {
@@ -53,8 +53,8 @@ pub(super) fn lines(
         LineProps {
             error: problem.map_or(0..0, |problem| problem.range.start - offset..problem.range.end - offset),
             mark: mark.map(|(class, label)| (class, lang.say(label))),
-            is_current: current == Some(index),
-            ..plain
+            is_current: current_line == Some(index),
+            ..unmarked_line
         }
     };
     Some(text.split('\n').enumerate().map(line).collect())

@@ -18,15 +18,15 @@ const MAX_LISTED_LINES: usize = 6;
 /// The maximum number of failed expectations shown. The same limit applies separately to warnings.
 const MAX_MESSAGES: usize = 50;
 
-pub(super) fn view(page: &PageHandle, field: &Rc<Field>, checks: &Checks, current: Option<usize>) -> Html {
+pub(super) fn view(page: &PageHandle, field: &Rc<Field>, checks: &Checks, current_line: Option<usize>) -> Html {
     let lang = page.lang;
     let view = |draft: &Draft| {
         let analysis = draft.analysis();
         let problems = analysis.problems.iter().cloned().chain(unmet_expectations(draft, checks));
-        let unsaved = page.editor.is_unsaved().then(|| Said::from(Strings::EditorNotSaved));
+        let unsaved_warning = page.editor.is_unsaved().then(|| Said::from(Strings::EditorNotSaved));
         let warning =
             |message: &Said| html! { <li class="warning"><span>{ with_code(&message.text(lang)) }</span></li> };
-        let warnings = unsaved.iter().chain(&analysis.warnings).take(MAX_MESSAGES).map(warning);
+        let warnings = unsaved_warning.iter().chain(&analysis.warnings).take(MAX_MESSAGES).map(warning);
         let items: Vec<Html> = problems.map(|problem| item(page, field, problem)).chain(warnings).collect();
         html! {
             <>
@@ -35,7 +35,7 @@ pub(super) fn view(page: &PageHandle, field: &Rc<Field>, checks: &Checks, curren
                 }
                 <p id="editor-status" role="status">{ summary(analysis, checks, lang) }</p>
                 <p id="editor-current" hidden=true>
-                    { current.map(|line| Strings::EditorCurrent.with("line", line as u64 + 1).text(lang)) }
+                    { current_line.map(|line| Strings::EditorCurrent.with("line", line as u64 + 1).text(lang)) }
                 </p>
             </>
         }

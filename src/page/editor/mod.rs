@@ -46,8 +46,8 @@ pub fn EditorPanel() -> Html {
     let checks = checks::use_checks(page);
     let field = use_memo((), |()| Field::default());
     let (caret, shows_help) = (use_state(|| None), use_state(|| false));
-    let Some(parsed) = page.with_draft(|draft| Rc::<str>::from(draft.text())) else { return Html::default() };
-    let text = page.editor.pending_text().unwrap_or(parsed);
+    let Some(parsed_text) = page.with_draft(|draft| Rc::<str>::from(draft.text())) else { return Html::default() };
+    let text = page.editor.pending_text().unwrap_or(parsed_text);
     let lines = page.with_draft(|draft| layer::lines(&text, draft, current, &checks, page.lang)).flatten();
     let time = caret.and_then(|caret| time_at_caret(&text, caret));
     let on_caret = Callback::from(move |offset| caret.set(Some(offset)));
@@ -81,8 +81,8 @@ fn go_to_button(page: &PageHandle, at: Time) -> Html {
 /// Renders the controls that open a new or saved draft.
 fn draft_picker(page: &PageHandle, open_text: &str) -> Html {
     let (lang, drafts) = (page.lang, page.editor.drafts());
-    let others = drafts.iter().enumerate().filter(|(_, draft)| !draft.text.is_empty() && draft.text != open_text);
-    let options: Vec<Html> = others
+    let other_drafts = drafts.iter().enumerate().filter(|(_, draft)| !draft.text.is_empty() && draft.text != open_text);
+    let options: Vec<Html> = other_drafts
         .map(|(index, draft)| {
             let name = Strings::EditorDraftName.with("title", &draft.title);
             let name = name.with("count", draft.text.lines().count() as u64).text(lang);
@@ -91,9 +91,9 @@ fn draft_picker(page: &PageHandle, open_text: &str) -> Html {
         .collect();
     let onchange = page.callback(move |page, event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
-        let chosen = select.value().parse().ok().and_then(|index: usize| drafts.get(index));
+        let chosen_draft = select.value().parse().ok().and_then(|index: usize| drafts.get(index));
         select.set_selected_index(0);
-        chosen.into_iter().for_each(|draft| page.open_draft(Some(draft)));
+        chosen_draft.into_iter().for_each(|draft| page.open_draft(Some(draft)));
     });
     html! {
         <>
@@ -128,7 +128,7 @@ fn buttons(page: &PageHandle, field: &Rc<Field>) -> Html {
         <div class="editor-bar">
             { button("line", Strings::EditorAddNote, add_note) }
             if has_steps {
-                { button("line", Strings::EditorTry, page.callback(|page, _| page.try_draft())) }
+                { button("line", Strings::EditorTry, page.callback(|page, _| page.preview_draft())) }
             }
             if site_folder().is_some() {
                 { button("solid end", Strings::EditorCopyEmbed, page.on_click(Change::Dialog(Dialog::Embed))) }

@@ -11,7 +11,7 @@ use super::layer::{CodeLine, LineProps, reveal, reveal_line};
 use crate::page::browser::{has_coarse_pointer, use_element};
 use crate::page::state::PageHandle;
 
-const EXAMPLE: &str = "monitors 3\nat 10s kill a\nnote 10s \"…\"";
+const PLACEHOLDER: &str = "monitors 3\nat 10s kill a\nnote 10s \"…\"";
 
 #[derive(PartialEq, Properties)]
 pub(super) struct TextBoxProps {
@@ -28,13 +28,13 @@ pub(super) struct TextBoxProps {
 struct Suggestions {
     completion: Completion,
     /// The word that was chosen with the arrow keys.
-    chosen: Option<usize>,
+    chosen_index: Option<usize>,
 }
 
 impl Suggestions {
     /// The word that Tab accepts. Until something is typed or chosen, Tab moves the focus as usual.
     fn selected(&self) -> Option<usize> {
-        self.chosen.or((!self.completion.range.is_empty()).then_some(0))
+        self.chosen_index.or((!self.completion.range.is_empty()).then_some(0))
     }
 }
 
@@ -57,7 +57,7 @@ impl Controller {
         if self.field.is_writing.get() {
             return;
         }
-        self.page.type_text(&self.field.text());
+        self.page.on_text_input(&self.field.text());
         self.report_caret();
         let is_typing = match event.input_type().as_str() {
             "insertText" => event.data().is_some_and(|data| data.len() == 1 && data != "\n"),
@@ -66,18 +66,18 @@ impl Controller {
             "deleteContentBackward" => self.suggestions.is_some(),
             _ => false,
         };
-        self.suggest(is_typing);
+        self.update_suggestions(is_typing);
     }
 
     fn report_caret(&self) {
-        self.on_caret.emit(self.field.caret(&self.field.text()));
+        self.on_caret.emit(self.field.caret_offset(&self.field.text()));
     }
 
-    fn suggest(&self, is_wanted: bool) {
-        let completion = (is_wanted && self.can_suggest).then(|| self.field.text()).and_then(|text| {
-            self.page.with_draft(|draft| Completion::at_caret(&text, self.field.caret(&text), draft.run()))?
+    fn update_suggestions(&self, should_show: bool) {
+        let completion = (should_show && self.can_suggest).then(|| self.field.text()).and_then(|text| {
+            self.page.with_draft(|draft| Completion::at_caret(&text, self.field.caret_offset(&text), draft.run()))?
         });
-        self.suggestions.set(completion.map(|completion| Suggestions { completion, chosen: None }));
+        self.suggestions.set(completion.map(|completion| Suggestions { completion, chosen_index: None }));
     }
 
     fn accept(&self, index: usize) {
@@ -93,20 +93,20 @@ impl Controller {
         if event.is_composing() {
             return event.stop_propagation();
         }
-        let is_plain = !(event.shift_key() || event.ctrl_key() || event.alt_key() || event.meta_key());
-        match (event.key().as_str(), (*self.suggestions).clone().filter(|_| is_plain)) {
-            (" ", _) if event.ctrl_key() => self.suggest(true),
+        let has_no_modifier = !(event.shift_key() || event.ctrl_key() || event.alt_key() || event.meta_key());
+        match (event.key().as_str(), (*self.suggestions).clone().filter(|_| has_no_modifier)) {
+            (" ", _) if event.ctrl_key() => self.update_suggestions(true),
             (key @ ("ArrowDown" | "ArrowUp"), Some(popup)) => {
                 let count = popup.completion.words.len();
                 let step = if key == "ArrowDown" { 1 } else { count - 1 };
-                let chosen = Some(popup.selected().map_or(0, |index| (index + step) % count));
-                self.suggestions.set(Some(Suggestions { chosen, ..popup }));
+                let chosen_index = Some(popup.selected().map_or(0, |index| (index + step) % count));
+                self.suggestions.set(Some(Suggestions { chosen_index, ..popup }));
             }
             ("Tab", Some(popup)) if popup.selected().is_some() => self.accept(popup.selected().unwrap_or_default()),
-            ("Enter", Some(Suggestions { chosen: Some(index), .. })) => self.accept(index),
-            ("Escape", Some(_)) => self.suggest(false),
+            ("Enter", Some(Suggestions { chosen_index: Some(index), .. })) => self.accept(index),
+            ("Escape", Some(_)) => self.update_suggestions(false),
             ("Backspace", _) => return,
-            _ => return self.suggest(false),
+            _ => return self.update_suggestions(false),
         }
         event.prevent_default();
     }
@@ -146,16 +146,16 @@ pub(super) fn TextBox(props: &TextBoxProps) -> Html {
     let (shown_draft, shown_field) = (use_mut_ref(|| None), field.clone());
     use_effect_with((text.clone(), page.editor.draft_id()), move |(text, id)| {
         // Undo must not bring back the text of another draft.
-        shown_field.show(text, shown_draft.replace(Some(*id)) == Some(*id));
+        shown_field.sync_text(text, shown_draft.replace(Some(*id)) == Some(*id));
     });
     let line = *current;
     use_element(&field.node, line, move |area: Element| {
         line.filter(|_| area.matches(":focus") == Ok(false)).map(|line| reveal_line(&area, line))
     });
-    let (typed, typed_field) = (text.clone(), field.clone());
+    let (typed_text, typed_field) = (text.clone(), field.clone());
     // Keep the caret's line in view, because a new error message shrinks the text box.
     use_element(&field.node, (text.clone(), page.editor.pending_text().is_some()), move |area: Element| {
-        let line = typed[..typed_field.caret(&typed)].matches('\n').count();
+        let line = typed_text[..typed_field.caret_offset(&typed_text)].matches('\n').count();
         (area.matches(":focus") == Ok(true)).then(|| reveal_line(&area, line))
     });
     use_element(&field.node, popup.clone(), |area: Element| {
@@ -169,18 +169,19 @@ pub(super) fn TextBox(props: &TextBoxProps) -> Html {
     };
     let has_errors = page.with_draft(|draft| !draft.analysis().problems.is_empty()) == Some(true);
     let onblur = controller.on(|controller, _| {
-        controller.suggest(false);
+        controller.update_suggestions(false);
         controller.page.finish_typing();
     });
     let onclick = controller.on(|controller, _| {
-        controller.suggest(false);
+        controller.update_suggestions(false);
         controller.report_caret();
     });
     html! {
         <div class={classes!("code", lines.is_some().then_some("highlighted"))}>
             <div>
                 <textarea ref={field.node.clone()} aria-label={page.lang.say(Strings::EditorTitle)}
-                    placeholder={EXAMPLE} spellcheck="false" autocapitalize="off" autocomplete="off" autocorrect="off"
+                    placeholder={PLACEHOLDER} spellcheck="false" autocapitalize="off" autocomplete="off"
+                    autocorrect="off"
                     aria-describedby="editor-status editor-current" aria-invalid={has_errors.then_some("true")}
                     aria-autocomplete="list" aria-controls={popup.as_ref().map(|_| "suggestions")}
                     aria-activedescendant={popup.as_ref().and_then(Suggestions::selected).map(option_id)}

@@ -40,11 +40,11 @@ struct EventQueue {
     /// The last simulation event that was queued or skipped.
     last_event: Cell<u32>,
     /// The run's seek count at the last check. Events skipped by a seek are not reported.
-    seeks: Cell<u32>,
+    seek_count: Cell<u32>,
     /// The run's load and fork counts at the last check.
-    version: Cell<(u32, u32)>,
+    history_version: Cell<(u32, u32)>,
     /// The ranges of events to report in the next frames.
-    pending: RefCell<Vec<Stretch>>,
+    pending_ranges: RefCell<Vec<Stretch>>,
     problems: RefCell<Vec<Problem>>,
     frame: RefCell<Option<AnimationFrame>>,
 }
@@ -56,9 +56,9 @@ impl ElementEvents {
             run: run.clone(),
             lang,
             last_event: Cell::new(0),
-            seeks: Cell::new(run.revision().seeks),
-            version: Cell::default(),
-            pending: RefCell::default(),
+            seek_count: Cell::new(run.revision().seeks),
+            history_version: Cell::default(),
+            pending_ranges: RefCell::default(),
             problems: RefCell::default(),
             frame: RefCell::new(None),
         });
@@ -85,15 +85,15 @@ impl EventQueue {
     /// Queues new events. They are dispatched in the next frame, after the code that caused them has returned.
     fn enqueue_new_events(self: &Rc<Self>) {
         let (run, revision) = (&self.run, self.run.revision());
-        let (latest, forks) = run.with_player(|player| (player.world().last_event(), player.forks()));
-        let version = (revision.loads, forks);
-        if self.version.replace(version) != version {
+        let (latest_event, forks) = run.with_player(|player| (player.world().last_event(), player.forks()));
+        let history_version = (revision.loads, forks);
+        if self.history_version.replace(history_version) != history_version {
             // The history was replaced, so queued events may no longer exist.
-            self.pending.borrow_mut().retain(|(_, end)| *end <= latest);
+            self.pending_ranges.borrow_mut().retain(|(_, end)| *end <= latest_event);
         }
-        let from = self.last_event.replace(latest);
-        if self.seeks.replace(revision.seeks) == revision.seeks && latest > from {
-            self.pending.borrow_mut().push((from, latest));
+        let from = self.last_event.replace(latest_event);
+        if self.seek_count.replace(revision.seeks) == revision.seeks && latest_event > from {
+            self.pending_ranges.borrow_mut().push((from, latest_event));
             self.schedule_flush();
         }
     }
@@ -124,25 +124,25 @@ impl EventQueue {
         }
         // The frame handle owns the running callback, so it is kept alive until here.
         drop(frame);
-        if !self.pending.borrow().is_empty() {
+        if !self.pending_ranges.borrow().is_empty() {
             self.schedule_flush();
         }
     }
 
     /// Dequeues the next contiguous range of at most [`MAX_EVENTS_PER_FRAME`] events.
     fn take_batch(&self) -> Stretch {
-        let mut pending = self.pending.borrow_mut();
-        let Some((start, mut end)) = pending.first().copied() else {
+        let mut pending_ranges = self.pending_ranges.borrow_mut();
+        let Some((start, mut end)) = pending_ranges.first().copied() else {
             return (0, 0);
         };
-        while pending.get(1).is_some_and(|(from, _)| *from == end) {
-            end = pending.remove(1).1;
+        while pending_ranges.get(1).is_some_and(|(from, _)| *from == end) {
+            end = pending_ranges.remove(1).1;
         }
         let limit = start.saturating_add(MAX_EVENTS_PER_FRAME);
         if end > limit {
-            pending[0] = (limit, end);
+            pending_ranges[0] = (limit, end);
         } else {
-            pending.remove(0);
+            pending_ranges.remove(0);
         }
         (start, end.min(limit))
     }

@@ -110,7 +110,7 @@ impl Run {
             Some(text) => read(&text),
             None => from_js(document).and_then(|object| read_object(&object)),
         };
-        let run = scenario.map(|scenario| Self { run: RunHandle::single(scenario), lang: Lang::En });
+        let run = scenario.map(|scenario| Self { run: RunHandle::without_comparison(scenario), lang: Lang::En });
         run.map_err(|error| to_js(&Problem::new(&error, Lang::En)))
     }
 }

@@ -20,7 +20,7 @@ use super::root::Root;
 use crate::page::app::{App, InitialState};
 use crate::page::browser::prefers_reduced_motion;
 use crate::page::dialogs::share;
-use crate::page::navigation::{EntryState, SANDBOX_START, SavedRun, example_change};
+use crate::page::navigation::{EntryState, SANDBOX_START, SavedRun, example_change_from_url};
 use crate::page::stage::ring::Ring;
 use crate::page::state::case::CaseChange;
 use crate::page::state::{Change, EditorHandle, Notice, RunHandle, UiState, View, VisibleParts};
@@ -45,24 +45,24 @@ impl Page {
         preview_ms: Option<f64>,
         lang: Lang,
     ) -> Result<Self, Problem> {
-        let requested = ElementConfig::read(&host, document);
-        let mut config = requested.clone();
+        let requested_config = ElementConfig::read(&host, document);
+        let mut config = requested_config.clone();
         let saved = config.standalone.then(SavedRun::load_after_reload).flatten();
         let (is_restored, view) = (saved.is_some(), saved.as_ref().map_or(config.view(), SavedRun::view));
         if let Some(saved) = &saved {
-            config.options = saved.options(&config.options);
+            config.options = saved.page_options(&config.options);
         }
         let mut ui = UiState {
             lang,
             view,
             theme: config.options.theme,
             parts: VisibleParts::from_options(&config.options, config.standalone),
-            editor: EditorHandle::new(config.standalone, requested.options.text.clone()),
+            editor: EditorHandle::new(config.standalone, requested_config.options.text.clone()),
             ..UiState::default()
         };
-        let story = config.story_start();
+        let story_start = config.story_start();
         let mut autoplay = config.should_autoplay();
-        ui.auto_advance = story == Some(StoryStart::Paused) && autoplay && !is_restored;
+        ui.auto_advance = story_start == Some(StoryStart::Paused) && autoplay && !is_restored;
         ui.is_presenting = config.options.presents;
         let parsed = config.scenario(lang);
         let text = config.options.text.as_deref().filter(|_| parsed.is_ok()).map(Rc::from);
@@ -89,20 +89,20 @@ impl Page {
             }
         }
         if config.standalone && view == View::Troubleshoot {
-            example_change(&ui.case).into_iter().for_each(|change| ui.case.apply(change));
+            example_change_from_url(&ui.case).into_iter().for_each(|change| ui.case.apply(change));
         }
         let at = if config.is_empty_sandbox() { SANDBOX_START } else { at };
         let run = RunHandle::new(scenario);
         saved.iter().flat_map(|saved| saved.case_changes(&run)).for_each(|change| ui.case.apply(change));
         if config.standalone {
-            run.story().restore_bookmark(&EntryState::current().lesson);
+            run.story().restore_bookmark(&EntryState::current().lesson_bookmark);
         }
         run.set_src(host.get_attribute("src").map(Into::into));
         run.set_real_time_speed(config.options.speed_milli);
         // Without playback, a story would stay before its first note.
-        let may_play = view == View::Run && (story.is_none() || !prefers_reduced_motion());
+        let may_play = view == View::Run && (story_start.is_none() || !prefers_reduced_motion());
         if let Some(at) = config.options.at {
-            if config.standalone && story.is_some() {
+            if config.standalone && story_start.is_some() {
                 run.story().skip_startup_before(at);
             }
             run.story().skip_questions_before(at);
@@ -113,10 +113,10 @@ impl Page {
             && let Some(plays_lead_in) = run.story().skip_startup(may_play)
         {
             autoplay |= plays_lead_in;
-        } else if story == Some(StoryStart::Paused) || run.story().has_questions() {
+        } else if story_start == Some(StoryStart::Paused) || run.story().has_questions() {
             run.story().go_to_step(0);
         }
-        run.story().set_pauses_at_notes(story.map(|_| Time::ZERO));
+        run.story().set_pauses_at_notes(story_start.map(|_| Time::ZERO));
         share::apply_selection(&config.options, &run, &mut ui);
         if run.seek_progress().is_some() {
             // The event will exist once the background seek has finished.
@@ -128,7 +128,7 @@ impl Page {
             errors.lines.extend(earlier_notice.flat_map(|notice| notice.lines));
             ui.notice = Some(errors);
         }
-        run.set_autoplay_disabled(requested.options.autoplay == Some(false));
+        run.set_autoplay_disabled(requested_config.options.autoplay == Some(false));
         let events = ElementEvents::new(host.clone(), &run, lang);
         events.report_errors(&config.errors);
         if let Some(at) = preview_ms {
@@ -138,10 +138,10 @@ impl Page {
         // Do not autoplay a lesson unless `autoplay` was set explicitly.
         let autoplay = autoplay && (!run.story().has_questions() || config.options.autoplay.is_some());
         if config.standalone {
-            SavedRun::offer_previous(&run);
+            SavedRun::offer_previous_for_undo(&run);
         }
-        let is_front_page = story == Some(StoryStart::Playing);
-        let last_run = is_front_page.then(SavedRun::load_last).flatten().map(Rc::new);
+        let is_front_page = story_start == Some(StoryStart::Playing);
+        let last_run = is_front_page.then(SavedRun::load_last_changed).flatten().map(Rc::new);
         let (standalone, dispatch) = (config.standalone, OnceCell::new());
         let initial =
             Rc::new(InitialState { run, ring, ui, autoplay, standalone, restored: is_restored, last_run, dispatch });
@@ -154,7 +154,7 @@ impl Page {
             initial,
             root,
             host,
-            config: RefCell::new(requested),
+            config: RefCell::new(requested_config),
             events,
             document: RefCell::new(document.to_owned()),
         })
@@ -179,10 +179,10 @@ impl Page {
             return;
         }
         let config = ElementConfig::read(&self.host, document);
-        let previous = self.config.replace(config.clone());
+        let previous_config = self.config.replace(config.clone());
         let mut errors = config.errors.clone();
         let (run, lang) = (self.run(), self.initial.ui.lang);
-        let mut needs_load = config.has_different_run(&previous);
+        let mut needs_load = config.has_different_run(&previous_config);
         let mut at = Time::ZERO;
         if needs_load {
             match config.scenario(lang) {
@@ -206,7 +206,7 @@ impl Page {
                 }
             }
         }
-        let (new, old) = (&config.options, &previous.options);
+        let (new, old) = (&config.options, &previous_config.options);
         run.set_autoplay_disabled(new.autoplay == Some(false));
         if new.speed_milli != old.speed_milli {
             run.set_real_time_speed(new.speed_milli);

@@ -9,7 +9,7 @@ use monscope_core::text::{Lang, Phrase, Said};
 use monscope_core::view::job::{FoundRun, Job, Response, SearchReport};
 use yew::prelude::*;
 
-use super::form::{Frame, check_input, format_count, format_seconds, parse_end_time, parse_integer, text_field};
+use super::form::{JobLayout, choice_input, format_count, format_seconds, parse_end_time, parse_integer, text_field};
 use super::job::{JobHandle, Results};
 use crate::page::widgets::with_code;
 
@@ -21,10 +21,10 @@ pub struct FindForm {
     condition: String,
     /// Whether to search for a run in which `condition` is false instead of true.
     violate: bool,
-    faults: Vec<FaultKind>,
+    fault_kinds: Vec<FaultKind>,
     max_faults: String,
     runs: String,
-    until: String,
+    end_time: String,
     seed: String,
 }
 
@@ -41,38 +41,38 @@ impl FindForm {
             preset,
             condition: String::new(),
             violate: false,
-            faults: spec.faults,
+            fault_kinds: spec.faults,
             max_faults: spec.max_faults.to_string(),
             runs: spec.runs.to_string(),
-            until: format_seconds(spec.until),
+            end_time: format_seconds(spec.until),
             seed: spec.seed.to_string(),
         }
     }
 
-    fn choose(&mut self, preset: Option<GoalPreset>) {
+    fn select_preset(&mut self, preset: Option<GoalPreset>) {
         *self = Self { condition: std::mem::take(&mut self.condition), violate: self.violate, ..Self::new(preset) };
     }
 
-    fn toggle(&mut self, kind: FaultKind) {
-        match self.faults.iter().position(|it| *it == kind) {
-            Some(index) => drop(self.faults.remove(index)),
-            None => self.faults.push(kind),
+    fn toggle_fault_kind(&mut self, kind: FaultKind) {
+        match self.fault_kinds.iter().position(|it| *it == kind) {
+            Some(index) => drop(self.fault_kinds.remove(index)),
+            None => self.fault_kinds.push(kind),
         }
     }
 
-    fn spec(&self) -> Result<SearchSpec, Said> {
+    fn parse_spec(&self) -> Result<SearchSpec, Said> {
         let custom_spec = || SearchSpec { violate: self.violate, ..SearchSpec::new(self.condition.trim()) };
         Ok(SearchSpec {
-            faults: self.faults.clone(),
+            faults: self.fault_kinds.clone(),
             max_faults: parse_integer(&self.max_faults, Phrase::FindFaultLimit)?,
             runs: parse_integer(&self.runs, Phrase::ExperimentRunCount)?,
-            until: parse_end_time(&self.until)?,
+            until: parse_end_time(&self.end_time)?,
             seed: parse_integer(&self.seed, Phrase::FindSeed)?,
             ..self.preset.map_or_else(custom_spec, GoalPreset::spec)
         })
     }
 
-    fn goal(&self) -> Said {
+    fn goal_label(&self) -> Said {
         let custom_label = if self.violate { Phrase::FindViolated } else { Phrase::FindHolds };
         self.preset
             .map_or_else(|| custom_label.with("condition", self.condition.trim()), |preset| preset.label().into())
@@ -82,42 +82,42 @@ impl FindForm {
 pub struct FindResults {
     goal: Said,
     preset: Option<GoalPreset>,
-    runs: u32,
+    finished_runs: u32,
     max_runs: u32,
     is_comparison: bool,
     report: Option<SearchReport>,
 }
 
 impl Results for FindResults {
-    const CANCELED: Phrase = Phrase::FindCanceled;
+    const CANCELED_MESSAGE: Phrase = Phrase::FindCanceled;
 
     fn receive(&mut self, response: Response) {
         match response {
-            Response::Scanned(runs) => self.runs = runs,
-            Response::Searched(report) => (self.runs, self.report) = (report.runs, Some(report)),
+            Response::Scanned(runs) => self.finished_runs = runs,
+            Response::Searched(report) => (self.finished_runs, self.report) = (report.runs, Some(report)),
             _ => {}
         }
     }
 
     fn progress(&self) -> (u32, u32) {
-        (self.runs, self.max_runs)
+        (self.finished_runs, self.max_runs)
     }
 
     fn summary(&self, lang: Lang) -> String {
         match self.report.as_ref().map(|report| &report.found) {
             Some(Ok(found)) if found.faults.is_empty() => lang.owned(Phrase::FindFoundWithoutFaults),
-            Some(Ok(_)) => Phrase::FindFound.with("run", format_count(self.runs)).text(lang),
-            _ => Phrase::FindNothing.with("runs", format_count(self.runs)).text(lang),
+            Some(Ok(_)) => Phrase::FindFound.with("run", format_count(self.finished_runs)).text(lang),
+            _ => Phrase::FindNothing.with("runs", format_count(self.finished_runs)).text(lang),
         }
     }
 }
 
-fn start(handle: &Handle) -> Result<(), Said> {
-    let (spec, goal) = (handle.state().form.spec()?, handle.state().form.goal());
+fn start_search(handle: &Handle) -> Result<(), Said> {
+    let (spec, goal) = (handle.state().form.parse_spec()?, handle.state().form.goal_label());
     let preset = handle.state().form.preset;
     let scenario = handle.page.run.with_player(Player::as_made);
     let is_comparison = !scenario.compare.is_empty();
-    let results = FindResults { goal, preset, runs: 0, max_runs: spec.runs, is_comparison, report: None };
+    let results = FindResults { goal, preset, finished_runs: 0, max_runs: spec.runs, is_comparison, report: None };
     // The worker validates the condition and limits, which keeps the search code out of the page's wasm module.
     handle.start(&scenario, Job::Find { scenario: scenario.to_text(), spec }, results);
     Ok(())
@@ -127,24 +127,25 @@ pub fn view(handle: &Handle) -> Html {
     let state = handle.state();
     let results = state.job.as_ref().and_then(|job| results(handle, &job.results));
     let fields = html! { <>{ goal_fields(handle, &state.form) }{ limit_fields(handle, &state.form) }</> };
-    Frame { fields, start_label: Phrase::FindStart, start, actions: Html::default(), results }.view(handle)
+    JobLayout { fields, start_label: Phrase::FindStart, start: start_search, extra_buttons: Html::default(), results }
+        .view(handle)
 }
 
 fn goal_fields(handle: &Handle, form: &FindForm) -> Html {
     let lang = handle.page.lang;
-    let goal = |preset: Option<GoalPreset>| {
+    let goal_radio = |preset: Option<GoalPreset>| {
         let label = lang.say(preset.map_or(Phrase::FindOther, GoalPreset::label));
-        check_input(Some("goal"), label, form.preset == preset, handle.edit(move |form, _| form.choose(preset)))
+        choice_input(Some("goal"), label, form.preset == preset, handle.edit(move |form, _| form.select_preset(preset)))
     };
     let violate_radio = |label: Phrase, violate: bool| {
-        let choose = handle.edit(move |form, _| form.violate = violate);
-        check_input(Some("sense"), lang.say(label), form.violate == violate, choose)
+        let on_select = handle.edit(move |form, _| form.violate = violate);
+        choice_input(Some("sense"), lang.say(label), form.violate == violate, on_select)
     };
     html! {
         <>
             <fieldset>
                 <legend>{ lang.say(Phrase::FindGoalLegend) }</legend>
-                { for GoalPreset::ALL.into_iter().map(Some).chain([None]).map(goal) }
+                { for GoalPreset::ALL.into_iter().map(Some).chain([None]).map(goal_radio) }
             </fieldset>
             if form.preset.is_none() {
                 { text_field(lang.say(Phrase::FindCondition), &form.condition, None,
@@ -161,8 +162,8 @@ fn goal_fields(handle: &Handle, form: &FindForm) -> Html {
 fn limit_fields(handle: &Handle, form: &FindForm) -> Html {
     let lang = handle.page.lang;
     let kind = |kind: FaultKind| {
-        let toggle = handle.edit(move |form, _| form.toggle(kind));
-        check_input(None, lang.say(kind_label(kind)), form.faults.contains(&kind), toggle)
+        let toggle = handle.edit(move |form, _| form.toggle_fault_kind(kind));
+        choice_input(None, lang.say(kind_label(kind)), form.fault_kinds.contains(&kind), toggle)
     };
     let field = |label: Phrase, value: &str, set: fn(&mut FindForm, String)| {
         text_field(lang.say(label), value, None, handle.edit(set))
@@ -179,7 +180,7 @@ fn limit_fields(handle: &Handle, form: &FindForm) -> Html {
                 { field(Phrase::ExperimentRunCount, &form.runs, |form, text| form.runs = text) }
             </div>
             <div class="fields">
-                { field(Phrase::ExperimentEnd, &form.until, |form, text| form.until = text) }
+                { field(Phrase::ExperimentEnd, &form.end_time, |form, text| form.end_time = text) }
                 { field(Phrase::FindSeed, &form.seed, |form, text| form.seed = text) }
             </div>
         </details>
@@ -202,7 +203,7 @@ const fn kind_label(kind: FaultKind) -> Phrase {
 fn results(handle: &Handle, results: &FindResults) -> Option<Html> {
     let (lang, report) = (handle.page.lang, results.report.as_ref()?);
     let outcome = match &report.found {
-        Ok(found) => found_run(handle, found, &results.goal),
+        Ok(found) => render_found_run(handle, found, &results.goal),
         Err(explanation) => html! { <p>{ with_code(explanation) }</p> },
     };
     Some(html! {
@@ -221,16 +222,16 @@ fn results(handle: &Handle, results: &FindResults) -> Option<Html> {
     })
 }
 
-fn found_run(handle: &Handle, found: &FoundRun, goal: &Said) -> Html {
+fn render_found_run(handle: &Handle, found: &FoundRun, goal: &Said) -> Html {
     let lang = handle.page.lang;
-    let step = |at: Time, text: &str| {
+    let render_step = |at: Time, text: &str| {
         let time = Phrase::FindAt.with("time", format_seconds(at)).text(lang);
         html! { <li><span>{ time }</span>{ " " }<span>{ with_code(text) }</span></li> }
     };
-    let (text, at) = (found.scenario.clone(), found.at);
-    let onclick = handle.on(move |handle, _| match scenario::read(&text) {
+    let (scenario_text, goal_time) = (found.scenario.clone(), found.at);
+    let onclick = handle.callback(move |handle, _| match scenario::read(&scenario_text) {
         Ok(scenario) => {
-            handle.open(scenario, at);
+            handle.open_result(scenario, goal_time);
             // Pause, because the goal may hold for only a few milliseconds.
             handle.page.run.set_playing(false);
         }
@@ -239,8 +240,8 @@ fn found_run(handle: &Handle, found: &FoundRun, goal: &Said) -> Html {
     html! {
         <>
             <ol class="found-steps">
-                { for found.faults.iter().map(|(at, fault)| step(*at, fault)) }
-                { step(at, &Phrase::FindReached.with("goal", goal.clone()).text(lang)) }
+                { for found.faults.iter().map(|(at, fault)| render_step(*at, fault)) }
+                { render_step(goal_time, &Phrase::FindReached.with("goal", goal.clone()).text(lang)) }
             </ol>
             <div class="actions">
                 <button type="button" class="line" {onclick}>{ lang.say(Phrase::FindOpen) }</button>

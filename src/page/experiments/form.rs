@@ -14,10 +14,15 @@ use super::job::{JobHandle, Results, StartedJob, Status};
 use crate::page::browser::{scroll_into_view, use_element};
 use crate::page::widgets::with_code;
 
-pub fn text_field(label: &'static str, value: &str, placeholder: Option<&'static str>, set: Callback<String>) -> Html {
+pub fn text_field(
+    label: &'static str,
+    value: &str,
+    placeholder: Option<&'static str>,
+    on_input: Callback<String>,
+) -> Html {
     let oninput = Callback::from(move |event: InputEvent| {
         if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
-            set.emit(input.value());
+            on_input.emit(input.value());
         }
     });
     html! {
@@ -30,15 +35,15 @@ pub fn text_field(label: &'static str, value: &str, placeholder: Option<&'static
 }
 
 /// Renders a radio button in `group`, or a checkbox if `group` is `None`.
-pub fn check_input(group: Option<&'static str>, label: &str, checked: bool, onchange: Callback<Event>) -> Html {
-    let kind = if group.is_some() { "radio" } else { "checkbox" };
-    html! { <label class="check"><input type={kind} name={group} {checked} {onchange} />{ label }</label> }
+pub fn choice_input(group: Option<&'static str>, label: &str, checked: bool, onchange: Callback<Event>) -> Html {
+    let input_type = if group.is_some() { "radio" } else { "checkbox" };
+    html! { <label class="check"><input type={input_type} name={group} {checked} {onchange} />{ label }</label> }
 }
 
-pub fn parse_integer<T: FromStr<Err = ParseIntError>>(text: &str, field: Phrase) -> Result<T, Said> {
+pub fn parse_integer<T: FromStr<Err = ParseIntError>>(text: &str, field_label: Phrase) -> Result<T, Said> {
     text.trim().replace(',', "").parse().map_err(|error: ParseIntError| match error.kind() {
-        IntErrorKind::PosOverflow => Phrase::ExperimentLargeNumber.with("field", field),
-        _ => Phrase::ExperimentBadNumber.with("field", field),
+        IntErrorKind::PosOverflow => Phrase::ExperimentLargeNumber.with("field", field_label),
+        _ => Phrase::ExperimentBadNumber.with("field", field_label),
     })
 }
 
@@ -61,19 +66,19 @@ pub fn format_count(number: u32) -> String {
 }
 
 /// The layout that Sweep and Find share: a form with state `F`, the job's progress, and results of type `R`.
-pub struct Frame<F, R> {
+pub struct JobLayout<F, R> {
     pub fields: Html,
     pub start_label: Phrase,
     pub start: fn(&JobHandle<F, R>) -> Result<(), Said>,
     /// Buttons beside the one that starts the job.
-    pub actions: Html,
+    pub extra_buttons: Html,
     pub results: Option<Html>,
 }
 
-impl<F: 'static, R: Results> Frame<F, R> {
+impl<F: 'static, R: Results> JobLayout<F, R> {
     pub fn view(self, handle: &JobHandle<F, R>) -> Html {
         let (lang, state, start) = (handle.page.lang, handle.state(), self.start);
-        let onsubmit = handle.on(move |handle, event: SubmitEvent| {
+        let onsubmit = handle.callback(move |handle, event: SubmitEvent| {
             event.prevent_default();
             if let Err(error) = start(handle) {
                 handle.update(|state| state.error = Some(error.text(lang)));
@@ -81,7 +86,7 @@ impl<F: 'static, R: Results> Frame<F, R> {
         });
         // Hide the previous job's summary while an error is shown, because the two would seem contradictory.
         let last_job = state.job.as_ref().filter(|_| state.error.is_none());
-        let running = state.job.as_ref().filter(|job| job.status == Status::Running);
+        let running_job = state.job.as_ref().filter(|job| job.status == Status::Running);
         html! {
             <>
                 <form {onsubmit} novalidate=true>
@@ -91,21 +96,21 @@ impl<F: 'static, R: Results> Frame<F, R> {
                     }
                     <div class="actions">
                         <button class="solid" ref={&handle.ui.start_button}>{ lang.say(self.start_label) }</button>
-                        { self.actions }
+                        { self.extra_buttons }
                     </div>
                 </form>
                 <div class="job">
-                    if let Some(job) = running {
-                        { progress(job.results.progress(), lang) }
+                    if let Some(job) = running_job {
+                        { progress_bar(job.results.progress(), lang) }
                         <button type="button" class="line" ref={&handle.ui.cancel_button}
-                            onclick={handle.on(|handle, _| handle.cancel())}>
+                            onclick={handle.callback(|handle, _| handle.cancel())}>
                             { lang.say(Phrase::ExperimentCancel) }
                         </button>
                     }
-                    <p role="status">{ for last_job.map(|job| with_code(&summary(job, lang))) }</p>
+                    <p role="status">{ for last_job.map(|job| with_code(&status_text(job, lang))) }</p>
                 </div>
                 if let Some((job, results)) = state.job.as_ref().zip(self.results) {
-                    <ResultsView title={heading(job, lang)}>
+                    <ResultsView title={results_heading(job, lang)}>
                         { results }
                     </ResultsView>
                 }
@@ -114,7 +119,7 @@ impl<F: 'static, R: Results> Frame<F, R> {
     }
 }
 
-fn progress((done, total): (u32, u32), lang: Lang) -> Html {
+fn progress_bar((done, total): (u32, u32), lang: Lang) -> Html {
     let label = match done {
         0 => Phrase::ExperimentStarting.into(),
         _ => Phrase::ExperimentProgress.with("done", format_count(done)).with("total", format_count(total)),
@@ -129,18 +134,18 @@ fn progress((done, total): (u32, u32), lang: Lang) -> Html {
     }
 }
 
-fn summary<R: Results>(job: &StartedJob<R>, lang: Lang) -> String {
+fn status_text<R: Results>(job: &StartedJob<R>, lang: Lang) -> String {
     match (job.status, job.results.progress()) {
         (Status::Running, _) => String::new(),
         (Status::Finished, _) => job.results.summary(lang),
         (Status::Canceled, (0, _)) => lang.owned(Phrase::ExperimentCanceledEarly),
         (Status::Canceled, (done, total)) => {
-            R::CANCELED.with("done", format_count(done)).with("total", format_count(total)).text(lang)
+            R::CANCELED_MESSAGE.with("done", format_count(done)).with("total", format_count(total)).text(lang)
         }
     }
 }
 
-fn heading<R>(job: &StartedJob<R>, lang: Lang) -> String {
+fn results_heading<R>(job: &StartedJob<R>, lang: Lang) -> String {
     let heading = if job.status == Status::Finished { Phrase::ExperimentAbout } else { Phrase::ExperimentAboutPartial };
     heading.with("title", &job.title).text(lang)
 }

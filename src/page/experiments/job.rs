@@ -17,12 +17,12 @@ use crate::page::state::{Change, PageHandle, use_page};
 use crate::page::widgets::focus;
 
 /// The page width in pixels below which the Experiments sheet covers the cluster view. Must match `experiments.css`.
-const MIN_TWO_COLUMN_WIDTH: i32 = 960;
+const MIN_TWO_COLUMN_WIDTH_PX: i32 = 960;
 
 /// The results that a job has produced so far.
 pub trait Results: 'static {
     /// Describes a job that was canceled after `{done}` of `{total}` runs.
-    const CANCELED: Phrase;
+    const CANCELED_MESSAGE: Phrase;
 
     fn receive(&mut self, response: Response);
 
@@ -46,13 +46,13 @@ pub struct StartedJob<R> {
     /// The title of the job's scenario, which may no longer be loaded.
     pub title: String,
     /// The run's load count when a result was last opened. While the count is unchanged, that result is still loaded.
-    loads_when_opened: Option<u32>,
-    controller: AbortController,
+    result_load_count: Option<u32>,
+    abort_controller: AbortController,
 }
 
 impl<R> Drop for StartedJob<R> {
     fn drop(&mut self) {
-        self.controller.abort();
+        self.abort_controller.abort();
     }
 }
 
@@ -88,7 +88,7 @@ impl<F, R> State<F, R> {
 pub struct FormUi {
     pub start_button: NodeRef,
     pub cancel_button: NodeRef,
-    refresh: UseForceUpdateHandle,
+    rerender: UseForceUpdateHandle,
 }
 
 impl FormUi {
@@ -97,7 +97,7 @@ impl FormUi {
         if !is_running && self.cancel_button.cast::<Element>().is_some_and(|it| it.matches(":focus") == Ok(true)) {
             focus(self.start_button.cast());
         }
-        self.refresh.force_update();
+        self.rerender.force_update();
     }
 }
 
@@ -113,7 +113,7 @@ where
     F: Default + 'static,
     R: 'static,
 {
-    let ui = FormUi { start_button: use_node_ref(), cancel_button: use_node_ref(), refresh: use_force_update() };
+    let ui = FormUi { start_button: use_node_ref(), cancel_button: use_node_ref(), rerender: use_force_update() };
     let state = use_mut_ref(|| State { form: F::default(), error: None, job: None });
     JobHandle { page: use_page(), ui, state }
 }
@@ -123,7 +123,7 @@ impl<F: 'static, R: Results> JobHandle<F, R> {
         self.state.borrow()
     }
 
-    pub fn on<E>(&self, handler: impl Fn(&Self, E) + 'static) -> Callback<E> {
+    pub fn callback<E>(&self, handler: impl Fn(&Self, E) + 'static) -> Callback<E> {
         let handle = Self { page: self.page.clone(), ui: self.ui.clone(), state: self.state.clone() };
         Callback::from(move |event| handler(&handle, event))
     }
@@ -136,22 +136,22 @@ impl<F: 'static, R: Results> JobHandle<F, R> {
 
     /// Returns a callback that applies `change` to the form.
     pub fn edit<T>(&self, change: impl Fn(&mut F, T) + 'static) -> Callback<T> {
-        self.on(move |handle, value| handle.update(|state| change(&mut state.form, value)))
+        self.callback(move |handle, value| handle.update(|state| change(&mut state.form, value)))
     }
 
     /// Replaces the current job with one for this scenario.
     pub fn start(&self, scenario: &Scenario, job: Job, results: R) {
-        let Ok(controller) = AbortController::new() else { return };
-        let (lang, signal) = (self.page.lang, controller.signal());
+        let Ok(abort_controller) = AbortController::new() else { return };
+        let (lang, signal) = (self.page.lang, abort_controller.signal());
         let title = title(scenario, lang).to_owned();
-        let started = StartedJob {
+        let started_job = StartedJob {
             results,
             status: Status::Running,
             title,
-            loads_when_opened: None,
-            controller: controller.clone(),
+            result_load_count: None,
+            abort_controller: abort_controller.clone(),
         };
-        self.update(|state| (state.job, state.error) = (Some(started), None));
+        self.update(|state| (state.job, state.error) = (Some(started_job), None));
         // A weak reference lets the job end when the element is removed.
         let (state, ui) = (Rc::downgrade(&self.state), self.ui.clone());
         let receive = move |response: Option<Response>, status: Status| {
@@ -163,7 +163,7 @@ impl<F: 'static, R: Results> JobHandle<F, R> {
         let receive_progress = receive.clone();
         spawn_local(async move {
             let on_progress = move |response| receive_progress(Some(response), Status::Running);
-            receive(run_job(job, Vec::new(), lang, &controller, on_progress).await, Status::Finished);
+            receive(run_job(job, Vec::new(), lang, &abort_controller, on_progress).await, Status::Finished);
         });
     }
 
@@ -171,24 +171,24 @@ impl<F: 'static, R: Results> JobHandle<F, R> {
     pub fn cancel(&self) {
         self.update(|state| {
             if let Some(job) = state.job.as_mut().filter(|job| job.status == Status::Running) {
-                job.controller.abort();
+                job.abort_controller.abort();
                 job.status = Status::Canceled;
             }
         });
     }
 
     /// Plays a scenario from the results. The Experiments sheet stays open unless it covers the cluster view.
-    pub fn open(&self, scenario: Scenario, at: Time) {
+    pub fn open_result(&self, scenario: Scenario, at: Time) {
         let root = self.ui.start_button.cast::<Element>().and_then(|it| it.closest(".monscope").ok()?);
-        let is_beside_stage = root.is_some_and(|root| root.client_width() >= MIN_TWO_COLUMN_WIDTH);
+        let is_beside_stage = root.is_some_and(|root| root.client_width() >= MIN_TWO_COLUMN_WIDTH_PX);
         let tab = self.page.experiment.filter(|_| is_beside_stage);
         self.page.show(scenario, at);
-        let loads = self.page.run.revision().loads;
-        self.update(|state| state.job.iter_mut().for_each(|job| job.loads_when_opened = Some(loads)));
+        let load_count = self.page.run.revision().loads;
+        self.update(|state| state.job.iter_mut().for_each(|job| job.result_load_count = Some(load_count)));
         self.page.dispatch(Change::Experiment(tab));
     }
 
-    pub fn is_result_on_stage(&self) -> bool {
-        self.state().job.as_ref().is_some_and(|job| job.loads_when_opened == Some(self.page.run.revision().loads))
+    pub fn is_result_loaded(&self) -> bool {
+        self.state().job.as_ref().is_some_and(|job| job.result_load_count == Some(self.page.run.revision().loads))
     }
 }

@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 use super::browser::icon;
 use super::state::{Change, Experiment, use_page, use_run};
-use super::widgets::{icon_button, on_tab_key, use_popup_focus};
+use super::widgets::{icon_button, on_tab_list_key, use_popup_focus};
 use compare::CompareForm;
 use job::use_job;
 use subject::Subject;
@@ -36,13 +36,13 @@ pub fn Experiments() -> Html {
         // Reset the form when the run gains a scripted fault: the draft may refer to a fault that the form added
         // instead.
         Experiment::Compare => {
-            let key = u8::from(subject.own_fault().is_some());
+            let key = u8::from(subject.scripted_fault().is_some());
             html! { <CompareForm {key} {subject} /> }
         }
         Experiment::Sweep => sweep::view(&sweep, &subject),
         Experiment::Find => find::view(&find),
     };
-    let is_wide = open == Experiment::Sweep && sweep.state().job.is_some() && !sweep.is_result_on_stage();
+    let is_wide = open == Experiment::Sweep && sweep.state().job.is_some() && !sweep.is_result_loaded();
     html! { <Sheet {open} {is_wide}>{ content }</Sheet> }
 }
 
@@ -66,7 +66,7 @@ fn Sheet(&SheetProps { open, is_wide, ref children }: &SheetProps) -> Html {
             page.dispatch(Change::Experiment(None));
         }
     });
-    let tab = |experiment: Experiment| {
+    let render_tab = |experiment: Experiment| {
         let is_open = experiment == open;
         html! {
             <button type="button" role="tab" id={is_open.then_some("experiment-tab")} class={is_open.then_some("on")}
@@ -77,13 +77,13 @@ fn Sheet(&SheetProps { open, is_wide, ref children }: &SheetProps) -> Html {
             </button>
         }
     };
-    let name = lang.say(Phrase::ExperimentsTitle);
+    let label = lang.say(Phrase::ExperimentsTitle);
     html! {
-        <section class="settings experiments" data-wide={is_wide.then_some("")} aria-label={name} ref={node}
+        <section class="settings experiments" data-wide={is_wide.then_some("")} aria-label={label} ref={node}
             {onkeydown}>
             <div class="head">
-                <div role="tablist" aria-label={name} onkeydown={Callback::from(on_tab_key)}>
-                    { for Experiment::ALL.map(tab) }
+                <div role="tablist" aria-label={label} onkeydown={Callback::from(on_tab_list_key)}>
+                    { for Experiment::ALL.map(render_tab) }
                 </div>
                 { icon_button(icon::CROSS, lang.say(Phrase::PageClose), page.on_click(Change::Experiment(None))) }
             </div>

@@ -9,14 +9,14 @@ use monscope_core::view::case::cluster_key;
 use monscope_core::view::verdict::{Telling, action};
 use yew::prelude::*;
 
-use super::form::check_input;
+use super::form::choice_input;
 use crate::page::state::PageHandle;
 
 /// The scenario that an experiment examines, and the faults that the form offers to add to it.
 #[derive(PartialEq)]
 pub struct Subject {
     scenario: Scenario,
-    own_fault: Option<Scripted>,
+    scripted_fault: Option<Scripted>,
     questions: Vec<FaultQuestion>,
     /// Whether to keep the scenario's title, which identifies a run that was derived from logs.
     keeps_title: bool,
@@ -27,7 +27,7 @@ impl Subject {
     pub fn from_page(page: &PageHandle) -> Self {
         let scenario = page.run.with_player(Player::as_made);
         Self {
-            own_fault: first_scripted_fault(&scenario),
+            scripted_fault: first_scripted_fault(&scenario),
             questions: FaultQuestion::offered_for(&scenario),
             keeps_title: scenario.origin == Origin::Written && page.case.derived_keys.contains(&cluster_key(&scenario)),
             lang: page.lang,
@@ -35,8 +35,8 @@ impl Subject {
         }
     }
 
-    pub const fn own_fault(&self) -> Option<&Scripted> {
-        self.own_fault.as_ref()
+    pub const fn scripted_fault(&self) -> Option<&Scripted> {
+        self.scripted_fault.as_ref()
     }
 
     /// Returns the question for `topic`, or the first question if the cluster is too small for that topic.
@@ -61,30 +61,35 @@ impl Subject {
 
     /// Formats an action as a command, such as `kill mon.a`.
     pub fn action_text(&self, scripted: &Scripted) -> String {
-        let name = |id: &MonId| self.scenario.monitors.get(id.index()).map_or("?", |mon| mon.name.as_str());
-        action(&scripted.action, &name, Telling::Command, self.lang)
+        let monitor_name = |id: &MonId| self.scenario.monitors.get(id.index()).map_or("?", |mon| mon.name.as_str());
+        action(&scripted.action, &monitor_name, Telling::Command, self.lang)
     }
 
     /// Renders a radio button for each question, and a sentence describing the fault that the experiment uses.
-    pub fn view(&self, topic: Option<FaultTopic>, choose: &Callback<Option<FaultTopic>>) -> Html {
-        let (lang, chosen) = (self.lang, self.question(topic));
-        let describe = |phrase: Phrase, fault: &Scripted| {
+    pub fn view(&self, topic: Option<FaultTopic>, on_select: &Callback<Option<FaultTopic>>) -> Html {
+        let (lang, selected) = (self.lang, self.question(topic));
+        let describe_fault = |phrase: Phrase, fault: &Scripted| {
             let text = phrase.with("action", self.action_text(fault)).with("at", lang.span_left(Span(fault.at.0)));
             html! { <p>{ text.text(lang) }</p> }
         };
         if self.questions.is_empty() {
-            return self.own_fault().map(|fault| describe(Strings::AskOwnFault, fault)).unwrap_or_default();
+            return self.scripted_fault().map(|fault| describe_fault(Strings::AskOwnFault, fault)).unwrap_or_default();
         }
         let radio = |topic: Option<FaultTopic>, label: &str| {
-            check_input(Some("question"), label, chosen.map(|it| it.topic) == topic, choose.reform(move |_| topic))
+            choice_input(
+                Some("question"),
+                label,
+                selected.map(|it| it.topic) == topic,
+                on_select.reform(move |_| topic),
+            )
         };
         html! {
             <fieldset>
                 <legend>{ lang.say(Strings::AskLegend) }</legend>
                 <>{ for self.questions.iter().map(|it| radio(Some(it.topic), &it.text.text(lang))) }</>
                 { radio(None, lang.say(Strings::AskNoFault)) }
-                if let Some(question) = chosen {
-                    { describe(Strings::AskAddedFault, &question.fault) }
+                if let Some(question) = selected {
+                    { describe_fault(Strings::AskAddedFault, &question.fault) }
                 }
             </fieldset>
         }

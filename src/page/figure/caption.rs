@@ -6,13 +6,13 @@ use monscope_core::view::wording::Line;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use super::{Controller, PartProps, use_controller};
+use super::{Controller, ControllerProps, use_controller};
 use crate::page::browser::use_element;
 use crate::page::stage::svg::line;
 use crate::page::widgets::with_code;
 
-fn caption(controller: &Controller) -> Line {
-    match controller.note() {
+fn caption_line(controller: &Controller) -> Line {
+    match controller.current_note() {
         Some(text) => note::line(&text),
         None => {
             controller.run.phases(|phases, player| Claim::current(player, phases).sentence(player, controller.lang))
@@ -21,11 +21,11 @@ fn caption(controller: &Controller) -> Line {
 }
 
 #[component]
-pub(super) fn Caption(PartProps { controller }: &PartProps) -> Html {
-    let (text, error, hold_ms, is_announced) = use_controller(controller, |controller| {
+pub(super) fn Caption(ControllerProps { controller }: &ControllerProps) -> Html {
+    let (text, error, hold_ms, should_announce) = use_controller(controller, |controller| {
         // Announce only the result of the reader's command, not each intermediate step.
-        let is_announced = controller.command_count() > 0 && !controller.run.is_playing();
-        (caption(controller), controller.error(), controller.hold_ms(), is_announced)
+        let should_announce = controller.command_count() > 0 && !controller.run.is_playing();
+        (caption_line(controller), controller.error(), controller.hold_ms(), should_announce)
     });
     let progress = use_node_ref();
     use_element(&progress, hold_ms, move |progress: HtmlElement| {
@@ -34,15 +34,15 @@ pub(super) fn Caption(PartProps { controller }: &PartProps) -> Html {
     // The style sheet reserves room for the longest note, so that the cluster does not move when the caption changes.
     let scenario = &controller.spec.scenario;
     let notes = (0..scenario.notes.len()).map(|index| scenario.note_in(index, controller.lang));
-    let longest = notes.max_by_key(|text| text.len()).map(str::to_owned);
+    let longest_note = notes.max_by_key(|text| text.len()).map(str::to_owned);
     html! {
-        <div class="caption" part="caption" data-longest={longest}>
+        <div class="caption" part="caption" data-longest={longest_note}>
             if let Some(error) = error {
                 <p key="error" role="alert">{ with_code(&error) }</p>
             } else {
                 <p key="note" role="note">{ line(&text) }</p>
             }
-            <p class="aloud" role="status">{ is_announced.then(|| text.text()) }</p>
+            <p class="aloud" role="status">{ should_announce.then(|| text.text()) }</p>
             if hold_ms.is_some() {
                 <i class="rest" ref={progress}></i>
             }

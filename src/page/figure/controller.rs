@@ -19,7 +19,7 @@ const LOOP_HOLD_MS: u32 = 2_000;
 
 /// The point at which playback stops.
 #[derive(Clone, Copy, PartialEq)]
-enum Goal {
+enum StopTarget {
     End,
     Time(Time),
 }
@@ -28,10 +28,10 @@ pub struct Controller {
     pub run: RunHandle,
     pub spec: FigureSpec,
     pub lang: Lang,
-    this: Weak<Self>,
+    weak_self: Weak<Self>,
     /// The cached clip (the range that the figure plays), and the [`script_version`] that it was built for.
-    clip: RefCell<((u32, u32, usize), Rc<Clip>)>,
-    goal: Cell<Option<Goal>>,
+    cached_clip: RefCell<((u32, u32, usize), Rc<Clip>)>,
+    stop_target: Cell<Option<StopTarget>>,
     /// The duration in ms and the timer of the current automatic pause, which lets the reader see a note or the last
     /// frame.
     hold: RefCell<Option<(u32, Timeout)>>,
@@ -56,18 +56,21 @@ fn script_version(run: &RunHandle) -> (u32, u32, usize) {
 
 impl Controller {
     pub fn new(spec: FigureSpec, lang: Lang) -> Rc<Self> {
-        let run = RunHandle::single(spec.scenario.clone());
+        let run = RunHandle::without_comparison(spec.scenario.clone());
         let controller = Rc::new_cyclic(|this: &Weak<Self>| Self {
-            this: this.clone(),
-            clip: RefCell::new((script_version(&run), Rc::new(run.with_player(|player| Clip::new(&spec, player))))),
-            goal: Cell::new(None),
+            weak_self: this.clone(),
+            cached_clip: RefCell::new((
+                script_version(&run),
+                Rc::new(run.with_player(|player| Clip::new(&spec, player))),
+            )),
+            stop_target: Cell::new(None),
             hold: RefCell::new(None),
             linked_phase: Cell::new(None),
             command_count: Cell::new(0),
             error: RefCell::new(None),
             _subscription: run.subscribe(Pace::Picture, {
                 let this = this.clone();
-                move || this.upgrade().iter().for_each(|this| this.on_change())
+                move || this.upgrade().iter().for_each(|this| this.on_run_change())
             }),
             run,
             spec,
@@ -78,7 +81,7 @@ impl Controller {
     }
 
     pub fn clip(&self) -> Rc<Clip> {
-        let (mut cached, version) = (self.clip.borrow_mut(), script_version(&self.run));
+        let (mut cached, version) = (self.cached_clip.borrow_mut(), script_version(&self.run));
         if cached.0 != version {
             *cached = (version, Rc::new(self.run.with_player(|player| Clip::new(&self.spec, player))));
         }
@@ -86,19 +89,22 @@ impl Controller {
     }
 
     /// Returns the index of the segment to highlight. A phase played by a link stays highlighted at its end time.
-    pub fn current_segment(&self) -> usize {
+    pub fn current_segment_index(&self) -> usize {
         let (clip, now) = (self.clip(), self.run.now());
-        let linked = self.linked_phase.get().filter(|segment| segment.end == now);
-        clip.segments().iter().position(|segment| Some(*segment) == linked).unwrap_or_else(|| clip.index_at(now))
+        let linked_segment = self.linked_phase.get().filter(|segment| segment.end == now);
+        clip.segments()
+            .iter()
+            .position(|segment| Some(*segment) == linked_segment)
+            .unwrap_or_else(|| clip.index_at(now))
     }
 
-    pub fn note(&self) -> Option<String> {
+    pub fn current_note(&self) -> Option<String> {
         let clip = self.clip();
         self.run.with_player(|player| clip.note(player, self.lang).map(str::to_owned))
     }
 
     pub fn is_playing(&self) -> bool {
-        self.goal.get().is_some()
+        self.stop_target.get().is_some()
     }
 
     pub fn hold_ms(&self) -> Option<u32> {
@@ -123,7 +129,7 @@ impl Controller {
 
     pub fn pause(&self) {
         self.command_count.set(self.command_count.get() + 1);
-        self.goal.take();
+        self.stop_target.take();
         self.hold.take();
         self.linked_phase.take();
         self.error.take();
@@ -133,7 +139,7 @@ impl Controller {
     /// Plays to the end of the clip, starting over if playback is already at the end.
     pub fn play(&self) {
         self.error.take();
-        self.play_to(Goal::End);
+        self.play_to(StopTarget::End);
     }
 
     pub fn pause_at(&self, at: Time) {
@@ -158,8 +164,8 @@ impl Controller {
     }
 
     /// Runs a link's actions and playback. `earlier_links` holds the figure's links that precede it in the text.
-    pub fn follow(&self, link: &ProseLink, earlier: &[ProseLink]) -> Result<(), DocError> {
-        if let Some(player) = self.run.with_player(|player| link.assumed_run(earlier, &self.spec, player))? {
+    pub fn follow_link(&self, link: &ProseLink, earlier_links: &[ProseLink]) -> Result<(), DocError> {
+        if let Some(player) = self.run.with_player(|player| link.assumed_run(earlier_links, &self.spec, player))? {
             self.pause();
             self.load(player.as_made(), player.now());
         }
@@ -171,16 +177,17 @@ impl Controller {
             None => {}
             Some(PlayTarget::Time(at)) => {
                 self.pause();
-                self.clip.borrow_mut().1 =
+                self.cached_clip.borrow_mut().1 =
                     Rc::new(self.run.with_player(|player| clip.extended_to(at, &self.spec, player)));
-                self.play_to(Goal::Time(at));
+                self.play_to(StopTarget::Time(at));
             }
             Some(PlayTarget::Phase(kind)) => {
-                let missing = DocError::new(Place::NOWHERE, Strings::FigureNoPhase.with("phase", phase_name(kind)));
-                let segment = clip.find(kind).ok_or_else(|| missing.with_path("data-play".to_owned()))?;
+                let no_phase_error =
+                    DocError::new(Place::NOWHERE, Strings::FigureNoPhase.with("phase", phase_name(kind)));
+                let segment = clip.find(kind).ok_or_else(|| no_phase_error.with_path("data-play".to_owned()))?;
                 self.pause_at(segment.start);
                 self.linked_phase.set(Some(segment));
-                self.goal.set(Some(Goal::Time(clip.final_frame(segment))));
+                self.stop_target.set(Some(StopTarget::Time(clip.final_frame(segment))));
                 self.resume();
             }
         }
@@ -203,19 +210,19 @@ impl Controller {
         let _never_fails = self.run.handle_call(Call::Seek(at));
     }
 
-    fn time_of(&self, goal: Goal) -> Time {
-        match goal {
-            Goal::End => self.clip().end(),
-            Goal::Time(at) => at,
+    fn stop_time(&self, stop_target: StopTarget) -> Time {
+        match stop_target {
+            StopTarget::End => self.clip().end(),
+            StopTarget::Time(at) => at,
         }
     }
 
-    fn play_to(&self, goal: Goal) {
-        self.goal.take();
-        if self.run.now() >= self.time_of(goal) {
+    fn play_to(&self, stop_target: StopTarget) {
+        self.stop_target.take();
+        if self.run.now() >= self.stop_time(stop_target) {
             self.seek(self.clip().start());
         }
-        self.goal.set(Some(goal));
+        self.stop_target.set(Some(stop_target));
         self.resume();
     }
 
@@ -226,26 +233,28 @@ impl Controller {
 
     /// While playing, schedules a stop at the next note or the target. Once stopped, waits and resumes, loops, or
     /// finishes.
-    fn on_change(&self) {
-        let Some(goal) = self.goal.get().filter(|_| self.hold_ms().is_none()) else { return };
-        let (now, end) = (self.run.now(), self.time_of(goal));
-        let is_authors_run = self.run.with_player(Player::by_hand) == 0;
-        let mut notes = self.spec.scenario.notes.iter().map(|note| note.at).filter(|_| is_authors_run);
-        let reading_time = || self.note().map_or(0, |note| reading_ms(&note) * 2 / 3);
+    fn on_run_change(&self) {
+        let Some(stop_target) = self.stop_target.get().filter(|_| self.hold_ms().is_none()) else { return };
+        let (now, end) = (self.run.now(), self.stop_time(stop_target));
+        let is_unmodified_run = self.run.with_player(Player::by_hand) == 0;
+        let mut note_times = self.spec.scenario.notes.iter().map(|note| note.at).filter(|_| is_unmodified_run);
+        let reading_time_ms = || self.current_note().map_or(0, |note| reading_ms(&note) * 2 / 3);
         if self.run.is_playing() {
-            self.run.stop_at(notes.find(|at| *at > now).map_or(end, |at| at.min(end)));
-        } else if now < end && notes.any(|at| at == now) {
-            self.hold_for(reading_time(), Self::resume);
-        } else if now >= end && goal == Goal::End && self.spec.loops && is_authors_run {
-            self.hold_for(reading_time().max(LOOP_HOLD_MS), Self::play);
+            self.run.stop_at(note_times.find(|at| *at > now).map_or(end, |at| at.min(end)));
+        } else if now < end && note_times.any(|at| at == now) {
+            self.hold_for(reading_time_ms(), Self::resume);
+        } else if now >= end && stop_target == StopTarget::End && self.spec.loops && is_unmodified_run {
+            self.hold_for(reading_time_ms().max(LOOP_HOLD_MS), Self::play);
         } else {
-            self.goal.take();
+            self.stop_target.take();
         }
     }
 
-    fn hold_for(&self, ms: u32, on_elapsed: fn(&Self)) {
-        let this = self.this.clone();
-        self.hold
-            .replace(Some((ms, Timeout::new(ms, move || this.upgrade().iter().for_each(|this| on_elapsed(this))))));
+    fn hold_for(&self, duration_ms: u32, on_elapsed: fn(&Self)) {
+        let this = self.weak_self.clone();
+        self.hold.replace(Some((
+            duration_ms,
+            Timeout::new(duration_ms, move || this.upgrade().iter().for_each(|this| on_elapsed(this))),
+        )));
     }
 }

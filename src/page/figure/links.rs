@@ -20,11 +20,11 @@ pub struct ProseLinks {
     controller: Rc<Controller>,
     /// A JavaScript function that returns the figure's links in document order.
     find_links: Function,
-    colors: RefCell<Vec<String>>,
+    palette_colors: RefCell<Vec<String>>,
     /// The state and rank that each monitor's badges currently show.
     badge_states: RefCell<Vec<(Option<State>, Option<Rank>)>>,
     /// The link that is being played, and the controller's command count when it started.
-    active: RefCell<Option<(HtmlElement, u32)>>,
+    active_link: RefCell<Option<(HtmlElement, u32)>>,
     _subscription: Subscription,
 }
 
@@ -49,9 +49,9 @@ impl ProseLinks {
             }),
             controller,
             find_links,
-            colors: RefCell::default(),
+            palette_colors: RefCell::default(),
             badge_states: RefCell::default(),
-            active: RefCell::default(),
+            active_link: RefCell::default(),
         })
     }
 
@@ -60,33 +60,33 @@ impl ProseLinks {
     }
 
     pub fn errors(&self) -> Vec<DocError> {
-        self.elements().filter_map(|link| self.parse(&link).err()).collect()
+        self.link_elements().filter_map(|link| self.parse(&link).err()).collect()
     }
 
     pub fn follow(&self, link: &HtmlElement) -> Result<(), DocError> {
-        let earlier = self.elements().take_while(|other| other != link);
-        let earlier: Vec<ProseLink> = earlier.filter_map(|other| self.parse(&other).ok()).collect();
-        let count_before = self.controller.command_count();
-        self.controller.follow(&self.parse(link)?, &earlier)?;
-        if self.controller.command_count() != count_before {
+        let earlier_links = self.link_elements().take_while(|other| other != link);
+        let earlier_links: Vec<ProseLink> = earlier_links.filter_map(|other| self.parse(&other).ok()).collect();
+        let previous_command_count = self.controller.command_count();
+        self.controller.follow_link(&self.parse(link)?, &earlier_links)?;
+        if self.controller.command_count() != previous_command_count {
             self.set_active(Some(link));
         }
         Ok(())
     }
 
     pub fn set_palette(&self, palette: Palette) {
-        self.colors.replace(palette.colours);
+        self.palette_colors.replace(palette.colours);
         self.update_badges();
     }
 
-    fn elements(&self) -> impl Iterator<Item = HtmlElement> {
+    fn link_elements(&self) -> impl Iterator<Item = HtmlElement> {
         let links: Array = self.find_links.call0(&JsValue::NULL).map(JsCast::unchecked_into).unwrap_or_default();
         links.into_iter().map(JsCast::unchecked_into)
     }
 
     fn set_active(&self, link: Option<&HtmlElement>) {
         if let Some((previous, _)) =
-            self.active.replace(link.map(|link| (link.clone(), self.controller.command_count())))
+            self.active_link.replace(link.map(|link| (link.clone(), self.controller.command_count())))
         {
             let _ = previous.remove_attribute("data-active");
         }
@@ -96,8 +96,8 @@ impl ProseLinks {
     }
 
     fn update(&self) {
-        let command = self.active.borrow().as_ref().map(|(_, command)| *command);
-        if !self.controller.is_playing() || command != Some(self.controller.command_count()) {
+        let link_command = self.active_link.borrow().as_ref().map(|(_, link_command)| *link_command);
+        if !self.controller.is_playing() || link_command != Some(self.controller.command_count()) {
             self.set_active(None);
         }
         let states = self.controller.run.scene().monitors.iter().map(|mon| (mon.state, mon.rank)).collect();
@@ -107,8 +107,8 @@ impl ProseLinks {
     }
 
     fn update_badges(&self) {
-        let (scene, colors) = (self.controller.run.scene(), self.colors.borrow());
-        for link in self.elements().filter(|link| link.has_attribute("data-mon")) {
+        let (scene, palette_colors) = (self.controller.run.scene(), self.palette_colors.borrow());
+        for link in self.link_elements().filter(|link| link.has_attribute("data-mon")) {
             let monitor = self.parse(&link).ok().and_then(|link| scene.mon(link.monitor?));
             let Some((monitor, state)) = monitor.and_then(|monitor| Some((monitor, monitor.state?))) else { continue };
             let rank = monitor.rank.map(|rank| rank.0.to_string()).unwrap_or_default();
@@ -117,7 +117,8 @@ impl ProseLinks {
                 let _ = link.set_attribute(name, value);
             }
             for (name, hue) in ["--mon-edge", "--mon-ink", "--mon-fill"].into_iter().zip(badge_hues(monitor)) {
-                let color = HUES.iter().position(|candidate| *candidate == hue).and_then(|index| colors.get(index));
+                let color =
+                    HUES.iter().position(|candidate| *candidate == hue).and_then(|index| palette_colors.get(index));
                 let _ = link.style().set_property(name, color.map_or("", String::as_str));
             }
         }

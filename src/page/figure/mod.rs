@@ -38,7 +38,7 @@ pub struct FigureProps {
 }
 
 #[derive(PartialEq, Properties)]
-struct PartProps {
+struct ControllerProps {
     controller: Rc<Controller>,
 }
 
@@ -51,22 +51,22 @@ pub fn Figure(FigureProps { controller, links, ring, container, page_url }: &Fig
     });
 
     // Scripts can detect a color change only through a transition, which the style sheet adds for that purpose.
-    let update = use_force_update();
+    let rerender = use_force_update();
     let ontransitionend = move |event: TransitionEvent| {
         if event.target_dyn_into::<Element>().is_some_and(|target| target.matches(".scheme, figure") == Ok(true)) {
-            update.force_update();
+            rerender.force_update();
         }
     };
     use_effect({
         let (root, ring, links) = (root.clone(), ring.clone(), links.clone());
         move || {
-            ring.iter().for_each(Ring::read_theme);
-            root.cast().and_then(|root| read_palette(&root)).into_iter().for_each(|theme| links.set_palette(theme));
+            ring.iter().for_each(Ring::reload_palette);
+            root.cast().and_then(|root| read_palette(&root)).into_iter().for_each(|palette| links.set_palette(palette));
         }
     });
 
     let title = Some(controller.spec.scenario.title_in(lang)).filter(|title| !title.is_empty());
-    let link = page_url.clone().map(|url| {
+    let full_page_link = page_url.clone().map(|url| {
         let run = run.clone();
         page_link(url, Strings::FigureOpen, lang, move || PageOptions { autoplay: Some(false), ..run.link_options() })
     });
@@ -87,7 +87,7 @@ pub fn Figure(FigureProps { controller, links, ring, container, page_url }: &Fig
                 if !controller.spec.actions.is_empty() {
                     <Actions {controller} />
                 }
-                { link }
+                { full_page_link }
             </figure>
         </div>
     }
@@ -96,13 +96,13 @@ pub fn Figure(FigureProps { controller, links, ring, container, page_url }: &Fig
 /// Infers the color scheme from the text color, because many documentation themes do not set `color-scheme`.
 fn color_scheme(container: &Element) -> Option<&'static str> {
     let color = window()?.get_computed_style(container).ok()??.get_property_value("color").ok()?;
-    let (space, values) = color.split_once('(')?;
-    let mut values = values.split([',', ' ', ')']).map(js_sys::parse_float).filter(|value| value.is_finite());
-    let lightness = match space {
-        "rgb" | "rgba" => values.take(3).sum::<f64>() / (3.0 * 255.0),
-        "color" => values.take(3).sum::<f64>() / 3.0,
-        "lab" | "lch" => values.next()? / 100.0,
-        "oklab" | "oklch" => values.next()?,
+    let (color_space, components) = color.split_once('(')?;
+    let mut components = components.split([',', ' ', ')']).map(js_sys::parse_float).filter(|value| value.is_finite());
+    let lightness = match color_space {
+        "rgb" | "rgba" => components.take(3).sum::<f64>() / (3.0 * 255.0),
+        "color" => components.take(3).sum::<f64>() / 3.0,
+        "lab" | "lch" => components.next()? / 100.0,
+        "oklab" | "oklch" => components.next()?,
         _ => return None,
     };
     Some(if lightness > 0.58 { "dark" } else { "light" })
@@ -118,29 +118,32 @@ where
     use_run_at(Pace::Picture, &controller.run, move |_| select(&controller_ref))
 }
 
-fn callback<E>(controller: &Rc<Controller>, handle: impl Fn(&Controller, E) + 'static) -> Callback<E> {
+fn callback<E>(controller: &Rc<Controller>, handler: impl Fn(&Controller, E) + 'static) -> Callback<E> {
     let controller = controller.clone();
-    Callback::from(move |event| handle(&controller, event))
+    Callback::from(move |event| handler(&controller, event))
 }
 
 #[component]
-fn Clock(PartProps { controller }: &PartProps) -> Html {
-    let (time, is_fast) = use_controller(controller, |controller| {
+fn Clock(ControllerProps { controller }: &ControllerProps) -> Html {
+    let (time, is_fast_forward) = use_controller(controller, |controller| {
         let run = &controller.run;
-        let is_fast = run.phases(|phases, player| {
+        let is_fast_forward = run.phases(|phases, player| {
             let index = phases.current(player);
             let phase = phases.all()[index];
             match phase.kind {
                 PhaseKind::Quorum | PhaseKind::Blocked => run.clock().hurries,
-                _ => phase.end.zip(phases.screen_us(index)).is_some_and(|(end, us)| end.since(phase.start).0 > us),
+                _ => phase
+                    .end
+                    .zip(phases.screen_us(index))
+                    .is_some_and(|(end, screen_us)| end.since(phase.start).0 > screen_us),
             }
         });
-        (run.with_source(|source| source.clock_text(controller.lang)), is_fast && run.is_playing())
+        (run.with_source(|source| source.clock_text(controller.lang)), is_fast_forward && run.is_playing())
     });
     html! {
         <div class="figure-clock">
             <b role="timer" aria-label={controller.lang.say(Phrase::TimeNow)}>{ time }</b>
-            if is_fast {
+            if is_fast_forward {
                 <span role="img" aria-label={controller.lang.say(Strings::FigureFastForward)}>
                     { icon::NEXT.view() }
                 </span>
@@ -150,15 +153,15 @@ fn Clock(PartProps { controller }: &PartProps) -> Html {
 }
 
 #[component]
-fn Playback(PartProps { controller }: &PartProps) -> Html {
+fn Playback(ControllerProps { controller }: &ControllerProps) -> Html {
     let lang = controller.lang;
-    let (name, symbol, toggle): (_, _, fn(&Controller)) = match use_controller(controller, Controller::is_playing) {
+    let (label, symbol, toggle): (_, _, fn(&Controller)) = match use_controller(controller, Controller::is_playing) {
         true => (Phrase::TimePause, icon::PAUSE, Controller::pause),
         false => (Phrase::TimePlay, icon::PLAY, Controller::play),
     };
     html! {
         <div class="figure-playback" part="time">
-            <button type="button" class="solid" aria-label={lang.say(name)} title={lang.say(name)}
+            <button type="button" class="solid" aria-label={lang.say(label)} title={lang.say(label)}
                 onclick={callback(controller, move |controller, _| toggle(controller))}>{ symbol.view() }</button>
             <Scrubber {controller} />
             { icon_button(icon::REPLAY, lang.say(Strings::FigureReplay), callback(controller, |it, _| it.replay())) }
@@ -167,11 +170,11 @@ fn Playback(PartProps { controller }: &PartProps) -> Html {
 }
 
 #[component]
-fn Actions(PartProps { controller }: &PartProps) -> Html {
-    let redundant: Vec<bool> = use_controller(controller, |Controller { run, spec, .. }| {
+fn Actions(ControllerProps { controller }: &ControllerProps) -> Html {
+    let redundancy_flags: Vec<bool> = use_controller(controller, |Controller { run, spec, .. }| {
         run.with_player(|player| spec.actions.iter().map(|action| is_redundant(action, player)).collect())
     });
-    let button = |(action, is_redundant): (&Action, bool)| {
+    let render_button = |(action, is_redundant): (&Action, bool)| {
         let actions = [action.clone()];
         let onclick =
             (!is_redundant).then(|| callback(controller, move |controller, _| controller.apply_actions(&actions)));
@@ -184,7 +187,7 @@ fn Actions(PartProps { controller }: &PartProps) -> Html {
     };
     html! {
         <div class="figure-actions" part="tools" role="group" aria-label={controller.lang.say(Strings::FigureActions)}>
-            { for controller.spec.actions.iter().zip(redundant).map(button) }
+            { for controller.spec.actions.iter().zip(redundancy_flags).map(render_button) }
         </div>
     }
 }

@@ -4,12 +4,12 @@ use monscope_core::internal::{ClipSegment, Strings, phase_name};
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use super::{Controller, PartProps, callback, use_controller};
+use super::{Controller, ControllerProps, callback, use_controller};
 use crate::page::browser::use_element;
 use crate::page::state::Pace;
 
 /// The number of positions on the slider.
-const STEPS: u32 = 1_000;
+const SLIDER_STEPS: u32 = 1_000;
 
 /// The maximum number of segments that leaves room for their names.
 const MAX_LABELED_SEGMENTS: usize = 9;
@@ -17,12 +17,12 @@ const MAX_LABELED_SEGMENTS: usize = 9;
 const MAX_SPACED_SEGMENTS: usize = 32;
 
 #[component]
-pub(super) fn Scrubber(PartProps { controller }: &PartProps) -> Html {
+pub(super) fn Scrubber(ControllerProps { controller }: &ControllerProps) -> Html {
     let lang = controller.lang;
-    let (clip, current, paused_at) = use_controller(controller, |controller| {
+    let (clip, current_index, paused_time_text) = use_controller(controller, |controller| {
         let time = || controller.lang.span(controller.run.now().since(Default::default()));
         // Include the time only while paused, because a screen reader would announce every change.
-        (controller.clip(), controller.current_segment(), (!controller.is_playing()).then(time))
+        (controller.clip(), controller.current_segment_index(), (!controller.is_playing()).then(time))
     });
     let (root, slider) = (use_node_ref(), use_node_ref());
     use_element(&root, clip.clone(), {
@@ -30,35 +30,36 @@ pub(super) fn Scrubber(PartProps { controller }: &PartProps) -> Html {
         move |root: HtmlElement| {
             let columns: String = clip.segments().iter().map(|it| format!("minmax(0, {}fr) ", it.weight())).collect();
             let _ = root.style().set_property("--columns", &columns);
-            let watched = run.clone();
+            let watched_run = run.clone();
             let move_thumb = move || {
-                let position = ((clip.position(watched.now()) * f64::from(STEPS)).round() as u32).to_string();
-                let _ = root.style().set_property("--played", &format!("calc({position} / {STEPS})"));
+                let position =
+                    ((clip.position(watched_run.now()) * f64::from(SLIDER_STEPS)).round() as u32).to_string();
+                let _ = root.style().set_property("--played", &format!("calc({position} / {SLIDER_STEPS})"));
                 slider.cast::<HtmlInputElement>().iter().for_each(|slider| slider.set_value(&position));
             };
             move_thumb();
             run.subscribe(Pace::Frame, move_thumb)
         }
     });
-    let name = |segment: &ClipSegment| segment.kind.map_or("…", |kind| lang.say(phase_name(kind)));
-    let phase = name(&clip.segments()[current]);
-    let value_text = match paused_at {
-        Some(time) => Strings::FigurePosition.with("phase", phase).with("time", time).text(lang),
-        None => phase.to_owned(),
+    let label_of = |segment: &ClipSegment| segment.kind.map_or("…", |kind| lang.say(phase_name(kind)));
+    let phase_label = label_of(&clip.segments()[current_index]);
+    let value_text = match paused_time_text {
+        Some(time) => Strings::FigurePosition.with("phase", phase_label).with("time", time).text(lang),
+        None => phase_label.to_owned(),
     };
     let segment = |(index, segment): (usize, &ClipSegment)| {
-        html! { <li class={(index == current).then_some("current")}><span>{ name(segment) }</span></li> }
+        html! { <li class={(index == current_index).then_some("current")}><span>{ label_of(segment) }</span></li> }
     };
-    let count = clip.segments().len();
+    let segment_count = clip.segments().len();
     let class = classes!(
         "scrubber",
-        (count <= MAX_LABELED_SEGMENTS).then_some("with-names"),
-        (count <= MAX_SPACED_SEGMENTS).then_some("with-gaps")
+        (segment_count <= MAX_LABELED_SEGMENTS).then_some("with-names"),
+        (segment_count <= MAX_SPACED_SEGMENTS).then_some("with-gaps")
     );
     html! {
         <div {class} ref={root}>
             <ol aria-hidden="true">{ for clip.segments().iter().enumerate().map(segment) }</ol>
-            <input type="range" max={STEPS.to_string()} ref={slider} aria-label={lang.say(Strings::PhasesLabel)}
+            <input type="range" max={SLIDER_STEPS.to_string()} ref={slider} aria-label={lang.say(Strings::PhasesLabel)}
                 aria-valuetext={value_text} oninput={callback(controller, on_input)}
                 onkeydown={callback(controller, on_key)} />
         </div>
@@ -67,22 +68,22 @@ pub(super) fn Scrubber(PartProps { controller }: &PartProps) -> Html {
 
 fn on_input(controller: &Controller, event: InputEvent) {
     if let Some(slider) = event.target_dyn_into::<HtmlInputElement>() {
-        controller.pause_at(controller.clip().time_at(slider.value_as_number() / f64::from(STEPS)));
+        controller.pause_at(controller.clip().time_at(slider.value_as_number() / f64::from(SLIDER_STEPS)));
     }
 }
 
 /// Seeks to the previous or next phase when an arrow key is pressed.
 fn on_key(controller: &Controller, event: KeyboardEvent) {
     let (clip, now) = (controller.clip(), controller.run.now());
-    let mut starts = clip.segments().iter().map(|segment| segment.start);
-    let at = match event.key().as_str() {
+    let mut segment_starts = clip.segments().iter().map(|segment| segment.start);
+    let target_time = match event.key().as_str() {
         _ if event.alt_key() || event.meta_key() => return,
-        "ArrowRight" | "ArrowUp" => starts.find(|start| *start > now).unwrap_or(clip.end()),
-        "ArrowLeft" | "ArrowDown" => starts.rfind(|start| *start < now).unwrap_or(clip.start()),
+        "ArrowRight" | "ArrowUp" => segment_starts.find(|start| *start > now).unwrap_or(clip.end()),
+        "ArrowLeft" | "ArrowDown" => segment_starts.rfind(|start| *start < now).unwrap_or(clip.start()),
         _ => return,
     };
     event.prevent_default();
     // Hide the event from documentation sites and slide decks, which use the arrow keys to turn the page.
     event.stop_propagation();
-    controller.pause_at(at);
+    controller.pause_at(target_time);
 }

@@ -12,25 +12,27 @@ pub struct EntryState {
     /// The position in the tab's history. `None` if the page has not written this entry yet.
     pub(super) index: Option<u32>,
     /// The user's progress in the current lesson, as encoded by [`Lesson::bookmark`].
-    pub lesson: String,
+    pub lesson_bookmark: String,
 }
 
 impl EntryState {
     pub(super) fn new(index: Option<u32>, run: &RunHandle) -> Self {
-        Self { index, lesson: run.story().with_lesson(Lesson::bookmark) }
+        Self { index, lesson_bookmark: run.story().with_lesson(Lesson::bookmark) }
     }
 
     pub fn current() -> Self {
-        let text = history().and_then(|history| history.state().ok()?.as_string()).unwrap_or_default();
-        let (index, lesson) = text.split_once(' ').unwrap_or_default();
-        Self { index: index.parse().ok(), lesson: lesson.to_owned() }
+        let text = top_level_history()
+            .and_then(|top_level_history| top_level_history.state().ok()?.as_string())
+            .unwrap_or_default();
+        let (index, lesson_bookmark) = text.split_once(' ').unwrap_or_default();
+        Self { index: index.parse().ok(), lesson_bookmark: lesson_bookmark.to_owned() }
     }
 
     pub(super) fn to_js(&self) -> JsValue {
-        format!("{} {}", self.index.map(|index| index.to_string()).unwrap_or_default(), self.lesson).into()
+        format!("{} {}", self.index.map(|index| index.to_string()).unwrap_or_default(), self.lesson_bookmark).into()
     }
 }
 
-pub(super) fn history() -> Option<History> {
+pub(super) fn top_level_history() -> Option<History> {
     window()?.history().ok().filter(|_| is_top_level())
 }

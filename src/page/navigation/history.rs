@@ -15,10 +15,10 @@ use wasm_bindgen::JsValue;
 use web_sys::{History, window};
 use yew::prelude::*;
 
-use super::entry_state::{EntryState, history};
+use super::entry_state::{EntryState, top_level_history};
 use super::saved::SavedRun;
-use super::url::{Params, location};
-use super::{Mode, requests_editor, restore, sandbox_scenario, shown_example, with_mode, with_step};
+use super::url::{Params, query_and_fragment};
+use super::{Mode, requests_editor, restore_saved_run, sandbox_scenario, shown_example, with_mode, with_step};
 use crate::page::state::{EDITOR_TAB, PageHandle, View};
 
 /// Identifies a page from the user's point of view. A change of route adds a history entry.
@@ -34,11 +34,12 @@ struct Route {
 impl Route {
     fn from_page(page: &PageHandle) -> Self {
         // Ignore the run in the lesson list and in a report, so that changing it there adds no history entry.
-        let is_run = page.view == View::Run;
-        let title = if is_run { page.run.with_player(|player| player.scenario().title.clone()) } else { String::new() };
+        let shows_run = page.view == View::Run;
+        let title =
+            if shows_run { page.run.with_player(|player| player.scenario().title.clone()) } else { String::new() };
         Self {
             view: page.view,
-            src: page.run.src().filter(|_| is_run),
+            src: page.run.src().filter(|_| shows_run),
             title,
             mode: Mode::from_page(page),
             example: shown_example(page),
@@ -46,67 +47,67 @@ impl Route {
     }
 }
 
-struct Entry {
+struct HistoryEntry {
     /// The position in the tab's history.
     index: u32,
     /// The value last written to `history.state`.
-    state: EntryState,
+    written_state: EntryState,
     route: Route,
     /// The scenario that the URL opens, if it names one.
-    original: Option<Scenario>,
+    url_scenario: Option<Scenario>,
     /// A snapshot of the run. Taken after each render, because the run is already replaced when a route change is
     /// detected.
-    run: SavedRun,
+    saved_run: SavedRun,
     /// The revision at which `saved_run.scenario` was copied. The scenario is too large to copy on each render.
-    revision: Option<(u32, u32)>,
-    step: Option<Time>,
+    scenario_revision: Option<(u32, u32)>,
+    step_time: Option<Time>,
     is_presenting: bool,
     shows_editor: Option<bool>,
     is_private: bool,
 }
 
-impl Entry {
-    fn new(page: &PageHandle, index: u32, original: Option<Scenario>) -> Self {
-        let run = SavedRun {
-            changed: false,
+impl HistoryEntry {
+    fn new(page: &PageHandle, index: u32, url_scenario: Option<Scenario>) -> Self {
+        let saved_run = SavedRun {
+            is_changed: false,
             url: String::new(),
             position: PageOptions::default(),
             view: page.view,
             src: None,
-            simulation: None,
+            simulation_label: None,
             scenario: Scenario::default(),
         };
-        let step = page.run.story().step_time();
+        let step_time = page.run.story().step_time();
         let mut entry = Self {
             index,
-            state: EntryState::default(),
+            written_state: EntryState::default(),
             route: Route::from_page(page),
-            original,
-            run,
-            revision: None,
-            step,
+            url_scenario,
+            saved_run,
+            scenario_revision: None,
+            step_time,
             is_presenting: page.is_presenting,
             shows_editor: None,
             is_private: false,
         };
         entry.update(page);
-        entry.run.url = location().unwrap_or_default();
-        set_title(page);
+        entry.saved_run.url = query_and_fragment().unwrap_or_default();
+        set_document_title(page);
         entry
     }
 
     fn update(&mut self, page: &PageHandle) {
         let run = &page.run;
         let revision = Some((run.revision().loads, run.revision().history));
-        if std::mem::replace(&mut self.revision, revision) != revision {
-            self.run.scenario = run.with_player(Player::as_made);
-            self.run.changed = self.original.as_ref() != Some(&self.run.scenario);
+        if std::mem::replace(&mut self.scenario_revision, revision) != revision {
+            self.saved_run.scenario = run.with_player(Player::as_made);
+            self.saved_run.is_changed = self.url_scenario.as_ref() != Some(&self.saved_run.scenario);
         }
         self.is_private = self.route.mode == Mode::Troubleshoot || page.editor.is_private();
         let (at, events) = run.target_moment();
-        self.run.src = run.src().map(|src| src.to_string());
-        self.run.simulation = page.case.simulation_label(run.revision().loads).map(str::to_owned);
-        self.run.position = PageOptions {
+        self.saved_run.src = run.src().map(|src| src.to_string());
+        self.saved_run.simulation_label = page.case.simulation_label(run.revision().loads).map(str::to_owned);
+        self.saved_run.position = PageOptions {
             at: Some(at),
             events,
             autoplay: Some(run.is_playing()),
@@ -117,11 +118,11 @@ impl Entry {
     }
 
     /// Puts the current step of a story into the URL.
-    fn track_step(&mut self, page: &PageHandle, history: &History) {
-        let step = page.run.story().step_time();
+    fn sync_step_param(&mut self, page: &PageHandle, history: &History) {
+        let step_time = page.run.story().step_time();
         let is_waiting = !page.run.is_playing() || page.run.story().with_lesson(|lesson, _| lesson.is_looping());
         let is_at_step = page.run.story().is_followed() && is_waiting || page.run.story().is_task_open();
-        if page.view != View::Run || !is_at_step || self.run.changed || step == self.step {
+        if page.view != View::Run || !is_at_step || self.saved_run.is_changed || step_time == self.step_time {
             return;
         }
         let mut params = Params::current();
@@ -137,43 +138,45 @@ impl Entry {
             params = url_params(page).0;
         }
         let params = with_step(params, page);
-        self.step = step;
+        self.step_time = step_time;
         self.replace_url(&params, history);
     }
 
-    fn track_presenter(&mut self, page: &PageHandle, history: &History) {
+    fn sync_present_param(&mut self, page: &PageHandle, history: &History) {
         if std::mem::replace(&mut self.is_presenting, page.is_presenting) != page.is_presenting {
             let params = Params::current().without("present");
             self.replace_url(&if page.is_presenting { params.with("present", "1") } else { params }, history);
         }
     }
 
-    fn track_editor(&mut self, page: &PageHandle, history: &History) {
-        let is_open = page.view == View::Run && page.tab == EDITOR_TAB;
-        if self.shows_editor.replace(is_open) != Some(is_open) && requests_editor(&Params::current()) != is_open {
+    fn sync_editor_param(&mut self, page: &PageHandle, history: &History) {
+        let is_editor_open = page.view == View::Run && page.tab == EDITOR_TAB;
+        if self.shows_editor.replace(is_editor_open) != Some(is_editor_open)
+            && requests_editor(&Params::current()) != is_editor_open
+        {
             let params = Params::current().without("panel");
-            self.replace_url(&if is_open { params.with("panel", EDITOR_TAB) } else { params }, history);
+            self.replace_url(&if is_editor_open { params.with("panel", EDITOR_TAB) } else { params }, history);
         }
     }
 
-    fn track_state(&mut self, page: &PageHandle, history: &History) {
+    fn sync_entry_state(&mut self, page: &PageHandle, history: &History) {
         let state = EntryState::new(Some(self.index), &page.run);
-        if self.state != state && history.replace_state(&state.to_js(), "").is_ok() {
-            self.state = state;
+        if self.written_state != state && history.replace_state(&state.to_js(), "").is_ok() {
+            self.written_state = state;
         }
     }
 
     fn replace_url(&mut self, params: &Params, history: &History) {
         // Ignore errors: browsers refuse very frequent updates, and the story's next step writes the URL again.
-        let _ = history.replace_state_with_url(&self.state.to_js(), "", Some(&params.url()));
-        self.run.url = location().unwrap_or_default();
+        let _ = history.replace_state_with_url(&self.written_state.to_js(), "", Some(&params.url()));
+        self.saved_run.url = query_and_fragment().unwrap_or_default();
     }
 
     fn save(&self) {
-        self.run.save_entry(self.index);
+        self.saved_run.save_entry(self.index);
         // Keep private runs out of local storage, so that data from a real cluster does not outlive the tab.
-        if self.run.changed && self.route.view == View::Run && !self.is_private {
-            self.run.save_last();
+        if self.saved_run.is_changed && self.route.view == View::Run && !self.is_private {
+            self.saved_run.save_last_changed();
         }
     }
 }
@@ -181,7 +184,7 @@ impl Entry {
 /// Returns the URL parameters for the current page, and the scenario that they open. The parameters never embed a
 /// scenario's text.
 fn url_params(page: &PageHandle) -> (Params, Option<Scenario>) {
-    let params = Params::current().presentation();
+    let params = Params::current().presentation_only();
     let unchanged_scenario = || page.run.with_player(|player| (player.by_hand() == 0).then(|| player.as_made()));
     let mode = Mode::from_page(page);
     if page.view != View::Run {
@@ -202,7 +205,7 @@ fn url_params(page: &PageHandle) -> (Params, Option<Scenario>) {
     (if page.run.story().is_followed() { with_step(params, page) } else { params }, unchanged_scenario())
 }
 
-fn set_title(page: &PageHandle) {
+fn set_document_title(page: &PageHandle) {
     let lang = page.lang;
     let run_title = || page.run.with_player(|player| title(player.scenario(), lang).to_owned());
     let topic = match (page.view, Mode::from_page(page)) {
@@ -221,11 +224,11 @@ fn set_title(page: &PageHandle) {
 /// Keeps the browser's history in sync with the standalone page. `restored` is whether the run came from storage.
 #[hook]
 pub fn use_history(page: &PageHandle, standalone: bool, restored: bool) {
-    let entry = use_mut_ref(|| None::<Entry>);
+    let entry = use_mut_ref(|| None::<HistoryEntry>);
     {
         let (page, entry) = (page.clone(), entry.clone());
         use_effect(move || {
-            if let Some(history) = history().filter(|_| standalone) {
+            if let Some(history) = top_level_history().filter(|_| standalone) {
                 sync_history(&page, &history, &mut entry.borrow_mut(), restored);
             }
         });
@@ -233,9 +236,9 @@ pub fn use_history(page: &PageHandle, standalone: bool, restored: bool) {
     let page = page.clone();
     use_effect_with((), move |()| {
         let listeners = window().filter(|_| standalone).map(|window| {
-            let (page_handle, current) = (page.clone(), entry.clone());
+            let (page_handle, current_entry) = (page.clone(), entry.clone());
             [
-                EventListener::new(&window, "pagehide", move |_| on_page_hide(&page_handle, &current)),
+                EventListener::new(&window, "pagehide", move |_| on_page_hide(&page_handle, &current_entry)),
                 EventListener::new(&window, "popstate", move |_| on_pop_state(&page, &entry)),
             ]
         });
@@ -243,16 +246,17 @@ pub fn use_history(page: &PageHandle, standalone: bool, restored: bool) {
     });
 }
 
-fn sync_history(page: &PageHandle, history: &History, current: &mut Option<Entry>, restored: bool) {
-    match current {
+fn sync_history(page: &PageHandle, history: &History, current_entry: &mut Option<HistoryEntry>, is_restored: bool) {
+    match current_entry {
         None => {
             let index = EntryState::current().index.unwrap_or(history.length().unwrap_or(0));
-            *current = Some(Entry::new(page, index, (!restored).then(|| page.run.with_player(Player::as_made))));
+            *current_entry =
+                Some(HistoryEntry::new(page, index, (!is_restored).then(|| page.run.with_player(Player::as_made))));
         }
         Some(entry) if entry.route == Route::from_page(page) => {
             entry.update(page);
-            entry.track_step(page, history);
-            entry.track_presenter(page, history);
+            entry.sync_step_param(page, history);
+            entry.sync_present_param(page, history);
         }
         // A title change made in the editor does not add a history entry.
         Some(entry)
@@ -262,22 +266,22 @@ fn sync_history(page: &PageHandle, history: &History, current: &mut Option<Entry
         {
             entry.route = Route::from_page(page);
             entry.update(page);
-            set_title(page);
+            set_document_title(page);
         }
         // Keep the URL of a scenario file from the CLI, so that a reload reads the file again.
         Some(entry) if entry.route.view == View::Troubleshoot && is_scenario_from_cli(page) => {
-            *entry = Entry::new(page, entry.index, Some(page.run.with_player(Player::as_made)));
+            *entry = HistoryEntry::new(page, entry.index, Some(page.run.with_player(Player::as_made)));
         }
         Some(entry) => {
             entry.save();
-            let ((params, original), index) = (url_params(page), entry.index + 1);
+            let ((params, url_scenario), index) = (url_params(page), entry.index + 1);
             let _ = history.push_state_with_url(&JsValue::NULL, "", Some(&params.url()));
-            *entry = Entry::new(page, index, original);
+            *entry = HistoryEntry::new(page, index, url_scenario);
         }
     }
-    if let Some(entry) = current {
-        entry.track_state(page, history);
-        entry.track_editor(page, history);
+    if let Some(entry) = current_entry {
+        entry.sync_entry_state(page, history);
+        entry.sync_editor_param(page, history);
     }
 }
 
@@ -287,26 +291,26 @@ fn is_scenario_from_cli(page: &PageHandle) -> bool {
     page.view == View::Run && has_no_case && Params::current().get("open").is_some()
 }
 
-fn on_page_hide(page: &PageHandle, current: &RefCell<Option<Entry>>) {
-    if let Some(entry) = &mut *current.borrow_mut() {
+fn on_page_hide(page: &PageHandle, current_entry: &RefCell<Option<HistoryEntry>>) {
+    if let Some(entry) = &mut *current_entry.borrow_mut() {
         entry.update(page);
         entry.save();
-        entry.run.save_unloaded();
+        entry.saved_run.save_on_unload();
     }
 }
 
 /// Handles Back and Forward. Reloads the page if the entry is unknown, as after the user edits the fragment.
-fn on_pop_state(page: &PageHandle, current: &RefCell<Option<Entry>>) {
-    let state = EntryState::current();
-    let Some((index, saved)) = state.index.and_then(|index| Some((index, SavedRun::load_entry(index)?))) else {
+fn on_pop_state(page: &PageHandle, current_entry: &RefCell<Option<HistoryEntry>>) {
+    let written_state = EntryState::current();
+    let Some((index, saved)) = written_state.index.and_then(|index| Some((index, SavedRun::load_entry(index)?))) else {
         let _ = window().map(|window| window.location().reload());
         return;
     };
-    if let Some(mut entry) = current.take() {
+    if let Some(mut entry) = current_entry.take() {
         entry.update(page);
         entry.save();
     }
-    restore(page, &saved, &state.lesson);
-    let original = (!saved.changed).then(|| page.run.with_player(Player::as_made));
-    current.replace(Some(Entry { state, ..Entry::new(page, index, original) }));
+    restore_saved_run(page, &saved, &written_state.lesson_bookmark);
+    let url_scenario = (!saved.is_changed).then(|| page.run.with_player(Player::as_made));
+    current_entry.replace(Some(HistoryEntry { written_state, ..HistoryEntry::new(page, index, url_scenario) }));
 }

@@ -15,7 +15,7 @@ use monscope_core::view::wording::Phrase;
 use web_sys::window;
 
 use super::browser::prefers_reduced_motion;
-use super::state::case::{CaseChange, CaseState, Cause, Submission};
+use super::state::case::{CaseChange, CaseState, Submission, SubmissionCause};
 use super::state::{Change, EDITOR_TAB, PageHandle, View};
 pub use super::state::{SANDBOX_START, sandbox_scenario};
 use super::{story, troubleshoot};
@@ -97,13 +97,13 @@ pub fn mode_name(view: View) -> Option<&'static str> {
 }
 
 /// Returns the change that shows the URL's example, or the symptom list if it names none. Never closes the user's case.
-pub fn example_change(case: &CaseState) -> Option<CaseChange> {
-    let id = Params::current().get("example");
-    let requested = Symptom::ALL.into_iter().find(|symptom| Some(symptom.id()) == id.as_deref());
+pub fn example_change_from_url(case: &CaseState) -> Option<CaseChange> {
+    let example_id = Params::current().get("example");
+    let requested_example = Symptom::ALL.into_iter().find(|symptom| Some(symptom.id()) == example_id.as_deref());
     let is_user_case = case.example().is_none() && (case.open.is_some() || case.is_busy());
-    let change =
-        requested.map_or(CaseChange::Close, |symptom| Submission::new(Cause::Example(symptom), Vec::new()).into());
-    (requested != case.example() && !is_user_case).then_some(change)
+    let change = requested_example
+        .map_or(CaseChange::Close, |symptom| Submission::new(SubmissionCause::Example(symptom), Vec::new()).into());
+    (requested_example != case.example() && !is_user_case).then_some(change)
 }
 
 /// Adds the `mode` parameter, and the `example` parameter if Troubleshoot is showing an example.
@@ -136,22 +136,22 @@ fn open_sandbox(page: &PageHandle) {
 }
 
 /// Restores a saved run and its position. `lesson_bookmark` is empty if the run is not a lesson.
-pub fn restore(page: &PageHandle, saved: &SavedRun, lesson: &str) {
+pub fn restore_saved_run(page: &PageHandle, saved: &SavedRun, lesson_bookmark: &str) {
     let run = &page.run;
     let PageOptions { at, events, autoplay, waits_at_notes, .. } = saved.position;
 
     if saved.view == View::Troubleshoot {
-        example_change(&page.case).into_iter().for_each(|change| page.dispatch(Change::Case(change)));
+        example_change_from_url(&page.case).into_iter().for_each(|change| page.dispatch(Change::Case(change)));
     } else {
         run.show_recording(None);
     }
     let is_loaded = run.with_player(Player::as_made) == saved.scenario
-        && run.story().with_lesson(Lesson::bookmark) == lesson
+        && run.story().with_lesson(Lesson::bookmark) == lesson_bookmark
         && run.story().pauses_at_notes() == (waits_at_notes == Some(true));
     if !is_loaded {
         run.story().set_pauses_at_notes((waits_at_notes == Some(true)).then_some(Time::ZERO));
         run.load(saved.scenario.clone());
-        run.story().restore_bookmark(lesson);
+        run.story().restore_bookmark(lesson_bookmark);
         run.story().skip_startup_before(at.unwrap_or_default());
         run.set_src(saved.src.as_deref().map(Into::into));
         page.dispatch(Change::RunLoaded);
@@ -165,7 +165,7 @@ pub fn restore(page: &PageHandle, saved: &SavedRun, lesson: &str) {
     }
     run.set_playing(autoplay == Some(true) && saved.view == View::Run && !prefers_reduced_motion());
     if saved.view == View::Run && requests_editor(&Params::parse(&saved.url)) {
-        page.edit_run(saved.changed);
+        page.edit_run(saved.is_changed);
     }
 }
 
@@ -181,20 +181,20 @@ fn with_step(params: Params, page: &PageHandle) -> Params {
 }
 
 /// Reloads the page in another language. `link` is the fragment of a link to the current moment.
-pub async fn switch_language(page: PageHandle, tag: &str, link: String) {
-    let presentation = Params::current().presentation();
-    let lesson = match page.run.src() {
-        Some(src) => story::translated_src(&src, tag).await,
+pub async fn switch_language(page: PageHandle, lang_tag: &str, link: String) {
+    let presentation = Params::current().presentation_only();
+    let translated_src = match page.run.src() {
+        Some(src) => story::translated_src(&src, lang_tag).await,
         None => None,
     };
-    let params = match (Mode::from_page(&page), page.view, lesson) {
+    let params = match (Mode::from_page(&page), page.view, translated_src) {
         (Mode::Learn, View::Run, Some(src)) => with_step(presentation.with("src", &src), &page),
         (Mode::Learn | Mode::Sandbox, View::Run, _) => Params::parse(&format!("#{link}")),
         // The case is restored from the tab's storage: evidence stays out of the URL.
         _ => with_mode(presentation, &page),
     };
     let Some(window) = window() else { return };
-    let url = params.with("lang", tag).url();
+    let url = params.with("lang", lang_tag).url();
     let state = EntryState::new(EntryState::current().index, &page.run).to_js();
     if window.history().and_then(|history| history.replace_state_with_url(&state, "", Some(&url))).is_ok() {
         let _ = window.location().reload();

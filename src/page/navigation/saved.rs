@@ -11,65 +11,65 @@ use monscope_core::view::case::cluster_key;
 use web_sys::{Storage, window};
 
 use super::Mode;
-use super::url::{Params, location};
+use super::url::{Params, query_and_fragment};
 use crate::page::state::case::CaseChange;
 use crate::page::state::{RunHandle, View};
 
 /// The session storage key of the run that was shown when the page was last unloaded.
-const UNLOADED_KEY: &str = "monscope-run";
+const UNLOADED_RUN_KEY: &str = "monscope-run";
 /// The local storage key of the last run that the user changed.
-const LAST_KEY: &str = "monscope-last";
+const LAST_CHANGED_RUN_KEY: &str = "monscope-last";
 /// Number of storage keys for history entries. Browsers keep about 50 entries per tab, so older keys can be reused.
-const MAX_ENTRIES: u32 = 64;
+const MAX_HISTORY_ENTRIES: u32 = 64;
 
 #[derive(Clone, PartialEq)]
 pub struct SavedRun {
     /// Whether the run differs from the one that `url` opens.
-    pub(super) changed: bool,
+    pub(super) is_changed: bool,
     pub(super) url: String,
     pub(super) position: PageOptions,
     pub(super) view: View,
     pub(super) src: Option<String>,
     /// The label of the fix that this run simulates, if any.
-    pub(super) simulation: Option<String>,
+    pub(super) simulation_label: Option<String>,
     pub scenario: Scenario,
 }
 
 impl SavedRun {
     fn parse(text: &str) -> Option<Self> {
-        let (flag, text) = text.split_at_checked(1)?;
+        let (changed_flag, text) = text.split_at_checked(1)?;
         let (url, text) = text.split_once('\n')?;
-        let (position, document) = text.split_once('\n')?;
+        let (position, scenario_text) = text.split_once('\n')?;
         let position = position.trim_start_matches('#');
         let params = Params::parse(&format!("#{position}"));
         Some(Self {
-            changed: flag == "+",
+            is_changed: changed_flag == "+",
             url: url.to_owned(),
             position: read_url("", position).0,
             view: super::view_from_params(&params),
             src: params.get("src"),
-            simulation: params.get("simulation"),
-            scenario: read(document).ok()?,
+            simulation_label: params.get("simulation"),
+            scenario: read(scenario_text).ok()?,
         })
     }
 
     fn to_text(&self) -> String {
         let mut params = Params::parse(&format!("#{}", self.position.to_fragment(None)));
-        let (src, simulation) = (self.src.as_deref(), self.simulation.as_deref());
-        for (name, value) in [("mode", super::mode_name(self.view)), ("src", src), ("simulation", simulation)] {
+        let (src, simulation_label) = (self.src.as_deref(), self.simulation_label.as_deref());
+        for (name, value) in [("mode", super::mode_name(self.view)), ("src", src), ("simulation", simulation_label)] {
             params = value.into_iter().fold(params, |params, value| params.with(name, value));
         }
-        let flag = if self.changed { "+" } else { "-" };
-        format!("{flag}{}\n{}\n{}", self.url, params.text().trim_start_matches('#'), self.scenario.to_text())
+        let changed_flag = if self.is_changed { "+" } else { "-" };
+        format!("{changed_flag}{}\n{}\n{}", self.url, params.text().trim_start_matches('#'), self.scenario.to_text())
     }
 
     /// Loads the changed run that this URL showed before a reload, or before the user came back from another site.
     pub fn load_after_reload() -> Option<Self> {
-        Self::load_unloaded().filter(Self::is_reloaded)
+        Self::load_unloaded().filter(Self::matches_reloaded_page)
     }
 
     /// Returns the options that open this run, with the presentation options of `base`.
-    pub fn options(&self, base: &PageOptions) -> PageOptions {
+    pub fn page_options(&self, base: &PageOptions) -> PageOptions {
         let PageOptions { at, events, autoplay, speed_milli, waits_at_notes, .. } = self.position;
         let text = Some(self.scenario.to_text());
         let waits_at_notes = waits_at_notes.or(base.waits_at_notes);
@@ -91,8 +91,11 @@ impl SavedRun {
         if self.view != View::Run || Mode::from_params(&Params::parse(&self.url)) != Some(Mode::Troubleshoot) {
             return Vec::new();
         }
-        let label = self.simulation.clone().map(|label| CaseChange::Simulate(label, run.revision().loads));
-        [CaseChange::MarkDerived(cluster_key(&self.scenario))].into_iter().chain(label).collect()
+        let simulate_change = self
+            .simulation_label
+            .clone()
+            .map(|simulate_change| CaseChange::Simulate(simulate_change, run.revision().loads));
+        [CaseChange::MarkDerived(cluster_key(&self.scenario))].into_iter().chain(simulate_change).collect()
     }
 
     pub const fn view(&self) -> View {
@@ -100,9 +103,9 @@ impl SavedRun {
     }
 
     /// Lets Undo bring back a run that the user changed before opening another URL in this tab.
-    pub fn offer_previous(run: &RunHandle) {
+    pub fn offer_previous_for_undo(run: &RunHandle) {
         if let Some(Self { scenario, position, .. }) =
-            Self::load_unloaded().filter(|saved| saved.changed && !saved.is_reloaded())
+            Self::load_unloaded().filter(|saved| saved.is_changed && !saved.matches_reloaded_page())
         {
             run.push_previous(
                 scenario,
@@ -112,43 +115,46 @@ impl SavedRun {
         }
     }
 
-    pub fn load_last() -> Option<Self> {
-        Self::load(window()?.local_storage().ok()?, LAST_KEY)
+    pub fn load_last_changed() -> Option<Self> {
+        Self::load(window()?.local_storage().ok()?, LAST_CHANGED_RUN_KEY)
     }
 
-    pub(super) fn load_entry(entry: u32) -> Option<Self> {
-        Self::load(session_storage(), &entry_key(entry)).filter(|saved| Some(&saved.url) == location().as_ref())
+    pub(super) fn load_entry(entry_index: u32) -> Option<Self> {
+        Self::load(session_storage(), &entry_key(entry_index))
+            .filter(|saved| Some(&saved.url) == query_and_fragment().as_ref())
     }
 
-    pub(super) fn save_entry(&self, entry: u32) {
-        store(session_storage(), &entry_key(entry), Some(self));
+    pub(super) fn save_entry(&self, entry_index: u32) {
+        store_or_remove(session_storage(), &entry_key(entry_index), Some(self));
     }
 
-    pub(super) fn save_unloaded(&self) {
-        store(session_storage(), UNLOADED_KEY, self.changed.then_some(self));
+    pub(super) fn save_on_unload(&self) {
+        store_or_remove(session_storage(), UNLOADED_RUN_KEY, self.is_changed.then_some(self));
     }
 
-    pub(super) fn save_last(&self) {
-        store(window().and_then(|window| window.local_storage().ok()?), LAST_KEY, Some(self));
+    pub(super) fn save_last_changed(&self) {
+        store_or_remove(window().and_then(|window| window.local_storage().ok()?), LAST_CHANGED_RUN_KEY, Some(self));
     }
 
     fn load_unloaded() -> Option<Self> {
-        Self::load(session_storage(), UNLOADED_KEY)
+        Self::load(session_storage(), UNLOADED_RUN_KEY)
     }
 
     fn load(storage: Option<Storage>, key: &str) -> Option<Self> {
         Self::parse(&storage?.get_item(key).ok()??)
     }
 
-    fn is_reloaded(&self) -> bool {
+    fn matches_reloaded_page(&self) -> bool {
         let navigations = window().and_then(|window| Some(window.performance()?.get_entries_by_type("navigation")));
-        let kind = navigations.and_then(|entries| Reflect::get(&entries.get(0), &"type".into()).ok()?.as_string());
-        matches!(kind.as_deref(), Some("reload" | "back_forward")) && Some(&self.url) == location().as_ref()
+        let navigation_type =
+            navigations.and_then(|entries| Reflect::get(&entries.get(0), &"type".into()).ok()?.as_string());
+        matches!(navigation_type.as_deref(), Some("reload" | "back_forward"))
+            && Some(&self.url) == query_and_fragment().as_ref()
     }
 }
 
-fn entry_key(entry: u32) -> String {
-    format!("{UNLOADED_KEY}-{}", entry % MAX_ENTRIES)
+fn entry_key(entry_index: u32) -> String {
+    format!("{UNLOADED_RUN_KEY}-{}", entry_index % MAX_HISTORY_ENTRIES)
 }
 
 /// Returns the session storage, except in a frame, because all frames of a tab would share it.
@@ -156,7 +162,7 @@ fn session_storage() -> Option<Storage> {
     window()?.session_storage().ok()?.filter(|_| super::is_top_level())
 }
 
-fn store(storage: Option<Storage>, key: &str, run: Option<&SavedRun>) {
+fn store_or_remove(storage: Option<Storage>, key: &str, run: Option<&SavedRun>) {
     let Some(storage) = storage else { return };
     // Also remove the stored run if writing fails, so that an outdated run is never restored.
     if run.is_none_or(|run| storage.set_item(key, &run.to_text()).is_err()) {

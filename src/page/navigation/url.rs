@@ -15,18 +15,18 @@ pub struct Params {
 
 impl Params {
     pub fn current() -> Self {
-        Self::parse(&location().unwrap_or_default())
+        Self::parse(&query_and_fragment().unwrap_or_default())
     }
 
     /// Parses `?query#fragment`; both parts are optional.
     pub fn parse(text: &str) -> Self {
         let (query, fragment) = text.split_once('#').unwrap_or((text, ""));
-        let pairs = |part: &str| part.split('&').filter(|pair| !pair.is_empty()).map(str::to_owned).collect();
-        Self { query: pairs(query.trim_start_matches('?')), fragment: pairs(fragment) }
+        let split_pairs = |part: &str| part.split('&').filter(|pair| !pair.is_empty()).map(str::to_owned).collect();
+        Self { query: split_pairs(query.trim_start_matches('?')), fragment: split_pairs(fragment) }
     }
 
     pub fn get(&self, name: &str) -> Option<String> {
-        let pair = self.query.iter().chain(&self.fragment).rfind(|pair| name_of(pair) == name)?;
+        let pair = self.query.iter().chain(&self.fragment).rfind(|pair| param_name(pair) == name)?;
         decode_uri_component(pair.split_once('=').map_or("", |(_, value)| value)).ok().map(String::from)
     }
 
@@ -35,17 +35,17 @@ impl Params {
         let mut params = self.without(name);
         let value = String::from(encode_uri_component(value)).replace("%2F", "/");
         // The encoded scenario (`s`) stays last, so that a truncated link loses as little as possible.
-        let position = params.fragment.iter().position(|pair| name_of(pair) == "s");
-        params.fragment.insert(position.unwrap_or(params.fragment.len()), format!("{name}={value}"));
+        let scenario_index = params.fragment.iter().position(|pair| param_name(pair) == "s");
+        params.fragment.insert(scenario_index.unwrap_or(params.fragment.len()), format!("{name}={value}"));
         params
     }
 
     pub fn without(self, name: &str) -> Self {
-        self.filter(|pair| name_of(pair) != name)
+        self.filter(|pair| param_name(pair) != name)
     }
 
-    pub fn presentation(self) -> Self {
-        self.filter(|pair| PRESENTATION_PARAMS.contains(&name_of(pair)) || pair == "autoplay=0")
+    pub fn presentation_only(self) -> Self {
+        self.filter(|pair| PRESENTATION_PARAMS.contains(&param_name(pair)) || pair == "autoplay=0")
     }
 
     fn filter(mut self, keep: impl Fn(&str) -> bool) -> Self {
@@ -56,11 +56,11 @@ impl Params {
 
     /// Formats the parameters as `?query#fragment`, omitting empty parts.
     pub fn text(&self) -> String {
-        let part = |prefix: &str, pairs: &[String]| match pairs {
+        let format_part = |prefix: &str, pairs: &[String]| match pairs {
             [] => String::new(),
             _ => [prefix, &pairs.join("&")].concat(),
         };
-        part("?", &self.query) + &part("#", &self.fragment)
+        format_part("?", &self.query) + &format_part("#", &self.fragment)
     }
 
     /// The URL of this page with these parameters.
@@ -70,12 +70,12 @@ impl Params {
     }
 }
 
-fn name_of(pair: &str) -> &str {
+fn param_name(pair: &str) -> &str {
     pair.split_once('=').map_or(pair, |(name, _)| name)
 }
 
 /// The query and fragment of the current URL.
-pub(super) fn location() -> Option<String> {
+pub(super) fn query_and_fragment() -> Option<String> {
     let location = window()?.location();
     Some(location.search().ok()? + &location.hash().ok()?)
 }

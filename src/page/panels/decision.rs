@@ -11,11 +11,11 @@ use crate::page::state::{Change, Dialog, PageHandle};
 
 /// Renders a link to the branch's entry in the reference dialog.
 fn branch_link(branch: Branch, label: Html, class: &'static str, page: &PageHandle) -> Html {
-    let name = Phrase::WhyReference.with("id", branch.id()).text(page.lang);
+    let description = Phrase::WhyReference.with("id", branch.id()).text(page.lang);
     // A row's number and id open the same dialog, so only the id is a tab stop.
     let tabindex = (class == "no").then_some("-1");
     html! {
-        <button type="button" {class} {tabindex} title={name.clone()} aria-label={name}
+        <button type="button" {class} {tabindex} title={description.clone()} aria-label={description}
             onclick={page.on_click(Change::Dialog(Dialog::Reference(branch)))}>{ label }</button>
     }
 }
@@ -26,8 +26,8 @@ fn id_link(branch: Branch, page: &PageHandle) -> Html {
 
 fn decision_view(list: &List, page: &PageHandle) -> Html {
     // The handler passed through every row before the one at which it returned.
-    let end = list.rows.iter().position(|row| row.end).unwrap_or(0);
-    let row = |(index, row)| step_row(row, index < end, page);
+    let return_index = list.rows.iter().position(|row| row.end).unwrap_or(0);
+    let row = |(index, row)| step_row(row, index < return_index, page);
     html! {
         <>
             <h3 class="handler">{ list.procedure.name() }<code>{ list.procedure.ceph_function() }</code></h3>
@@ -40,7 +40,7 @@ fn decision_view(list: &List, page: &PageHandle) -> Html {
 
 fn step_row(row: &Row, is_on_path: bool, page: &PageHandle) -> Html {
     let lang = page.lang;
-    let mark = match row.mark {
+    let mark_class = match row.mark {
         Reached::Taken => "hit",
         Reached::Tested => "test",
         Reached::Never => "skip",
@@ -55,7 +55,7 @@ fn step_row(row: &Row, is_on_path: bool, page: &PageHandle) -> Html {
     let taken_branch = row.branch.filter(|_| row.mark == Reached::Taken);
     let label = html! { { &row.label } };
     html! {
-        <li class={classes!(mark, row.inner.then_some("inner"), is_on_path.then_some("way"))}
+        <li class={classes!(mark_class, row.inner.then_some("inner"), is_on_path.then_some("way"))}
             aria-current={(row.mark == Reached::Taken).then_some("step")}>
             // A decision with a single step has no number, so its text takes the full width.
             if !row.label.is_empty() {
@@ -86,10 +86,10 @@ pub(super) fn step_details(why: &Why, page: &PageHandle) -> Html {
         return Html::default();
     }
     let ontoggle = page.callback(|page, event: Event| {
-        let list = event.target_dyn_into::<Element>();
-        page.dispatch(Change::ShowAllSteps(list.is_some_and(|list| list.has_attribute("open"))));
+        let details = event.target_dyn_into::<Element>();
+        page.dispatch(Change::ShowAllSteps(details.is_some_and(|details| details.has_attribute("open"))));
     });
-    let line = |step: &StepLine| {
+    let render_step = |step: &StepLine| {
         html! {
             <li>
                 { id_link(step.branch, page) }
@@ -102,7 +102,7 @@ pub(super) fn step_details(why: &Why, page: &PageHandle) -> Html {
             <summary>{ page.lang.say(Phrase::WhySteps) }<span>{ why.steps.len() }</span></summary>
             if page.shows_all_steps {
                 { for why.lists.iter().map(|list| decision_view(list, page)) }
-                <ol class="taken">{ for why.steps.iter().map(line) }</ol>
+                <ol class="taken">{ for why.steps.iter().map(render_step) }</ol>
                 { changes_view(why, page) }
             }
         </details>

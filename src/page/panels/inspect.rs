@@ -32,8 +32,8 @@ fn InspectView() -> Html {
     use_run(&page.run, |run| run.revision().redraws);
     let lang = page.lang;
     // The Ceph command whose output is shown, or `None` for the field view.
-    let command = use_state(|| None::<Command>);
-    let copied = use_state(|| false);
+    let selected_command = use_state(|| None::<Command>);
+    let is_copied = use_state(|| false);
     let event = explained_event(page);
     let mon = page.run.with_player(|player| {
         let selected = page.selected_monitor();
@@ -41,35 +41,35 @@ fn InspectView() -> Html {
         let event_mon = event_mon.filter(|mon| player.world().process(*mon).up);
         selected.or(event_mon).unwrap_or_else(|| first(player))
     });
-    let latest = page.run.with_player(|player| latest(player, mon));
+    let latest_event = page.run.with_player(|player| latest(player, mon));
     let previous_state = {
         let run = page.run.clone();
-        use_memo((latest, page.run.revision().history), move |(latest, _)| {
-            run.with_player(|player| Before::of(player, (*latest)?, lang))
+        use_memo((latest_event, page.run.revision().history), move |(latest_event, _)| {
+            run.with_player(|player| Before::of(player, (*latest_event)?, lang))
         })
     };
     let view = page.run.with_player(|player| inspect(player, mon, previous_state.as_ref().as_ref(), lang));
-    let on_select = {
-        let command = command.setter();
-        Callback::from(move |is_ceph: bool| command.set(is_ceph.then_some(Command::MonStatus)))
+    let on_select_format = {
+        let selected_command = selected_command.setter();
+        Callback::from(move |is_ceph: bool| selected_command.set(is_ceph.then_some(Command::MonStatus)))
     };
     let formats = [(false, lang.say(Phrase::InspectFields)), (true, lang.say(Phrase::InspectCeph))];
     let select_mon = page.callback(|page, index| page.dispatch(Change::Select(Some(MonId(index as u8)))));
-    let (name, names) = (lang.say(Phrase::InspectMonitor), page.full_names());
+    let (select_label, monitor_names) = (lang.say(Phrase::InspectMonitor), page.full_names());
     html! {
         <div class="panel inspect">
             <div class="who">
                 { monitor_icon(&view) }
                 <div>
-                    { select("name", name, names, mon.index(), select_mon) }
+                    { select("name", select_label, monitor_names, mon.index(), select_mon) }
                     <p>{ svg::line(&view.about) }</p>
                 </div>
             </div>
-            { toggle_group(&formats, command.is_some(), &on_select) }
-            if command.is_some() {
-                { ceph_output(page, (mon, &view), &command, &copied) }
+            { toggle_group(&formats, selected_command.is_some(), &on_select_format) }
+            if selected_command.is_some() {
+                { ceph_output(page, (mon, &view), &selected_command, &is_copied) }
             } else {
-                { fields(page, &view) }
+                { fields_view(page, &view) }
             }
         </div>
     }
@@ -77,21 +77,22 @@ fn InspectView() -> Html {
 
 /// Renders a small version of the monitor's symbol on the stage.
 fn monitor_icon(view: &Inspect) -> Html {
-    let state = svg::state_class(view.state);
-    let remaining = view.timers.iter().find_map(|timer| timer.left);
+    let state_class = svg::state_class(view.state);
+    let remaining_permille = view.timers.iter().find_map(|timer| timer.left);
     html! {
-        <svg class={classes!("mon", "small", state)} width="56" height="56" viewBox="-28 -28 56 56" aria-hidden="true">
+        <svg class={classes!("mon", "small", state_class)} width="56" height="56" viewBox="-28 -28 56 56"
+            aria-hidden="true">
             <circle class="disc" r="19" />
-            if let Some(remaining) = remaining {
+            if let Some(remaining_permille) = remaining_permille {
                 <circle class="round" r="26" pathLength="1000" transform="rotate(-90)"
-                    stroke-dasharray={[remaining.to_string().as_str(), " 1000"].concat()} />
+                    stroke-dasharray={[remaining_permille.to_string().as_str(), " 1000"].concat()} />
             }
             <text class="rank" y="6" font-size="16">{ &view.rank }</text>
         </svg>
     }
 }
 
-fn fields(page: &PageHandle, view: &Inspect) -> Html {
+fn fields_view(page: &PageHandle, view: &Inspect) -> Html {
     let lang = page.lang;
     // The scores come first if they determine the outcome of elections.
     let (scores_above, scores_below) = match &view.scores {
@@ -130,7 +131,7 @@ fn belief_table(page: &PageHandle, view: &Inspect, lang: Lang) -> Html {
     }
     let belief_heading = Phrase::InspectBelieves.with("mon", &view.name).text(lang);
     let truth_heading = Phrase::InspectTruth.with("at", thousandths(page.run.now().0)).text(lang);
-    let row = |belief: &Belief| {
+    let render_row = |belief: &Belief| {
         html! {
             <tr>
                 <th scope="row">{ with_terms( belief.what, "") }</th>
@@ -144,13 +145,13 @@ fn belief_table(page: &PageHandle, view: &Inspect, lang: Lang) -> Html {
             <thead>
                 <tr><td></td><th scope="col">{ belief_heading }</th><th scope="col">{ truth_heading }</th></tr>
             </thead>
-            <tbody>{ for view.beliefs.iter().map(row) }</tbody>
+            <tbody>{ for view.beliefs.iter().map(render_row) }</tbody>
         </table>
     }
 }
 
-fn field_list(field_list: &[Known], title: Phrase, note: Phrase, lang: Lang) -> Html {
-    let row = |field: &Known| {
+fn field_list(fields: &[Known], title: Phrase, note: Phrase, lang: Lang) -> Html {
+    let render_row = |field: &Known| {
         html! {
             <div class={field.changed.then_some("new")}>
                 <dt>{ field.name }</dt>
@@ -166,13 +167,14 @@ fn field_list(field_list: &[Known], title: Phrase, note: Phrase, lang: Lang) -> 
             </div>
         }
     };
-    let rows = html! { <dl class="known">{ for field_list.iter().map(row) }</dl> };
+    let rows = html! { <dl class="known">{ for fields.iter().map(render_row) }</dl> };
     section(lang, title, lang.say(note), rows)
 }
 
 fn timers(timers: &[Countdown], lang: Lang) -> Html {
-    let row = |timer: &Countdown| {
-        let bar_width = timer.left.map_or(0, |remaining| u32::from(remaining) * TIMER_BAR_WIDTH_PX / 1_000);
+    let render_row = |timer: &Countdown| {
+        let bar_width =
+            timer.left.map_or(0, |remaining_permille| u32::from(remaining_permille) * TIMER_BAR_WIDTH_PX / 1_000);
         html! {
             <div>
                 <dt>{ timer.name }</dt>
@@ -190,7 +192,7 @@ fn timers(timers: &[Countdown], lang: Lang) -> Html {
             </div>
         }
     };
-    let rows = html! { <dl class="known">{ for timers.iter().map(row) }</dl> };
+    let rows = html! { <dl class="known">{ for timers.iter().map(render_row) }</dl> };
     let note = lang.say(Phrase::InspectTimersNote);
     section(lang, Phrase::InspectTimers, note, rows)
 }
@@ -201,7 +203,7 @@ fn message_list(page: &PageHandle, view: &Inspect) -> Html {
         let placeholder = html! { <p class="dim">{ lang.say(Phrase::InspectQuiet) }</p> };
         return section(lang, Phrase::InspectWire, "", placeholder);
     }
-    let row = |message: &Coming| {
+    let render_row = |message: &Coming| {
         html! {
             <li>
                 { svg::glyph(message.icon, "14") }
@@ -214,7 +216,7 @@ fn message_list(page: &PageHandle, view: &Inspect) -> Html {
     let hidden_count = view.wire.len().saturating_sub(MAX_LISTED_MESSAGES);
     let rows = html! {
         <ul class="coming">
-            { for view.wire.iter().take(MAX_LISTED_MESSAGES).map(row) }
+            { for view.wire.iter().take(MAX_LISTED_MESSAGES).map(render_row) }
             if hidden_count > 0 {
                 <li><span></span><span class="dim">
                     { Phrase::WhyMore.with("n", hidden_count as u64).text(lang) }

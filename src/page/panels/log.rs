@@ -49,7 +49,7 @@ impl LogCache {
 /// The range of visible rows.
 #[derive(Clone, Copy, PartialEq)]
 struct Viewport {
-    first: usize,
+    first_row: usize,
     row_count: usize,
 }
 
@@ -58,15 +58,15 @@ fn LogView() -> Html {
     let page = &use_page();
     let (last_logged, _) = use_run(&page.run, |run| (run.revision().last_logged, run.revision().history));
     let lang = page.lang;
-    let (follow, filter) = (use_state(|| true), use_state(Filter::default));
-    let active = use_state(|| None::<usize>);
-    let viewport = use_state(|| Viewport { first: 0, row_count: 40 });
+    let (follow_state, filter) = (use_state(|| true), use_state(Filter::default));
+    let key_cursor = use_state(|| None::<usize>);
+    let viewport = use_state(|| Viewport { first_row: 0, row_count: 40 });
     let list = use_node_ref();
     let cache = use_mut_ref(LogCache::default);
     let mut cache = cache.borrow_mut();
     cache.update(&page.run, &filter);
-    let count = cache.log.rows().len();
-    let past_rows = cache.log.rows_upto(last_logged);
+    let row_count = cache.log.rows().len();
+    let past_row_count = cache.log.rows_upto(last_logged);
     // Track the list's height, which changes when the style sheet loads late or the window is resized.
     let height = use_state(|| 0);
     let set_height = height.setter();
@@ -74,11 +74,11 @@ fn LogView() -> Html {
         let observed = list.clone();
         SizeObserver::new(&list, move || set_height.set(observed.client_height()))
     });
-    let (is_following, viewport_handle) = (*follow, viewport.clone());
-    let deps = (past_rows, count, is_following, *height);
+    let (is_following, viewport_handle) = (*follow_state, viewport.clone());
+    let deps = (past_row_count, row_count, is_following, *height);
     use_element(&list, deps, move |list: Element| {
         if is_following {
-            let bottom = (past_rows * row_height()) as i32 + 8;
+            let bottom = (past_row_count * row_height()) as i32 + 8;
             list.set_scroll_top((bottom - list.client_height()).max(0));
         }
         update_viewport(&list, &viewport_handle);
@@ -93,34 +93,34 @@ fn LogView() -> Html {
     };
     // Stop following new events when the user scrolls up.
     let on_user_scroll = {
-        let (follow, list) = (follow.setter(), list.clone());
+        let (follow_state, list) = (follow_state.setter(), list.clone());
         Callback::from(move |is_upward: bool| {
             let list = list.cast::<Element>().filter(|_| is_upward);
             if list.is_some_and(|list| list.scroll_height() > list.client_height()) {
-                follow.set(false);
+                follow_state.set(false);
             }
         })
     };
     let on_select = {
-        let follow = follow.setter();
+        let follow_state = follow_state.setter();
         page.callback(move |page, event: EventId| {
-            follow.set(false);
+            follow_state.set(false);
             select_event(page, event);
         })
     };
     let rows = cache.log.rows();
-    let cursor = active.unwrap_or_else(|| {
+    let cursor = key_cursor.unwrap_or_else(|| {
         let selected = page.event.map(|event| LogRow::Event(event.get() - 1));
         let index = selected.and_then(|event| rows.iter().position(|row| *row == event));
-        index.unwrap_or(past_rows.saturating_sub(1))
+        index.unwrap_or(past_row_count.saturating_sub(1))
     });
     let cursor_event = match rows.get(cursor) {
-        Some(row @ LogRow::Event(_)) if page.event.is_some() || active.is_some() => row.event(),
+        Some(row @ LogRow::Event(_)) if page.event.is_some() || key_cursor.is_some() => row.event(),
         _ => None,
     };
-    let first = viewport.first.saturating_sub(OVERSCAN_ROWS);
-    let first = first.min(count.saturating_sub(viewport.row_count));
-    let last = (first + viewport.row_count + 2 * OVERSCAN_ROWS).min(count);
+    let start_row = viewport.first_row.saturating_sub(OVERSCAN_ROWS);
+    let start_row = start_row.min(row_count.saturating_sub(viewport.row_count));
+    let end_row = (start_row + viewport.row_count + 2 * OVERSCAN_ROWS).min(row_count);
     let visible_rows = page.run.with_player(|player| {
         // Keying rows by index lets yew reuse those that stay visible.
         let row = |(index, row): (usize, &LogRow)| {
@@ -128,7 +128,7 @@ fn LogView() -> Html {
             let event = row.event();
             match row {
                 LogRow::Quiet(span) => {
-                    let future_class = (index >= past_rows).then_some("later");
+                    let future_class = (index >= past_row_count).then_some("later");
                     html! {
                         <li key={index} class={classes!("quiet", future_class)} aria-hidden="true">
                             <span>{ lang.span_left(*span) }</span>
@@ -146,38 +146,38 @@ fn LogView() -> Html {
                         return Html::default();
                     };
                     let future_class = (event.id.get() > last_logged).then_some("later");
-                    let selected = page.event == Some(event.id);
-                    log_row(index, &line(player, event, lang), selected, classes!(future_class, cursor_class))
+                    let is_selected = page.event == Some(event.id);
+                    log_row(index, &line(player, event, lang), is_selected, classes!(future_class, cursor_class))
                 }
             }
         };
-        (first..last).zip(&rows[first..last]).map(row).collect::<Html>()
+        (start_row..end_row).zip(&rows[start_row..end_row]).map(row).collect::<Html>()
     });
     let follow_options = [(true, lang.say(Phrase::LogFollow)), (false, lang.say(Phrase::LogHold))];
     let set_follow = {
-        let follow = follow.setter();
-        Callback::from(move |value| follow.set(value))
+        let follow_state = follow_state.setter();
+        Callback::from(move |value| follow_state.set(value))
     };
     html! {
         <div class="log">
             <div class="logtools">
-                { toggle_group(&follow_options, *follow, &set_follow) }
+                { toggle_group(&follow_options, *follow_state, &set_follow) }
                 { breakpoint_button(page, cursor_event, "chip") }
                 <span class="dim">{ count_text(&cache.log, lang) }</span>
-                { filters(page, &filter) }
+                { filter_controls(page, &filter) }
             </div>
             <div class="loglist" ref={list.clone()} {onscroll}
-                onclick={on_click(&on_select)} onkeydown={on_key(rows, cursor, &active, &list, &on_select)}
+                onclick={on_click(&on_select)} onkeydown={on_key(rows, cursor, &key_cursor, &list, &on_select)}
                 onwheel={on_user_scroll.reform(|event: WheelEvent| event.delta_y() < 0.0)}
                 ontouchmove={on_user_scroll.reform(|_: TouchEvent| true)}
                 tabindex="0" role="listbox" aria-label={lang.say(Phrase::LogTitle)}
-                aria-activedescendant={(first..last).contains(&cursor).then(|| row_id(cursor))}>
-                if count == 0 {
+                aria-activedescendant={(start_row..end_row).contains(&cursor).then(|| row_id(cursor))}>
+                if row_count == 0 {
                     <p class="dim">{ lang.say(empty_message(&cache.log)) }</p>
                 }
-                { spacer("above", first) }
+                { spacer("above", start_row) }
                 <ol role="presentation">{ visible_rows }</ol>
-                { spacer("extent", count) }
+                { spacer("extent", row_count) }
             </div>
         </div>
     }
@@ -221,7 +221,7 @@ fn on_click(on_select: &Callback<EventId>) -> Callback<MouseEvent> {
 fn on_key(
     rows: &[LogRow],
     cursor: usize,
-    active: &UseStateHandle<Option<usize>>,
+    key_cursor: &UseStateHandle<Option<usize>>,
     list: &NodeRef,
     on_select: &Callback<EventId>,
 ) -> Callback<KeyboardEvent> {
@@ -233,21 +233,22 @@ fn on_key(
         }
         to
     };
-    let page_rows = list.cast::<Element>().map_or(10, |list| list.client_height() as isize / row_height() as isize - 1);
-    let targets = [
+    let rows_per_page =
+        list.cast::<Element>().map_or(10, |list| list.client_height() as isize / row_height() as isize - 1);
+    let target_by_key = [
         ("ArrowUp", move_by(cursor, -1)),
         ("ArrowDown", move_by(cursor, 1)),
-        ("PageUp", move_by(cursor, -page_rows)),
-        ("PageDown", move_by(cursor, page_rows)),
+        ("PageUp", move_by(cursor, -rows_per_page)),
+        ("PageDown", move_by(cursor, rows_per_page)),
         ("Home", move_by(0, 0)),
         ("End", move_by(rows.len(), 0)),
     ];
     let event = rows.get(cursor).and_then(LogRow::event);
-    let (active, list, on_select) = (active.clone(), list.clone(), on_select.clone());
-    Callback::from(move |key: KeyboardEvent| {
-        let key_name = key.key();
-        if let Some((_, to)) = targets.iter().find(|(name, _)| *name == key_name) {
-            active.set(Some(*to));
+    let (key_cursor, list, on_select) = (key_cursor.clone(), list.clone(), on_select.clone());
+    Callback::from(move |key_event: KeyboardEvent| {
+        let key_name = key_event.key();
+        if let Some((_, to)) = target_by_key.iter().find(|(name, _)| *name == key_name) {
+            key_cursor.set(Some(*to));
             if let Some(list) = list.cast::<Element>() {
                 let (top, height) = ((to * row_height()) as i32, list.client_height());
                 if top < list.scroll_top() {
@@ -261,27 +262,27 @@ fn on_key(
         } else {
             return;
         }
-        key.prevent_default();
+        key_event.prevent_default();
     })
 }
 
 /// Updates `viewport` if the list was resized or has scrolled far enough to need new rows.
 fn update_viewport(list: &Element, viewport: &UseStateHandle<Viewport>) {
-    let first = list.scroll_top().max(0) as usize / row_height();
+    let first_row = list.scroll_top().max(0) as usize / row_height();
     let row_count = list.client_height().max(0) as usize / row_height() + 1;
-    if viewport.first.abs_diff(first) >= OVERSCAN_ROWS / 2 || viewport.row_count != row_count {
-        viewport.set(Viewport { first, row_count });
+    if viewport.first_row.abs_diff(first_row) >= OVERSCAN_ROWS / 2 || viewport.row_count != row_count {
+        viewport.set(Viewport { first_row, row_count });
     }
 }
 
 /// Reserves the height of rows that are not rendered. A full-height spacer behind the list keeps its scroll height
 /// stable during a render, without which WebKit scrolls back.
-fn spacer(class: &'static str, rows: usize) -> Html {
-    html! { <svg {class} width="1" height={(rows * row_height()).to_string()} aria-hidden="true"></svg> }
+fn spacer(class: &'static str, row_count: usize) -> Html {
+    html! { <svg {class} width="1" height={(row_count * row_height()).to_string()} aria-hidden="true"></svg> }
 }
 
 /// Renders the filters for event kind, monitor and branch.
-fn filters(page: &PageHandle, filter: &UseStateHandle<Filter>) -> Html {
+fn filter_controls(page: &PageHandle, filter: &UseStateHandle<Filter>) -> Html {
     let lang = page.lang;
     let change = |change: fn(&mut Filter, usize)| {
         let filter = filter.clone();
@@ -301,41 +302,42 @@ fn filters(page: &PageHandle, filter: &UseStateHandle<Filter>) -> Html {
             }
         })
     };
-    let chip = |is_active: bool| classes!("chip", is_active.then_some("act"));
+    let chip_classes = |is_active: bool| classes!("chip", is_active.then_some("act"));
     let dropdown = |name: Phrase, options: Vec<String>, selected: usize, on_select| {
-        select(chip(selected > 0), lang.say(name), options, selected, on_select)
+        select(chip_classes(selected > 0), lang.say(name), options, selected, on_select)
     };
     let kinds = Kinds::ALL.map(|kinds| lang.say(kinds.phrase()).to_owned());
-    let kind = Kinds::ALL.iter().position(|kinds| *kinds == filter.kinds);
+    let kind_index = Kinds::ALL.iter().position(|kinds| *kinds == filter.kinds);
     let on_kind = change(|filter, index| {
         filter.kinds = Kinds::ALL.get(index).copied().unwrap_or_default();
     });
     let mut monitors = page.full_names();
     monitors.insert(0, lang.owned(Phrase::LogAllMonitors));
-    let mon = filter.mon.map_or(0, |mon| mon.index() + 1);
+    let monitor_index = filter.mon.map_or(0, |monitor_index| monitor_index.index() + 1);
     let on_monitor = change(|filter, index| {
         filter.mon = index.checked_sub(1).map(|mon| MonId(mon as u8));
     });
-    let branch = lang.say(Phrase::LogBranch);
+    let branch_label = lang.say(Phrase::LogBranch);
     html! {
         <div class="filters">
-            { dropdown(Phrase::LogKinds, kinds.to_vec(), kind.unwrap_or(0), on_kind) }
-            { dropdown(Phrase::LogMonitors, monitors, mon, on_monitor) }
-            <input type="search" class={chip(!filter.branch.is_empty())} placeholder={branch} aria-label={branch}
+            { dropdown(Phrase::LogKinds, kinds.to_vec(), kind_index.unwrap_or(0), on_kind) }
+            { dropdown(Phrase::LogMonitors, monitors, monitor_index, on_monitor) }
+            <input type="search" class={chip_classes(!filter.branch.is_empty())} placeholder={branch_label}
+                aria-label={branch_label}
                 value={filter.branch.clone()} oninput={on_branch} spellcheck="false" autocomplete="off" />
         </div>
     }
 }
 
-fn log_row(index: usize, line: &LogLine, selected: bool, state: Classes) -> Html {
-    let dot = line.mon.as_ref().and_then(|(_, state)| state.map(svg::state_class));
-    let (user_class, selected_class) = (line.by_hand.then_some("user"), selected.then_some("sel"));
+fn log_row(index: usize, line: &LogLine, is_selected: bool, extra_classes: Classes) -> Html {
+    let dot_class = line.mon.as_ref().and_then(|(_, state)| state.map(svg::state_class));
+    let (user_class, selected_class) = (line.by_hand.then_some("user"), is_selected.then_some("sel"));
     html! {
-        <li key={index} class={classes!(user_class, selected_class, state)} role="option" id={row_id(index)}
-            aria-selected={selected.to_string()} data-event={line.event.get().to_string()}>
+        <li key={index} class={classes!(user_class, selected_class, extra_classes)} role="option" id={row_id(index)}
+            aria-selected={is_selected.to_string()} data-event={line.event.get().to_string()}>
             <span class="dim">{ &line.at }</span>
-            <svg class={classes!("dot", dot)} width="10" height="10" viewBox="-6 -6 12 12" aria-hidden="true">
-                if dot.is_some() { <circle r="4.5" /> }
+            <svg class={classes!("dot", dot_class)} width="10" height="10" viewBox="-6 -6 12 12" aria-hidden="true">
+                if dot_class.is_some() { <circle r="4.5" /> }
             </svg>
             <b>{ line.mon.as_ref().map(|(name, _)| name.clone()) }</b>
             if let Some(icon) = line.icon {

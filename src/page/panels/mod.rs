@@ -23,7 +23,7 @@ use yew::prelude::*;
 
 use super::browser::{SizeObserver, icon, use_element};
 use super::state::{Change, PageHandle, use_page, use_run};
-use super::widgets::{icon_button, on_tab_key};
+use super::widgets::{icon_button, on_tab_list_key};
 
 /// Minimum page width at which two panels are shown side by side. Must match the style sheet.
 const MIN_WIDE_WIDTH_PX: i32 = 1600;
@@ -74,23 +74,23 @@ pub fn Panels(props: &PanelsProps) -> Html {
     let node = use_node_ref();
     let width_class = use_width_class(&node);
 
-    let hides_what_if =
-        page.run.story().has_unanswered() || props.in_story && !page.shows_all_tools && page.tab != what_if::PANEL.id;
+    let hides_what_if = page.run.story().has_unanswered_questions()
+        || props.in_story && !page.shows_all_tools && page.tab != what_if::PANEL.id;
     let mut panels: Vec<&PanelEntry> =
         available(page).filter(|panel| panel.id != what_if::PANEL.id || !hides_what_if).collect();
-    let Some(first) = panels.first().copied() else {
+    let Some(first_panel) = panels.first().copied() else {
         return Html::default();
     };
-    let open = panels.iter().find(|panel| panel.id == page.tab).copied();
-    if width_class == WidthClass::Wide && !props.in_story && panels.len() > 1 && first.id == why::PANEL.id {
+    let open_panel = panels.iter().find(|panel| panel.id == page.tab).copied();
+    if width_class == WidthClass::Wide && !props.in_story && panels.len() > 1 && first_panel.id == why::PANEL.id {
         panels.remove(0);
-        let second = open.filter(|open| open.id != first.id);
-        let log = panels.iter().find(|panel| panel.id == log::PANEL.id);
-        let second = second.or(log.copied()).unwrap_or(panels[0]);
+        let second_panel = open_panel.filter(|open_panel| open_panel.id != first_panel.id);
+        let log_panel = panels.iter().find(|panel| panel.id == log::PANEL.id);
+        let second_panel = second_panel.or(log_panel.copied()).unwrap_or(panels[0]);
         return html! {
             <aside ref={node} class="two">
-                <div class="side">{ tab_group(page, &[first], first, TabStyle::default()) }</div>
-                <div class="side">{ tab_group(page, &panels, second, TabStyle::default()) }</div>
+                <div class="side">{ tab_group(page, &[first_panel], first_panel, TabStyle::default()) }</div>
+                <div class="side">{ tab_group(page, &panels, second_panel, TabStyle::default()) }</div>
             </aside>
         };
     }
@@ -99,7 +99,7 @@ pub fn Panels(props: &PanelsProps) -> Html {
         in_story: props.in_story,
         is_narrow: width_class == WidthClass::Narrow || panels.len() == PANELS.len(),
     };
-    html! { <aside ref={node}>{ tab_group(page, &panels, open.unwrap_or(first), style) }</aside> }
+    html! { <aside ref={node}>{ tab_group(page, &panels, open_panel.unwrap_or(first_panel), style) }</aside> }
 }
 
 #[derive(Clone, Copy, Default)]
@@ -124,9 +124,9 @@ fn use_width_class(node: &NodeRef) -> WidthClass {
     let width_class = use_state(WidthClass::default);
     let setter = width_class.setter();
     use_element(node, (), move |aside: Element| {
-        let page = aside.closest(".monscope").ok()??;
-        let observed = page.clone();
-        SizeObserver::new(&page, move || {
+        let page_root = aside.closest(".monscope").ok()??;
+        let observed = page_root.clone();
+        SizeObserver::new(&page_root, move || {
             setter.set(match observed.client_width() {
                 ..=MAX_NARROW_WIDTH_PX => WidthClass::Narrow,
                 MIN_WIDE_WIDTH_PX.. => WidthClass::Wide,
@@ -138,11 +138,11 @@ fn use_width_class(node: &NodeRef) -> WidthClass {
 }
 
 /// Renders a row of tabs and the open panel. The Why panel also gets buttons for the previous and next event.
-fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open: &PanelEntry, style: TabStyle) -> Html {
+fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open_panel: &PanelEntry, style: TabStyle) -> Html {
     let is_summary = style.in_story && !is_expanded(page);
-    let event_buttons = (open.id == why::PANEL.id && !is_summary).then(|| why::navigation_buttons(page));
-    let tab = |&&PanelEntry { id, title, key, .. }: &&PanelEntry| {
-        let is_selected = id == open.id;
+    let event_buttons = (open_panel.id == why::PANEL.id && !is_summary).then(|| why::navigation_buttons(page));
+    let render_tab = |&&PanelEntry { id, title, key, .. }: &&PanelEntry| {
+        let is_selected = id == open_panel.id;
         html! {
             <button type="button" role="tab" id={["tab-", id].concat()} aria-controls={["panel-", id].concat()}
                 class={is_selected.then_some("on")} aria-selected={is_selected.to_string()} aria-keyshortcuts={key}
@@ -154,8 +154,8 @@ fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open: &PanelEntry, style
         <>
             <div class="tabs" part="tabs">
                 <div role="tablist" aria-label={page.lang.say(Phrase::TabsLabel)}
-                    onkeydown={Callback::from(on_tab_key)}>
-                    { for panels.iter().map(tab) }
+                    onkeydown={Callback::from(on_tab_list_key)}>
+                    { for panels.iter().map(render_tab) }
                 </div>
                 { event_buttons.clone().filter(|_| !style.is_narrow).unwrap_or_default() }
                 if style.in_story && !is_summary && page.parts.has(Panel::Why) {
@@ -165,17 +165,17 @@ fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open: &PanelEntry, style
                     </span>
                 }
             </div>
-            <div class="body" part="panel" role="tabpanel" id={["panel-", open.id].concat()}
-                aria-labelledby={["tab-", open.id].concat()}>
-                if open.id != editor::PANEL.id {
-                    { inspected_run(page, style.in_story) }
+            <div class="body" part="panel" role="tabpanel" id={["panel-", open_panel.id].concat()}
+                aria-labelledby={["tab-", open_panel.id].concat()}>
+                if open_panel.id != editor::PANEL.id {
+                    { inspected_run_selector(page, style.in_story) }
                 }
                 { event_buttons.filter(|_| style.is_narrow).unwrap_or_default() }
                 if is_summary {
                     <why::Summary key={u32::from(page.run.is_second())} />
                 } else {
                     // The key recreates the panel when the inspected run changes, which clears its cached results.
-                    <key={u32::from(page.run.is_second())}>{ (open.view)(page) }</>
+                    <key={u32::from(page.run.is_second())}>{ (open_panel.view)(page) }</>
                 }
             </div>
         </>
@@ -184,7 +184,7 @@ fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open: &PanelEntry, style
 
 /// Renders a selector for which of two compared runs the panel describes. Beside a story or a recording, renders only
 /// the run's name.
-fn inspected_run(page: &PageHandle, in_story: bool) -> Html {
+fn inspected_run_selector(page: &PageHandle, in_story: bool) -> Html {
     let Some(second) = page.second() else {
         return Html::default();
     };

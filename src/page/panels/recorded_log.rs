@@ -18,12 +18,12 @@ pub fn RecordedLog() -> Html {
     let (lang, list) = (page.lang, use_node_ref());
     // Use the faster countdown pace, so that the highlighted row keeps up with the playhead.
     use_run_at(Pace::Countdown, &page.run, |run| (run.revision().sources, run.with_source(|source| source.version())));
-    let (rows, past_rows) = page.run.with_source(|source| source.log_rows(page.selected, MAX_ROWS, lang));
-    let current = past_rows.checked_sub(1);
+    let (rows, past_row_count) = page.run.with_source(|source| source.log_rows(page.selected, MAX_ROWS, lang));
+    let current_index = past_row_count.checked_sub(1);
     {
         let list = list.clone();
-        use_effect_with((current, current.map(|index| rows[index].at_ms), page.selected), move |_| {
-            reveal_current(&list)
+        use_effect_with((current_index, current_index.map(|index| rows[index].at_ms), page.selected), move |_| {
+            reveal_current_row(&list)
         });
     }
     let clear_filter = {
@@ -35,11 +35,11 @@ pub fn RecordedLog() -> Html {
         })
     };
     let scene = page.run.scene();
-    let mut previous = (u64::MAX, 0);
+    let mut last_key = (u64::MAX, 0);
     let row = |(index, event): (usize, &Told)| {
         // A stable key keeps the focus and open details on their row while the list moves.
-        previous = (event.at_ms, if previous.0 == event.at_ms { previous.1 + 1 } else { 0 });
-        row(page, event, format!("{}-{}", previous.0, previous.1), current == Some(index))
+        last_key = (event.at_ms, if last_key.0 == event.at_ms { last_key.1 + 1 } else { 0 });
+        event_row(page, event, format!("{}-{}", last_key.0, last_key.1), current_index == Some(index))
     };
     html! {
         <div class="recorded-log">
@@ -60,25 +60,25 @@ pub fn RecordedLog() -> Html {
 }
 
 /// Scrolls the current row into view, without scrolling the page.
-fn reveal_current(list: &NodeRef) {
+fn reveal_current_row(list: &NodeRef) {
     let Some(list) = list.cast::<HtmlElement>() else { return };
     let Some(row) = list.query_selector("[aria-current]").ok().flatten() else { return };
-    let (outer, inner) = (list.get_bounding_client_rect(), row.get_bounding_client_rect());
-    let offset = (inner.bottom() - outer.bottom()).max(0.0).min(inner.top() - outer.top());
+    let (list_bounds, row_bounds) = (list.get_bounding_client_rect(), row.get_bounding_client_rect());
+    let offset = (row_bounds.bottom() - list_bounds.bottom()).max(0.0).min(row_bounds.top() - list_bounds.top());
     list.set_scroll_top(list.scroll_top() + offset as i32);
 }
 
-fn row(page: &PageHandle, event: &Told, key: String, is_current: bool) -> Html {
+fn event_row(page: &PageHandle, event: &Told, key: String, is_current: bool) -> Html {
     let lang = page.lang;
     // Seek to the end of the millisecond, so that the event has already happened.
     let at = Time(event.at_ms * 1_000 + 999);
     let cause = |cause: &String| {
         html! { <p class="cause">{ with_code(&Phrase::RecordedCause.with("what", cause).text(lang)) }</p> }
     };
-    let proof = |Proof { file, number, text }: &Proof| {
+    let render_log_line = |Proof { file, number, text }: &Proof| {
         html! { <p><span>{ format!("{file}:{number}") }</span>{ " " }<code>{ text.clone() }</code></p> }
     };
-    let count = if event.lines.len() == 1 { Phrase::RecordedLine } else { Phrase::RecordedLines };
+    let count_phrase = if event.lines.len() == 1 { Phrase::RecordedLine } else { Phrase::RecordedLines };
     html! {
         <li {key} aria-current={is_current.then_some("time")}>
             { provenance_mark(event.known, Some(lang.say(event.known.phrase()))) }
@@ -90,8 +90,8 @@ fn row(page: &PageHandle, event: &Told, key: String, is_current: bool) -> Html {
                 { for event.because.iter().map(cause) }
                 if !event.lines.is_empty() {
                     <details>
-                        <summary>{ count.with("count", event.lines.len() as u64).text(lang) }</summary>
-                        { for event.lines.iter().map(proof) }
+                        <summary>{ count_phrase.with("count", event.lines.len() as u64).text(lang) }</summary>
+                        { for event.lines.iter().map(render_log_line) }
                     </details>
                 }
             </div>

@@ -22,22 +22,22 @@ pub struct ReferenceProps {
 #[component]
 pub fn ReferenceDialog(props: &ReferenceProps) -> Html {
     let page = &use_page();
-    let (current, lang) = (props.branch, page.lang);
-    let section = use_loaded((Topic::of(current.procedure()), lang), load_section);
-    let mut procedures = vec![current.procedure()];
+    let (current_branch, lang) = (props.branch, page.lang);
+    let section = use_loaded((Topic::of(current_branch.procedure()), lang), load_section);
+    let mut procedures = vec![current_branch.procedure()];
     for branch in BRANCHES {
         if !procedures.contains(&branch.procedure()) {
             procedures.push(branch.procedure());
         }
     }
-    let entry = |branch: Branch, class: Option<&'static str>| {
+    let branch_entry = |branch: Branch, class: Option<&'static str>| {
         html! { <div {class}><dt>{ branch.id() }</dt><dd>{ lang.branch(branch).sentence }</dd></div> }
     };
-    let group = |procedure: &Procedure| {
+    let procedure_section = |procedure: &Procedure| {
         html! {
             <section>
                 <h4>{ procedure.name() }<code>{ procedure.ceph_function() }</code></h4>
-                <dl>{ for ids_of(*procedure).into_iter().map(|branch| entry(branch, None)) }</dl>
+                <dl>{ for ids_of(*procedure).into_iter().map(|branch| branch_entry(branch, None)) }</dl>
             </section>
         }
     };
@@ -48,11 +48,11 @@ pub fn ReferenceDialog(props: &ReferenceProps) -> Html {
     };
     let children = html! {
         <div class="reference" tabindex="0">
-            <dl>{ entry(current, Some("here")) }</dl>
+            <dl>{ branch_entry(current_branch, Some("here")) }</dl>
             <div class="manual">{ explanation }</div>
             <h3>{ lang.say(Phrase::ReferenceTitle) }</h3>
             <p>{ lang.say(Phrase::ReferenceHint) }</p>
-            { for procedures.iter().map(group) }
+            { for procedures.iter().map(procedure_section) }
         </div>
     };
     html! { <Modal title={lang.say(Phrase::ManualTitle)} is_sticky=false>{ children }</Modal> }
@@ -67,9 +67,9 @@ async fn load_section((topic, lang): (Topic, Lang)) -> Option<Section> {
 }
 
 fn section_view(page: &PageHandle, section: &Section) -> Html {
-    let text = section.scenario.clone();
+    let scenario_text = section.scenario.clone();
     let onclick = page.callback(move |page, _: MouseEvent| {
-        let Ok(scenario) = read(&text) else { return };
+        let Ok(scenario) = read(&scenario_text) else { return };
         page.dispatch(Change::CloseDialog);
         page.show_paused(scenario);
     });

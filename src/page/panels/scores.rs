@@ -19,7 +19,7 @@ pub(super) fn heat_map(scores: &Scores, lang: Lang) -> Html {
         };
         let score = format_score(cell.score.into());
         // Scores range from 0 to 1 but cluster near 1, so the shades are finer there.
-        let shade = match cell.score {
+        let shade_class = match cell.score {
             9_990.. => "h5",
             9_900.. => "h4",
             9_000.. => "h3",
@@ -28,15 +28,15 @@ pub(super) fn heat_map(scores: &Scores, lang: Lang) -> Html {
         };
         let phrase = if cell.alive { Phrase::InspectScore } else { Phrase::InspectScoreDead };
         let title = phrase.with("from", from as u64).with("to", to as u64).with("score", score.as_str()).text(lang);
-        let class = if cell.alive { shade } else { "dead" };
+        let class = if cell.alive { shade_class } else { "dead" };
         html! { <td {class} title={title.clone()} aria-label={title}>if has_labels { { score } }</td> }
     };
-    let row = |(from, cells): (usize, &Vec<Option<Cell>>)| {
+    let render_row = |(from, cells): (usize, &Vec<Option<Cell>>)| {
         let cells = cells.iter().enumerate().map(|(to, score)| cell((from, to, *score)));
         html! { <tr><th scope="row">{ scores.ranks[from].0 }</th>{ for cells }</tr> }
     };
-    let total = |phrase: Phrase, totals: &[u32]| {
-        let value = |total: &u32| {
+    let total_row = |phrase: Phrase, totals: &[u32]| {
+        let total_cell = |total: &u32| {
             let label = format_score(*total);
             if has_labels {
                 html! { <td>{ label }</td> }
@@ -44,9 +44,9 @@ pub(super) fn heat_map(scores: &Scores, lang: Lang) -> Html {
                 html! { <td title={label.clone()} aria-label={label}></td> }
             }
         };
-        html! { <tr class="total"><th scope="row">{ lang.say(phrase) }</th>{ for totals.iter().map(value) }</tr> }
+        html! { <tr class="total"><th scope="row">{ lang.say(phrase) }</th>{ for totals.iter().map(total_cell) }</tr> }
     };
-    let head = scores.ranks.iter().map(|rank| html! { <th scope="col">{ rank.0 }</th> });
+    let column_headings = scores.ranks.iter().map(|rank| html! { <th scope="col">{ rank.0 }</th> });
     let note = lang.say(Phrase::InspectScoresNote);
     section(
         lang,
@@ -54,12 +54,12 @@ pub(super) fn heat_map(scores: &Scores, lang: Lang) -> Html {
         note,
         html! {
             <table class={classes!("heat", (!has_labels).then_some("dense"))}>
-                <thead><tr><td></td>{ for head }</tr></thead>
+                <thead><tr><td></td>{ for column_headings }</tr></thead>
                 <tbody>
-                    { for scores.cells.iter().enumerate().map(row) }
-                    { total(Phrase::InspectTotal, &scores.live) }
+                    { for scores.cells.iter().enumerate().map(render_row) }
+                    { total_row(Phrase::InspectTotal, &scores.live) }
                     if !scores.frozen.is_empty() {
-                        { total(Phrase::InspectFrozen, &scores.frozen) }
+                        { total_row(Phrase::InspectFrozen, &scores.frozen) }
                     }
                 </tbody>
             </table>

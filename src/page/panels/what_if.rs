@@ -32,10 +32,10 @@ pub fn show_case(page: &PageHandle, lost: Vec<MonId>) {
 }
 
 /// The computation time per frame.
-const SLICE_MS: f64 = 4.0;
+const FRAME_BUDGET_MS: f64 = 4.0;
 
 /// The number of events between two checks of the deadline. They take about a third of a millisecond.
-const EVENTS_PER_CHECK: u32 = 150;
+const EVENTS_PER_DEADLINE_CHECK: u32 = 150;
 
 /// Simulated time shown before the failure when a case's run is opened.
 const LEAD_IN: Span = Span::from_secs(1);
@@ -63,8 +63,12 @@ struct CacheKey {
 
 impl CacheKey {
     fn from_page(page: &PageHandle) -> Self {
-        let run = page.run.revision();
-        Self { loads: run.loads, history: run.history, revision: page.run.with_player(WhatIf::revision) }
+        let run_revision = page.run.revision();
+        Self {
+            loads: run_revision.loads,
+            history: run_revision.history,
+            revision: page.run.with_player(WhatIf::revision),
+        }
     }
 }
 
@@ -95,7 +99,7 @@ fn WhatIfView(props: &WhatIfProps) -> Html {
             <h2 class="what">{ view.lang.say(Phrase::WhatIfHead) }</h2>
             { view.summary() }
             if !what_if.cases().is_empty() {
-                { view.singles_table() }
+                { view.single_failures_table() }
                 { view.pairs_table() }
                 <p class="dim">{ view.lang.say(Phrase::WhatIfNote) }</p>
             }
@@ -107,11 +111,11 @@ fn WhatIfView(props: &WhatIfProps) -> Html {
 #[hook]
 fn use_background_analysis(analysis: &Rc<AnalysisCell>, cache_key: CacheKey) {
     let progress = use_state(|| 0_usize);
-    let (analysis, setter) = (analysis.clone(), progress.setter());
+    let (analysis, set_progress) = (analysis.clone(), progress.setter());
     use_effect_with(cache_key, move |_| {
         let frame = Rc::new(RefCell::new(None));
         let last_progress = Rc::new(Cell::new(usize::MAX));
-        schedule_slice(&frame, &analysis, last_progress, setter);
+        schedule_slice(&frame, &analysis, last_progress, set_progress);
         // Dropping the handle cancels the next frame.
         move || drop(frame.take())
     });
@@ -121,25 +125,25 @@ fn schedule_slice(
     frame: &Rc<RefCell<Option<AnimationFrame>>>,
     analysis: &Rc<AnalysisCell>,
     last_progress: Rc<Cell<usize>>,
-    setter: UseStateSetter<usize>,
+    set_progress: UseStateSetter<usize>,
 ) {
-    let (weak, analysis) = (Rc::downgrade(frame), analysis.clone());
+    let (weak_frame, analysis) = (Rc::downgrade(frame), analysis.clone());
     let request = request_animation_frame(move |_| {
-        let Some(frame) = weak.upgrade() else { return };
+        let Some(frame) = weak_frame.upgrade() else { return };
         let start_ms = now_ms();
         let mut has_more = true;
         let progress = {
             let mut what_if = analysis.borrow_mut();
-            while has_more && now_ms() - start_ms < SLICE_MS {
-                has_more = what_if.work(EVENTS_PER_CHECK);
+            while has_more && now_ms() - start_ms < FRAME_BUDGET_MS {
+                has_more = what_if.work(EVENTS_PER_DEADLINE_CHECK);
             }
             what_if.answered() + what_if.cases().len() + usize::from(what_if.is_hopeless())
         };
         if last_progress.replace(progress) != progress {
-            setter.set(progress);
+            set_progress.set(progress);
         }
         if has_more {
-            schedule_slice(&frame, &analysis, last_progress, setter);
+            schedule_slice(&frame, &analysis, last_progress, set_progress);
         }
     });
     *frame.borrow_mut() = Some(request);
@@ -149,18 +153,18 @@ fn schedule_slice(
 fn open_run(page: &PageHandle, analysis: &AnalysisCell, lost: Vec<MonId>) {
     let what_if = analysis.borrow();
     let case_run = what_if.cases().iter().find(|case| case.lost == lost).and_then(|case| {
-        let answer = case.answer().map(|answer| answer.run);
-        let run = answer.or_else(|| what_if.bare_run())?;
+        let answer_run = case.answer().map(|answer_run| answer_run.run);
+        let run = answer_run.or_else(|| what_if.bare_run())?;
         Some((what_if.document(case, &run), run.at))
     });
-    if let Some((mut document, at)) = case_run {
-        if document.origin == Origin::Written {
+    if let Some((mut scenario, at)) = case_run {
+        if scenario.origin == Origin::Written {
             // The author's title no longer describes the run.
             let names: Vec<String> = lost.iter().map(|mon| page.full_name(*mon)).collect();
             let mons = page.lang.list(&names);
-            document.title = Phrase::WhatIfRun.with("mons", &mons).text(page.lang);
+            scenario.title = Phrase::WhatIfRun.with("mons", &mons).text(page.lang);
         }
-        page.show(document, Time(at.0.saturating_sub(LEAD_IN.0)));
+        page.show(scenario, Time(at.0.saturating_sub(LEAD_IN.0)));
         show_case(page, lost);
     }
 }
@@ -174,13 +178,13 @@ struct ResultsView<'a> {
 
 impl ResultsView<'_> {
     /// Formats a list of monitors, such as `mon.a and mon.b`.
-    fn names(&self, mons: &[MonId]) -> String {
+    fn format_names(&self, mons: &[MonId]) -> String {
         let names: Vec<String> = mons.iter().map(|mon| self.page.full_name(*mon)).collect();
         self.lang.list(&names)
     }
 
     /// Returns the cases in which `lost_count` monitors fail.
-    fn cases(&self, lost_count: usize) -> impl Iterator<Item = &Case> {
+    fn cases_losing(&self, lost_count: usize) -> impl Iterator<Item = &Case> {
         let cases = self.what_if.cases().iter();
         cases.filter(move |case| case.lost.len() == lost_count)
     }
@@ -194,9 +198,11 @@ impl ResultsView<'_> {
         if self.what_if.cases().is_empty() {
             return html! { <p class="say">{ lang.say(Phrase::WhatIfSettles) }</p> };
         }
-        let tolerated = self.what_if.spare();
-        let with_values = |phrase: Phrase| phrase.with("spare", tolerated as u64).with("fatal", tolerated as u64 + 1);
-        let line = match tolerated {
+        let tolerated_failures = self.what_if.spare();
+        let with_values = |phrase: Phrase| {
+            phrase.with("spare", tolerated_failures as u64).with("fatal", tolerated_failures as u64 + 1)
+        };
+        let line = match tolerated_failures {
             0 => with_values(Phrase::WhatIfNoSpare).line(lang),
             1 => with_values(Phrase::WhatIfSpareOne).line(lang),
             _ => with_values(Phrase::WhatIfSpare).line(lang),
@@ -208,23 +214,23 @@ impl ResultsView<'_> {
         }
     }
 
-    fn singles_table(&self) -> Html {
+    fn single_failures_table(&self) -> Html {
         let lang = self.lang;
         let headings = [Phrase::WhatIfLose, Phrase::WhatIfLeads, Phrase::WhatIfQuorum, Phrase::WhatIfSeconds];
         html! {
             <table class="losses">
                 <thead><tr>
-                    { for headings.iter().map(|head| html! { <th scope="col">{ lang.say(*head) }</th> }) }
+                    { for headings.iter().map(|heading| html! { <th scope="col">{ lang.say(*heading) }</th> }) }
                     <td></td>
                 </tr></thead>
-                <tbody>{ for self.cases(1).map(|case| self.single_row(case)) }</tbody>
+                <tbody>{ for self.cases_losing(1).map(|case| self.single_failure_row(case)) }</tbody>
             </table>
         }
     }
 
-    fn single_row(&self, case: &Case) -> Html {
+    fn single_failure_row(&self, case: &Case) -> Html {
         let lang = self.lang;
-        let is_open = self.page.failed_mons == case.lost;
+        let is_selected = self.page.failed_mons == case.lost;
         let content = match (case.survives(), case.answer()) {
             (Some(true), Some(answer)) => self.outcome_cells(&answer),
             (None, _) => {
@@ -234,9 +240,9 @@ impl ResultsView<'_> {
         };
         let label = html! { <>{ icon::OPEN.view() }<span>{ lang.say(Phrase::WhatIfOpen) }</span></> };
         html! {
-            <tr class={is_open.then_some("here")}>
+            <tr class={is_selected.then_some("here")}>
                 <th scope="row">
-                    { self.names(&case.lost) }
+                    { self.format_names(&case.lost) }
                     if self.what_if.leader() == case.lost.first().copied() {
                         <small>{ lang.say(Phrase::StateLeader) }</small>
                     }
@@ -251,14 +257,14 @@ impl ResultsView<'_> {
         let (leader, quorum) = match answer.run.leads {
             Some((leader, quorum)) => {
                 let scene = self.page.run.scene();
-                let member = |rank| scene.monitors.iter().find(|mon| mon.rank == Some(rank));
-                let names: Vec<&str> = quorum.iter().filter_map(member).map(|mon| mon.name.as_str()).collect();
+                let monitor_by_rank = |rank| scene.monitors.iter().find(|mon| mon.rank == Some(rank));
+                let names: Vec<&str> = quorum.iter().filter_map(monitor_by_rank).map(|mon| mon.name.as_str()).collect();
                 (self.page.name(leader), names.join(" "))
             }
             None => (String::new(), String::new()),
         };
         let px = |span: Span| (span.0.min(AXIS_SPAN.0) * AXIS_WIDTH_PX / AXIS_SPAN.0).to_string();
-        let seconds = self.lang.span_left(answer.run.outage);
+        let outage_text = self.lang.span_left(answer.run.outage);
         let title = Phrase::WhatIfRange
             .with("least", tenths(answer.least.0))
             .with("most", tenths(answer.most.0))
@@ -273,7 +279,7 @@ impl ResultsView<'_> {
                         <line class="range" x1={px(answer.least)} x2={px(answer.most)} y1="6" y2="6" />
                         <line class="middle" x1={px(answer.run.outage)} x2={px(answer.run.outage)} y1="0" y2="12" />
                     </svg>
-                    <b>{ seconds }</b>
+                    <b>{ outage_text }</b>
                 </td>
             </>
         }
@@ -295,11 +301,11 @@ impl ResultsView<'_> {
     fn open_button(&self, case: &Case, content: Html, class: &'static str) -> Html {
         let (on_open, lost) = (self.on_open.clone(), case.lost.clone());
         let onclick = Callback::from(move |_: MouseEvent| on_open.emit(lost.clone()));
-        let names = self.names(&case.lost);
-        let name = match (case.survives(), case.answer()) {
+        let names = self.format_names(&case.lost);
+        let description = match (case.survives(), case.answer()) {
             (Some(true), Some(answer)) => {
                 let (leader, _) = answer.run.leads.unzip();
-                let leader = leader.map(|leader| self.names(&[leader])).unwrap_or_default();
+                let leader = leader.map(|leader| self.format_names(&[leader])).unwrap_or_default();
                 Phrase::WhatIfOpenSays
                     .with("mons", &names)
                     .with("leader", &leader)
@@ -309,7 +315,7 @@ impl ResultsView<'_> {
             _ => Phrase::WhatIfOpenNobody.with("mons", &names).with("left", case.left as u64).text(self.lang),
         };
         html! {
-            <button type="button" {class} title={name.clone()} aria-label={name}
+            <button type="button" {class} title={description.clone()} aria-label={description}
                 aria-current={(self.page.failed_mons == case.lost).then_some("true")} disabled={!case.done}
                 {onclick}>{ content }</button>
         }
@@ -318,8 +324,8 @@ impl ResultsView<'_> {
     /// Renders a triangular table with a cell for each pair of monitors.
     fn pairs_table(&self) -> Html {
         let lang = self.lang;
-        let pairs: Vec<&Case> = self.cases(2).collect();
-        let alive: Vec<MonId> = self.cases(1).filter_map(|case| case.lost.first().copied()).collect();
+        let pairs: Vec<&Case> = self.cases_losing(2).collect();
+        let alive: Vec<MonId> = self.cases_losing(1).filter_map(|case| case.lost.first().copied()).collect();
         if pairs.is_empty() {
             return Html::default();
         }
@@ -356,8 +362,8 @@ impl ResultsView<'_> {
             (None, _) => ("", html! { { "…" } }),
             (Some(true), Some(answer)) if has_labels => {
                 let leader = answer.run.leads.map(|(leader, _)| self.page.name(leader));
-                let seconds = lang.span_left(answer.run.outage);
-                ("", html! { <><span>{ leader.unwrap_or_default() }</span><small>{ seconds }</small></> })
+                let outage_text = lang.span_left(answer.run.outage);
+                ("", html! { <><span>{ leader.unwrap_or_default() }</span><small>{ outage_text }</small></> })
             }
             (Some(true), _) => ("", icon::CHECK.view()),
             (Some(false), _) if has_labels => {

@@ -25,13 +25,13 @@ const EARLIEST_CAUSE_COUNT: usize = 2;
 
 /// Maximum cluster size for which the panel updates on every election event. Larger clusters have one in almost every
 /// frame, so the panel follows only their phases.
-const MAX_MONITORS_PER_EVENT: usize = 7;
+const MAX_MONITORS_FOR_EVENT_UPDATES: usize = 7;
 
 /// A jump to a cause or effect, with the previous selection and time for the Back button.
 #[derive(Clone, Copy, PartialEq)]
 struct Jump {
-    from: Option<EventId>,
-    at: Time,
+    previous_event: Option<EventId>,
+    previous_time: Time,
     to: EventId,
 }
 
@@ -62,8 +62,8 @@ fn use_refresh(run: &RunHandle) {
     use_run(run, |run| run.revision().redraws);
     use_run_at(Pace::Picture, run, |run| {
         run.phases(|phases, player| {
-            let is_small = player.world().monitors().len() <= MAX_MONITORS_PER_EVENT;
-            let event = is_small.then(|| player.latest_of_interest().map(|event| event.id));
+            let is_small_cluster = player.world().monitors().len() <= MAX_MONITORS_FOR_EVENT_UPDATES;
+            let event = is_small_cluster.then(|| player.latest_of_interest().map(|event| event.id));
             (phases.current(player), player.world().serving(), event)
         })
     });
@@ -115,7 +115,7 @@ fn WhyView() -> Html {
             if can_go_back(page, &jumps) {
                 history.clone_from(&jumps);
             }
-            history.push(Jump { from: page.event, at: page.run.now(), to });
+            history.push(Jump { previous_event: page.event, previous_time: page.run.now(), to });
             jumps.set(history);
             select_event(page, to);
         })
@@ -213,22 +213,23 @@ fn summarize(page: &PageHandle, forecast: Option<&Ahead>) -> InShort {
 
 /// Whether the target of the last jump is still selected.
 fn can_go_back(page: &PageHandle, jumps: &[Jump]) -> bool {
-    jumps.last().is_some_and(|last| page.event == Some(last.to))
+    jumps.last().is_some_and(|last_jump| page.event == Some(last_jump.to))
 }
 
 fn back_button(page: &PageHandle, jumps: &UseStateHandle<Vec<Jump>>) -> Html {
-    let Some(last) = jumps.last().copied().filter(|_| can_go_back(page, jumps)) else {
+    let Some(last_jump) = jumps.last().copied().filter(|_| can_go_back(page, jumps)) else {
         return Html::default();
     };
     let jumps = jumps.clone();
     let onclick = page.callback(move |page, _: MouseEvent| {
         jumps.set(jumps[..jumps.len() - 1].to_vec());
-        page.run.go_to(last.at);
-        page.dispatch(Change::SelectEvent(last.from));
+        page.run.go_to(last_jump.previous_time);
+        page.dispatch(Change::SelectEvent(last_jump.previous_event));
     });
     html! {
         <button type="button" class="line way-back" {onclick}>
-            { icon::BACK.view() }{ Phrase::WhyReturn.with("at", tenths(last.at.0)).text(page.lang) }</button>
+            { icon::BACK.view() }{ Phrase::WhyReturn.with("at", tenths(last_jump.previous_time.0)).text(page.lang) }
+        </button>
     }
 }
 
@@ -258,13 +259,13 @@ pub fn breakpoint_button(page: &PageHandle, event: Option<EventId>, class: &'sta
         Some((mon, branch.id(), player.starting_rank(mon).0))
     });
     let title = breakpoint.map(|(mon, id, _)| {
-        let mon = page.full_name(mon);
-        Phrase::WhyStopTitle.with("mon", &mon).with("id", id).text(lang)
+        let mon_name = page.full_name(mon);
+        Phrase::WhyStopTitle.with("mon", &mon_name).with("id", id).text(lang)
     });
     let onclick = page.callback(move |page, _: MouseEvent| {
-        let text = breakpoint.map(|(_, id, rank)| format!("branch {id} mon {rank}"));
+        let condition = breakpoint.map(|(_, id, rank)| format!("branch {id} mon {rank}"));
         // The condition is always valid, because the monitor and the branch exist.
-        if text.is_some_and(|text| page.run.add_breakpoint(&text).is_ok()) {
+        if condition.is_some_and(|condition| page.run.add_breakpoint(&condition).is_ok()) {
             page.dispatch(Change::ShowBreakpoints(true));
         }
     });
@@ -285,28 +286,28 @@ fn causes(
         return Html::default();
     }
     let lang = page.lang;
-    let count = match causes.len() {
+    let count_label = match causes.len() {
         1 => lang.owned(Phrase::WhyCause),
         n => Phrase::WhyCauses.with("n", n as u64).text(lang),
     };
     // Collapse the middle, because the latest and the earliest causes are the most informative.
-    let (leading, hidden) = if is_expanded || causes.len() <= MAX_COLLAPSED_CAUSES {
+    let (leading_count, hidden_count) = if is_expanded || causes.len() <= MAX_COLLAPSED_CAUSES {
         (causes.len(), 0)
     } else {
         (MAX_COLLAPSED_CAUSES - 1 - EARLIEST_CAUSE_COUNT, causes.len() + 1 - MAX_COLLAPSED_CAUSES)
     };
-    let line = |cause: &Cause| cause_line(page, cause, on_jump);
+    let render_cause = |cause: &Cause| cause_line(page, cause, on_jump);
     html! {
         <section class="sect">
-            <h3>{ lang.say(Phrase::WhyBecause) }<span>{ count }</span></h3>
+            <h3>{ lang.say(Phrase::WhyBecause) }<span>{ count_label }</span></h3>
             <ol class="chain">
-                { for causes[..leading].iter().map(line) }
-                if hidden > 0 {
+                { for causes[..leading_count].iter().map(render_cause) }
+                if hidden_count > 0 {
                     <li><button type="button" class="more" onclick={on_expand}>
-                        { Phrase::WhyMore.with("n", hidden as u64).text(lang) }
+                        { Phrase::WhyMore.with("n", hidden_count as u64).text(lang) }
                     </button></li>
                 }
-                { for causes[leading + hidden..].iter().map(line) }
+                { for causes[leading_count + hidden_count..].iter().map(render_cause) }
             </ol>
         </section>
     }
@@ -342,13 +343,15 @@ pub fn navigation_buttons(page: &PageHandle) -> Html {
     let event = explained_event(page);
     let mon = page.run.with_player(|player| player.known_event(event?)?.mon);
     let mon = mon.map(|mon| page.full_name(mon)).unwrap_or_default();
-    let step = |is_forward: bool, phrase: Phrase, icon: Icon| {
-        let to = event.and_then(|event| page.run.with_player(|player| beside(player, event, is_forward)));
+    let step_button = |is_forward: bool, phrase: Phrase, icon: Icon| {
+        let target_event = event.and_then(|event| page.run.with_player(|player| beside(player, event, is_forward)));
         let label = phrase.with("mon", &mon).text(lang);
-        let onclick = page.callback(move |page, _: MouseEvent| to.into_iter().for_each(|to| select_event(page, to)));
+        let onclick = page.callback(move |page, _: MouseEvent| {
+            target_event.into_iter().for_each(|target_event| select_event(page, target_event))
+        });
         html! {
             <button type="button" class="icon-only" title={label.clone()} aria-label={label}
-                disabled={to.is_none()} {onclick}>{ icon.view() }</button>
+                disabled={target_event.is_none()} {onclick}>{ icon.view() }</button>
         }
     };
     let is_following = page.event.is_none();
@@ -359,8 +362,8 @@ pub fn navigation_buttons(page: &PageHandle) -> Html {
                 onclick={page.on_click(Change::SelectEvent(event.filter(|_| is_following)))}>
                 { icon::FOLLOW.view() }
             </button>
-            { step(false, Phrase::WhyPrevious, icon::BACK) }
-            { step(true, Phrase::WhyNext, icon::STEP) }
+            { step_button(false, Phrase::WhyPrevious, icon::BACK) }
+            { step_button(true, Phrase::WhyNext, icon::STEP) }
         </span>
     }
 }

@@ -41,27 +41,27 @@ pub fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
     use_element(&root, columns.clone(), move |root: Element| {
         let _ = root.unchecked_into::<HtmlElement>().style().set_property("grid-template-columns", &columns);
     });
-    let button = |segment: &PhaseSegment| {
+    let phase_button = |segment: &PhaseSegment| {
         let (index, run) = (segment.index, run.clone());
         let (is_past, is_current) = (index < bar.current, index == bar.current);
-        let length = bar.duration(segment).map(|span| lang.span_fine(span));
+        let duration_text = bar.duration(segment).map(|span| lang.span_fine(span));
         html! {
             <button key={index} type="button" class={is_past.then_some("past")}
                 aria-current={is_current.then_some("step")} disabled={is_locked}
                 onclick={move |_| run.go_to_phase(index)}>
-                { symbol(segment.kind) }<b>{ lang.say(phase_name(segment.kind)) }</b>
-                if let Some(length) = length { { " " }<span>{ length }</span> }
+                { phase_icon(segment.kind) }<b>{ lang.say(phase_name(segment.kind)) }</b>
+                if let Some(duration_text) = duration_text { { " " }<span>{ duration_text }</span> }
             </button>
         }
     };
     html! {
         <div class={classes!("phase-bar", bar.is_long_run.then_some("long-run"))} ref={root} role="group"
-            aria-label={lang.say(Strings::PhasesLabel)}>{ for bar.segments.iter().map(button) }</div>
+            aria-label={lang.say(Strings::PhasesLabel)}>{ for bar.segments.iter().map(phase_button) }</div>
     }
 }
 
-fn symbol(kind: PhaseKind) -> Html {
-    let message = match kind {
+fn phase_icon(kind: PhaseKind) -> Html {
+    let message_kind = match kind {
         PhaseKind::Quorum | PhaseKind::Blocked => return Html::default(),
         PhaseKind::Detect | PhaseKind::Wait => return icon::NEXT.view(),
         PhaseKind::Probe => Kind::Probe,
@@ -71,5 +71,5 @@ fn symbol(kind: PhaseKind) -> Html {
         PhaseKind::Recover => Kind::Collect,
         PhaseKind::Commit => Kind::Commit,
     };
-    svg::glyph(glyph::of(message), "14")
+    svg::glyph(glyph::of(message_kind), "14")
 }

@@ -11,7 +11,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::browser::{SizeObserver, has_coarse_pointer, use_element};
-use super::stage::canvas::{read_palette, text_scale};
+use super::stage::canvas::{measure_text_scale, read_palette};
 use super::state::{RunHandle, use_run};
 
 /// Returns the diagram of the election in progress, or else of the latest election.
@@ -32,13 +32,14 @@ impl Drawing {
         let layout = SequenceLayout::new(sequence, options);
         let ((width, height), top) = (layout.size, layout.header_height);
         let view_box = |top, height| [0.0, top, width, height].map(tenths).join(" ");
-        let markup = |shapes: &[Shape], view_box: &str| {
+        let render_svg = |shapes: &[Shape], view_box: &str| {
             let shapes: String = shapes.iter().map(element).collect();
             // Unchecked HTML is safe here, because the core escapes all text.
             Html::from_html_unchecked(format!(r#"<svg viewBox="{view_box}" aria-hidden="true">{shapes}</svg>"#).into())
         };
         let body_view_box = view_box(top, height - top);
-        let (header, body) = (markup(&layout.header, &view_box(0.0, top)), markup(&layout.body, &body_view_box));
+        let (header, body) =
+            (render_svg(&layout.header, &view_box(0.0, top)), render_svg(&layout.body, &body_view_box));
         Self { layout, header, body, body_view_box: body_view_box.into() }
     }
 }
@@ -55,38 +56,38 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
     let node = use_node_ref();
     let (width, text_scale) = use_measurements(&node);
 
-    let selection = use_run(run, |run| {
+    let cache_key = use_run(run, |run| {
         let revision = run.revision();
         (revision.loads, revision.history, run.phases(SequenceRounds::current))
     });
-    let sequence = use_memo(selection, |_| current_sequence(run));
+    let sequence = use_memo(cache_key, |_| current_sequence(run));
     let is_touch = *use_memo((), |()| has_coarse_pointer());
-    let expanded = use_state(BTreeSet::new);
-    let options = SequenceOptions { width, text_scale, lang, is_touch, expanded: Some((*expanded).clone()) };
+    let expanded_events = use_state(BTreeSet::new);
+    let options = SequenceOptions { width, text_scale, lang, is_touch, expanded: Some((*expanded_events).clone()) };
     let drawing =
         use_memo((ByAddress(sequence.clone()), options), |(sequence, options)| Drawing::new(&sequence.0, options));
 
     let moment = use_run(run, RunHandle::target_moment);
-    let current = run.phases(|phases, player| sequence.current_row(phases, player));
+    let current_row = run.phases(|phases, player| sequence.current_row(phases, player));
     // Remember the clicked row, so that it is the one highlighted when several rows share an instant.
-    let clicked = use_state(|| None);
+    let last_click = use_state(|| None);
     let areas = &drawing.layout.areas;
-    let current = clicked
+    let current_area_index = last_click
         .filter(|(_, at)| *at == moment)
-        .and_then(|(area, _)| Some(area).filter(|area| *area < areas.len()))
-        .or_else(|| areas.iter().position(|area| Some(area.row) == current));
-    use_element(&node, (current, drawing.layout.size), |scroller: Element| reveal_current_row(&scroller));
+        .and_then(|(area_index, _)| Some(area_index).filter(|area_index| *area_index < areas.len()))
+        .or_else(|| areas.iter().position(|area| Some(area.row) == current_row));
+    use_element(&node, (current_area_index, drawing.layout.size), |scroller: Element| reveal_current_row(&scroller));
 
     let row = |(index, area): (usize, &SequenceArea)| {
-        let (run, expanded, clicked) = (run.clone(), expanded.clone(), clicked.setter());
+        let (run, expanded_events, last_click) = (run.clone(), expanded_events.clone(), last_click.setter());
         let SequenceArea { target, is_expanded, .. } = *area;
         let activate = Callback::from(move |()| {
             if is_expanded.is_some() {
-                expanded.set(&*expanded ^ &BTreeSet::from([target.event]));
+                expanded_events.set(&*expanded_events ^ &BTreeSet::from([target.event]));
             }
             run.set_playing(false);
             run.go_to_moment(target.at, (!target.is_gap).then_some(target.event));
-            clicked.set(Some((index, run.target_moment())));
+            last_click.set(Some((index, run.target_moment())));
         });
         let onclick = activate.reform(|_: MouseEvent| ());
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
@@ -100,7 +101,7 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
             <rect x="1" y={tenths(area.top)} width={tenths(drawing.layout.size.0 - 2.0)} height={tenths(area.height)}
                 rx="4" role="button" tabindex="0" aria-label={area.description.clone()}
                 aria-expanded={is_expanded.map(|is_expanded| is_expanded.to_string())}
-                aria-current={(current == Some(index)).then_some("step")} {onclick} {onkeydown} />
+                aria-current={(current_area_index == Some(index)).then_some("step")} {onclick} {onkeydown} />
         }
     };
     html! {
@@ -135,7 +136,7 @@ fn use_measurements(node: &NodeRef) -> (f32, f32) {
     let measurements = use_state_eq(|| (0.0, 1.0));
     let setter = measurements.setter();
     use_element(node, (), move |element: Element| {
-        let scale = read_palette(&element).map_or(1.0, |theme| text_scale(&theme.font));
+        let scale = read_palette(&element).map_or(1.0, |palette| measure_text_scale(&palette.font));
         let observed = element.clone();
         SizeObserver::new(&element, move || setter.set((observed.client_width() as f32, scale)))
     });
@@ -145,8 +146,8 @@ fn use_measurements(node: &NodeRef) -> (f32, f32) {
 /// Scrolls the current row into view. Avoids `scrollIntoView`, which would also scroll the host page.
 fn reveal_current_row(scroller: &Element) -> Option<()> {
     let row = scroller.query_selector("[aria-current]").ok()??.get_bounding_client_rect();
-    let (header, view) = (scroller.first_element_child()?, scroller.get_bounding_client_rect());
-    let (top, bottom) = (header.get_bounding_client_rect().bottom().max(view.top()), view.bottom());
+    let (header, viewport) = (scroller.first_element_child()?, scroller.get_bounding_client_rect());
+    let (top, bottom) = (header.get_bounding_client_rect().bottom().max(viewport.top()), viewport.bottom());
     if row.top() < top || row.bottom() > bottom {
         scroller.scroll_by_with_x_and_y(0.0, (row.top() + row.bottom() - top - bottom) / 2.0);
     }

@@ -9,7 +9,7 @@ use crate::page::browser::now_ms;
 use crate::page::state::{PageHandle, RunHandle, UiHandle, use_page, use_run};
 
 /// The minimum time between announcements during playback. Changes that are outdated by then are skipped.
-const MIN_INTERVAL_MS: f64 = 1_500.0;
+const MIN_ANNOUNCEMENT_INTERVAL_MS: f64 = 1_500.0;
 
 #[derive(PartialEq, Properties)]
 pub struct LiveRegionProps {
@@ -21,22 +21,22 @@ pub struct LiveRegionProps {
 struct AnnouncerState {
     narrator: Aloud,
     text: String,
-    announced_ms: f64,
+    last_announced_ms: f64,
     /// Whether announcements have started.
     is_enabled: bool,
-    playing: bool,
+    was_playing: bool,
     /// The time, the last logged event and the history revision at the previous update.
-    position: (Time, u32, u32),
+    last_position: (Time, u32, u32),
 }
 
 impl AnnouncerState {
     fn update(&mut self, run: &RunHandle, ui: &UiHandle) {
         let revision = run.revision();
         let position = (run.now(), revision.last_logged, revision.history);
-        let has_history_changed = position.2 != self.position.2;
-        let has_moved = position != self.position;
-        let (was_playing, is_playing) = (self.playing, run.is_playing());
-        (self.position, self.playing) = (position, is_playing);
+        let has_history_changed = position.2 != self.last_position.2;
+        let has_moved = position != self.last_position;
+        let (was_playing, is_playing) = (self.was_playing, run.is_playing());
+        (self.last_position, self.was_playing) = (position, is_playing);
         if run.is_recorded() {
             let scene = run.scene();
             self.text = run.with_source(|source| source.verdict(&scene, ui.lang)).headline.text();
@@ -46,7 +46,7 @@ impl AnnouncerState {
         let (scene, lang) = (run.scene(), ui.lang);
         let text = run.with_player(|player| {
             if is_playing {
-                let is_due = has_history_changed || now - self.announced_ms >= MIN_INTERVAL_MS;
+                let is_due = has_history_changed || now - self.last_announced_ms >= MIN_ANNOUNCEMENT_INTERVAL_MS;
                 is_due.then(|| self.narrator.passes(player, &scene, lang))?
             } else {
                 let has_stepped = has_moved || was_playing;
@@ -54,7 +54,7 @@ impl AnnouncerState {
             }
         });
         if let Some(text) = text {
-            (self.text, self.announced_ms) = (text, now);
+            (self.text, self.last_announced_ms) = (text, now);
         }
     }
 }
@@ -67,8 +67,8 @@ pub fn LiveRegion(props: &LiveRegionProps) -> Html {
     let state = use_mut_ref(AnnouncerState::default);
     let mut state = state.borrow_mut();
     let has_focus = || {
-        let page = node.cast::<Element>()?.closest(".monscope").ok()??;
-        page.matches(":focus-within").ok()
+        let page_root = node.cast::<Element>()?.closest(".monscope").ok()??;
+        page_root.matches(":focus-within").ok()
     };
     state.is_enabled = state.is_enabled || !props.waits_for_focus || has_focus() == Some(true);
     if state.is_enabled {

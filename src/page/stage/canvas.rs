@@ -54,8 +54,8 @@ impl Canvas {
         Some(Self { painter: scripts::painter(canvas, false)?, pixel_ratio: 1.0, zoom: 1.0, size: (0.0, 0.0) })
     }
 
-    pub fn set_palette(&self, theme: &Palette) {
-        set_palette(&self.painter, theme);
+    pub fn set_palette(&self, palette: &Palette) {
+        set_palette(&self.painter, palette);
     }
 
     /// Updates the pixel ratio. Returns whether it changed, which requires a full repaint.
@@ -75,21 +75,21 @@ impl Canvas {
 
     /// Starts an expanding circle at the next repaint, to draw attention to a change.
     pub fn pulse(&self, (x, y): Point, radius: f32, hue: &str, duration_ms: u32) {
-        let color = HUES.iter().position(|name| *name == hue).unwrap_or_default();
-        self.painter.pulse(x, y, radius, color as u32, duration_ms);
+        let color_index = HUES.iter().position(|name| *name == hue).unwrap_or_default();
+        self.painter.pulse(x, y, radius, color_index as u32, duration_ms);
     }
 }
 
-fn set_palette(painter: &Painter, theme: &Palette) {
-    let colors = theme.colours.iter().map(JsValue::from);
-    painter.dress(colors.collect(), &theme.font);
+fn set_palette(painter: &Painter, palette: &Palette) {
+    let colors = palette.colours.iter().map(JsValue::from);
+    painter.dress(colors.collect(), &palette.font);
 }
 
 /// Paints `shapes` on a new, detached canvas. Returns `None` if the browser cannot create one.
-pub fn rasterize(shapes: &[Shape], size: (f32, f32), theme: &Palette, pixel_ratio: f32) -> Option<HtmlCanvasElement> {
+pub fn rasterize(shapes: &[Shape], size: (f32, f32), palette: &Palette, pixel_ratio: f32) -> Option<HtmlCanvasElement> {
     let canvas = new_canvas()?;
     let painter = scripts::painter(&canvas, true)?;
-    set_palette(&painter, theme);
+    set_palette(&painter, palette);
     let mut commands = Commands::new(size, pixel_ratio, (0.0, size.0));
     commands.add(shapes);
     let numbers = Float32Array::from(&commands.numbers[..]);
@@ -110,26 +110,26 @@ pub fn read_palette(element: &Element) -> Option<Palette> {
     element.append_child(&probe).ok()?;
     let style = window()?.get_computed_style(&probe).ok()??;
     // Reading or setting a standard property cannot fail.
-    let read = |name| style.get_property_value(name).unwrap_or_default();
+    let read_property = |name| style.get_property_value(name).unwrap_or_default();
     let colors = HUES.map(|hue| {
         let value = ["var(--", hue, ")"].concat();
         let _ = probe.style().set_property("color", &value);
-        read("color")
+        read_property("color")
     });
-    let theme = Palette { colours: colors.to_vec(), font: read("font-family") };
+    let palette = Palette { colours: colors.to_vec(), font: read_property("font-family") };
     probe.remove();
-    Some(theme)
+    Some(palette)
 }
 
 /// Measures the width of `font` relative to the core's table of character widths.
-pub fn text_scale(font: &str) -> f32 {
-    let measure = || {
+pub fn measure_text_scale(font: &str) -> f32 {
+    let measure_sample = || {
         let context = new_canvas()?.get_context("2d").ok()??;
         let context: CanvasRenderingContext2d = context.unchecked_into();
         context.set_font(&["12px ", font].concat());
         Some(context.measure_text(SAMPLE).ok()?.width() as f32)
     };
-    let scale = measure().unwrap_or_default() / text_width(SAMPLE, 12.0, false, 1.0);
+    let scale = measure_sample().unwrap_or_default() / text_width(SAMPLE, 12.0, false, 1.0);
     // Ignore implausible results, so that an unusual or unloaded font cannot break the layout.
     if scale > 0.6 && scale < 1.4 { scale + 0.01 } else { 1.0 }
 }

@@ -40,25 +40,26 @@ pub fn use_comparison_height(root: &NodeRef, page: &PageHandle) {
 }
 
 /// Renders the sentence and table that compare both runs, in place of the verdict.
-pub fn difference(first: &PageHandle, second: &PageHandle, has_notes: bool) -> Html {
+pub fn difference_view(first: &PageHandle, second: &PageHandle, has_notes: bool) -> Html {
     let lang = first.lang;
     let Difference { sentence, rows } = first.run.with_player(|player| {
-        let real = first
+        let difference_from_real = first
             .run
             .comparison(|comparison| Some(real_difference(player, compared_real_run(comparison)?, lang)))
             .flatten();
-        real.unwrap_or_else(|| second.run.with_player(|other| Difference::of(player, other, lang)))
+        difference_from_real
+            .unwrap_or_else(|| second.run.with_player(|second_player| Difference::of(player, second_player, lang)))
     });
     let headings = [Phrase::CompareRun, Phrase::CompareLeader, Phrase::CompareElections, Phrase::CompareBlockedTime];
     let warnings = first.run.comparison(|comparison| comparison_warnings(comparison).to_vec()).unwrap_or_default();
     let row = |row: Row| {
-        let blocked = blocked_text(&row, lang);
+        let blocked_time = blocked_text(&row, lang);
         html! {
             <tr>
                 <th scope="row" title={row.label.clone()}>{ row.label }</th>
                 <td>{ row.leader }</td>
                 <td>{ row.elections }</td>
-                <td>{ blocked }</td>
+                <td>{ blocked_time }</td>
             </tr>
         }
     };
@@ -78,7 +79,7 @@ pub fn difference(first: &PageHandle, second: &PageHandle, has_notes: bool) -> H
 }
 
 /// Renders a run's name and its current state.
-pub fn heading(page: &PageHandle) -> Html {
+pub fn run_heading(page: &PageHandle) -> Html {
     let verdict = verdict::current(page);
     let is_inspected = page.inspected().run == page.run;
     let class = classes!("run-heading", page.run.is_second().then_some("second"), is_inspected.then_some("on"));

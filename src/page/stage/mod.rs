@@ -42,7 +42,7 @@ pub fn Stage(props: &StageProps) -> Html {
     use_run(&page.run, |run| run.revision().redraws);
     let PageHandle { run, ui } = page;
     let ring = &props.ring;
-    let hover = use_state(|| None::<u32>);
+    let hovered_id = use_state(|| None::<u32>);
     {
         let (ring, lang) = (ring.clone(), ui.lang);
         let highlights =
@@ -51,33 +51,33 @@ pub fn Stage(props: &StageProps) -> Html {
     }
     {
         let ring = ring.clone();
-        use_effect_with((ui.theme, ui.color_revision), move |_| ring.read_theme());
+        use_effect_with((ui.theme, ui.color_revision), move |_| ring.reload_palette());
     }
     {
         // Keep the tooltip beside the moving message.
         let (run, ring) = (run.clone(), ring.clone());
-        use_effect_with(*hover, move |hover| {
-            let subscription = hover.map(|id| run.subscribe(Pace::Frame, move || move_tooltip(&ring, id)));
+        use_effect_with(*hovered_id, move |hovered_id| {
+            let subscription = hovered_id.map(|id| run.subscribe(Pace::Frame, move || move_tooltip(&ring, id)));
             move || drop(subscription)
         });
     }
     let on_hover = {
-        let (hover, ring) = (hover.clone(), ring.clone());
+        let (hovered_id, ring) = (hovered_id.clone(), ring.clone());
         Callback::from(move |event: MouseEvent| {
             let position = stage_position(&event);
-            let hit = position.and_then(|(x, y)| Some(ring.message_at(x, y, HOVER_RADIUS_PX)?.id));
-            if *hover != hit {
-                hover.set(hit);
+            let hit_id = position.and_then(|(x, y)| Some(ring.message_at(x, y, HOVER_RADIUS_PX)?.id));
+            if *hovered_id != hit_id {
+                hovered_id.set(hit_id);
             }
         })
     };
     let on_leave = {
-        let hover = hover.clone();
-        Callback::from(move |_: MouseEvent| hover.set(None))
+        let hovered_id = hovered_id.clone();
+        Callback::from(move |_: MouseEvent| hovered_id.set(None))
     };
     let pointer = use_pointer_handler(run, ring, ui);
     let cursor_class = match ui.tool {
-        Tool::Select => hover.map(|_| "hit"),
+        Tool::Select => hovered_id.map(|_| "hit"),
         Tool::Partition => Some("armed draws"),
         _ => Some("armed"),
     };
@@ -98,7 +98,7 @@ pub fn Stage(props: &StageProps) -> Html {
             { Html::VRef(ring.element().clone().into()) }
             <PartitionButtons ring={ring.clone()} />
             { pointer.lasso_view() }
-            { message_tooltip(hover.filter(|_| ui.menu.is_none()), run, ring, ui.lang) }
+            { message_tooltip(hovered_id.filter(|_| ui.menu.is_none()), run, ring, ui.lang) }
         </div>
     }
 }
@@ -149,8 +149,8 @@ pub fn monitor_at(target: &Element) -> Option<MonId> {
 
 fn link_at(target: &Element) -> Option<(MonId, MonId)> {
     let link = target.closest("[data-link]").ok()??;
-    let ends = link.get_attribute("data-link")?;
-    let (a, b) = ends.split_once(' ')?;
+    let endpoints = link.get_attribute("data-link")?;
+    let (a, b) = endpoints.split_once(' ')?;
     Some((MonId(a.parse().ok()?), MonId(b.parse().ok()?)))
 }
 
@@ -208,21 +208,21 @@ fn focus_neighbor(event: &KeyboardEvent, clockwise: bool) {
     }
 }
 
-fn move_tooltip(ring: &Ring, id: u32) {
+fn move_tooltip(ring: &Ring, message_id: u32) {
     let stage = ring.element().parent_element();
-    let tip = stage.and_then(|stage| stage.query_selector(".tip").ok()?);
-    if let Some((tip, mark)) = tip.zip(ring.message(id)) {
-        position_popup(tip.unchecked_ref(), (mark.x, mark.y, HOVER_RADIUS_PX + 4.0));
+    let tooltip = stage.and_then(|stage| stage.query_selector(".tip").ok()?);
+    if let Some((tooltip, message)) = tooltip.zip(ring.message(message_id)) {
+        position_popup(tooltip.unchecked_ref(), (message.x, message.y, HOVER_RADIUS_PX + 4.0));
     }
 }
 
 /// Renders the tooltip that describes the hovered message and its arrival.
-fn message_tooltip(hover: Option<u32>, run: &RunHandle, ring: &Ring, lang: Lang) -> Html {
-    let description = hover.and_then(|id| run.with_player(|player| flight::told(player, id, lang)));
-    let mark = hover.and_then(|id| ring.message(id));
-    let (Some(description), Some(mark)) = (description, mark) else {
+fn message_tooltip(hovered_id: Option<u32>, run: &RunHandle, ring: &Ring, lang: Lang) -> Html {
+    let description = hovered_id.and_then(|id| run.with_player(|player| flight::told(player, id, lang)));
+    let message = hovered_id.and_then(|id| ring.message(id));
+    let (Some(description), Some(message)) = (description, message) else {
         return Html::default();
     };
     let children = html! { <><p>{ line(&description.what) }</p><p>{ description.lands }</p></> };
-    html! { <Tooltip anchor={(mark.x, mark.y, HOVER_RADIUS_PX + 4.0)}>{ children }</Tooltip> }
+    html! { <Tooltip anchor={(message.x, message.y, HOVER_RADIUS_PX + 4.0)}>{ children }</Tooltip> }
 }

@@ -32,7 +32,7 @@ pub fn PartitionButtons(props: &PartitionButtonsProps) -> Html {
         }
     });
     let Some(controls) = &*controls else { return Html::default() };
-    let heal = page.callback(|page, event: MouseEvent| {
+    let on_heal = page.callback(|page, event: MouseEvent| {
         // The button is about to be removed, and keyboard shortcuts need the focus to stay in the page.
         let ancestor = event.target_dyn_into::<Element>().and_then(|button| button.closest("[tabindex]").ok()?);
         if let Some(ancestor) = ancestor {
@@ -52,7 +52,7 @@ pub fn PartitionButtons(props: &PartitionButtonsProps) -> Html {
     let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
     html! {
         <div class="partition" ref={container} {onpointerdown}>
-            <button type="button" class="heal" onclick={heal}>
+            <button type="button" class="heal" onclick={on_heal}>
                 <span>{ page.lang.say(Strings::HealPartition) }</span>
             </button>
             <>{ for controls.sides.iter().map(side) }</>
@@ -62,11 +62,11 @@ pub fn PartitionButtons(props: &PartitionButtonsProps) -> Html {
 
 fn position_buttons(container: &Element, controls: &PartitionControls) {
     let buttons = container.children();
-    let button = |index: u32| buttons.item(index).map(JsCast::unchecked_into::<HtmlElement>);
-    if let Some(heal) = button(0) {
-        set_position(&heal, controls.heal.0, controls.heal.1);
+    let button_at = |index: u32| buttons.item(index).map(JsCast::unchecked_into::<HtmlElement>);
+    if let Some(heal_button) = button_at(0) {
+        set_position(&heal_button, controls.heal.0, controls.heal.1);
     }
-    for (button, SideControl { caption, .. }) in (1..).map_while(button).zip(&controls.sides) {
+    for (button, SideControl { caption, .. }) in (1..).map_while(button_at).zip(&controls.sides) {
         set_position(&button, caption.left, caption.top);
         for (name, length) in [("width", caption.right - caption.left), ("height", caption.bottom - caption.top)] {
             let _ = button.style().set_property(name, &format!("{}px", length as u32));

@@ -20,7 +20,7 @@ const HIT_RADIUS_PX: (f32, f32) = (16.0, 26.0);
 const DRAG_THRESHOLD_PX: (f32, f32) = (5.0, 12.0);
 
 /// The minimum distance between two points of the lasso.
-const MIN_SEGMENT_PX: f32 = 3.0;
+const MIN_LASSO_SEGMENT_PX: f32 = 3.0;
 
 #[derive(Clone, Default, PartialEq)]
 enum Gesture {
@@ -40,7 +40,7 @@ pub struct PointerHandler {
     ui: UiHandle,
     gesture: Rc<RefCell<Gesture>>,
     pause_guard: Rc<RefCell<Option<PauseGuard>>>,
-    path: NodeRef,
+    lasso_path: NodeRef,
 }
 
 #[hook]
@@ -51,13 +51,13 @@ pub fn use_pointer_handler(run: &RunHandle, ring: &Ring, ui: &UiHandle) -> Point
         ui: ui.clone(),
         gesture: use_mut_ref(Gesture::default),
         pause_guard: use_mut_ref(|| None),
-        path: use_node_ref(),
+        lasso_path: use_node_ref(),
     }
 }
 
 impl PointerHandler {
     pub fn lasso_view(&self) -> Html {
-        html! { <svg class="lasso" aria-hidden="true"><path ref={self.path.clone()} /></svg> }
+        html! { <svg class="lasso" aria-hidden="true"><path ref={self.lasso_path.clone()} /></svg> }
     }
 
     /// Returns a callback that passes an event and its position in ring coordinates to `handler`.
@@ -76,12 +76,12 @@ impl PointerHandler {
         if !event.is_primary() || self.run.is_recorded() {
             return;
         }
-        let message = self.message_at(event, position);
-        if message.is_some() {
+        let message_id = self.message_at(event, position);
+        if message_id.is_some() {
             *self.pause_guard.borrow_mut() = Some(self.run.suspend());
-            capture(event);
+            capture_pointer(event);
         }
-        *self.gesture.borrow_mut() = Gesture::Pressed(position, message);
+        *self.gesture.borrow_mut() = Gesture::Pressed(position, message_id);
     }
 
     /// Returns the message under the pointer, unless another tool is active or the pointer is on a monitor.
@@ -94,24 +94,24 @@ impl PointerHandler {
             circle.is_some_and(|(cx, cy, r)| f32::hypot(cx - x, cy - y) < r)
         };
         let radius = if is_touch(event) { HIT_RADIUS_PX.1 } else { HIT_RADIUS_PX.0 };
-        let mark = self.ring.message_at(x, y, radius)?;
+        let nearest_message = self.ring.message_at(x, y, radius)?;
         let scene = self.run.scene();
         let is_on_monitor = scene.monitors.iter().any(|monitor| hits_monitor(monitor.id));
-        (!is_on_monitor).then_some(mark.id)
+        (!is_on_monitor).then_some(nearest_message.id)
     }
 
     /// Starts or extends the lasso, once the pointer has moved far enough.
     pub fn on_move(&self, event: &PointerEvent, position: (f32, f32)) {
         let mut gesture = self.gesture.borrow_mut();
-        if let Gesture::Pressed(from, message) = *gesture {
+        if let Gesture::Pressed(press_position, message_id) = *gesture {
             let uses_touch = is_touch(event);
             // A touch drag scrolls the page, unless the Partition tool is active.
             let can_lasso = match self.ui.tool {
                 Tool::Partition => true,
-                Tool::Select => !uses_touch && message.is_none(),
+                Tool::Select => !uses_touch && message_id.is_none(),
                 _ => false,
             };
-            let distance = f32::hypot(position.0 - from.0, position.1 - from.1);
+            let distance = f32::hypot(position.0 - press_position.0, position.1 - press_position.1);
             let is_pressed = event.buttons() & 1 == 1;
             if !can_lasso
                 || !is_pressed
@@ -119,14 +119,14 @@ impl PointerHandler {
             {
                 return;
             }
-            capture(event);
-            *gesture = Gesture::Lasso(vec![from]);
+            capture_pointer(event);
+            *gesture = Gesture::Lasso(vec![press_position]);
         }
         let Gesture::Lasso(outline) = &mut *gesture else {
             return;
         };
-        let last = outline.last().copied().unwrap_or(position);
-        if f32::hypot(position.0 - last.0, position.1 - last.1) < MIN_SEGMENT_PX {
+        let last_point = outline.last().copied().unwrap_or(position);
+        if f32::hypot(position.0 - last_point.0, position.1 - last_point.1) < MIN_LASSO_SEGMENT_PX {
             return;
         }
         outline.push(position);
@@ -175,8 +175,8 @@ impl PointerHandler {
     pub fn consume_click(&self) -> bool {
         self.resume_playback();
         match self.gesture.take() {
-            Gesture::Pressed(_, Some(message)) => {
-                self.ui.dispatch(Change::OpenMenu(Menu::Message(message)));
+            Gesture::Pressed(_, Some(message_id)) => {
+                self.ui.dispatch(Change::OpenMenu(Menu::Message(message_id)));
                 true
             }
             Gesture::LassoFinished => true,
@@ -199,7 +199,7 @@ impl PointerHandler {
             path_data.push_str(if path_data.is_empty() { "M" } else { "L" });
             path_data.push_str(&[tenths(*x), tenths(*y)].join(" "));
         }
-        if let Some(path) = self.path.cast::<Element>() {
+        if let Some(path) = self.lasso_path.cast::<Element>() {
             // Fails only for an invalid attribute name.
             let _ = path.set_attribute("d", &path_data);
         }
@@ -211,7 +211,7 @@ fn is_touch(event: &PointerEvent) -> bool {
 }
 
 /// Captures the pointer, so that the gesture continues outside the stage.
-fn capture(event: &PointerEvent) {
+fn capture_pointer(event: &PointerEvent) {
     let target = event.target_dyn_into::<Element>();
     let stage = target.and_then(|target| target.closest(".ring").ok()?);
     if let Some(stage) = stage {

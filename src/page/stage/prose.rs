@@ -23,7 +23,7 @@ pub fn step_monitor(run: &RunHandle) -> Option<MonId> {
 }
 
 /// Returns the scenario's note for the current time, if it applies to the run that is shown.
-pub fn note(page: &PageHandle) -> Option<String> {
+pub fn current_note(page: &PageHandle) -> Option<String> {
     let note = page.run.with_player(|player| player.note_in(page.lang).map(str::to_owned));
     let has_real_run_ended = page.second().is_none() && page.run.with_player(|player| has_real_run(player.scenario()));
     note.filter(|_| !page.run.is_recorded() && !has_real_run_ended)
@@ -39,7 +39,7 @@ pub fn view_for_run(page: &PageHandle, text: &str) -> Html {
     with_icons(page, text, None)
 }
 
-fn with_icons(page: &PageHandle, text: &str, compared: Option<&Scene>) -> Html {
+fn with_icons(page: &PageHandle, text: &str, second_scene: Option<&Scene>) -> Html {
     let scene = page.run.scene();
     let names: Vec<&str> = scene.monitors.iter().map(|mon| mon.name.as_str()).collect();
     let mut pieces = pieces(text, &names);
@@ -48,7 +48,7 @@ fn with_icons(page: &PageHandle, text: &str, compared: Option<&Scene>) -> Html {
         Piece::Text(text) => html! { { text.to_owned() } },
         Piece::Code(text) => html! { <span class="command-name">{ before }<b>{ text }</b>{ after }</span> },
         Piece::Mon(mon, text) => {
-            let state = icon_state(mon, &scene, compared).map(state_class);
+            let state = icon_state(mon, &scene, second_scene).map(state_class);
             let rank = scene.mon(mon).and_then(|mon| mon.rank).map(|rank| rank.0.to_string());
             html! {
                 <span class={classes!("named", state)}>
@@ -110,20 +110,20 @@ fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
     // Scroll the tooltip into view, because it may extend past the bottom of a panel.
     use_element(&tooltip, *open_term, |tooltip: Element| scroll_into_view(&tooltip));
     let example_button = gallery::find(term.scenario).map(|entry| {
-        let open = page.callback(move |page, _: MouseEvent| page.open_built_in(entry));
+        let open_example = page.callback(move |page, _: MouseEvent| page.open_built_in(entry));
         html! {
-            <button type="button" class="quiet" title={page.lang.told(entry.headline())} onclick={open}>
+            <button type="button" class="quiet" title={page.lang.told(entry.headline())} onclick={open_example}>
                 { page.lang.say(Phrase::TermShow) }</button>
         }
     });
-    let meaning = term.means(page.lang);
+    let definition = term.means(page.lang);
     html! {
         <span class="term" onmouseover={on_open.reform(|_| ())} onfocusin={on_open.reform(|_| ())}>
             // A `button` element would let a following comma wrap onto the next line.
-            <span role="button" tabindex="0" aria-label={format!("{word}: {meaning}")}>{ word.clone() }</span>
+            <span role="button" tabindex="0" aria-label={format!("{word}: {definition}")}>{ word.clone() }</span>
             if *open_term == Some(*term) {
                 <span class="meaning" role="tooltip" ref={tooltip} ontransitionend={on_hidden}>
-                    <b>{ term.title(page.lang) }</b>{ " " }{ meaning }{ " " }{ example_button }
+                    <b>{ term.title(page.lang) }</b>{ " " }{ definition }{ " " }{ example_button }
                 </span>
             }
         </span>

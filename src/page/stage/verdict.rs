@@ -8,7 +8,7 @@ use super::svg::line;
 use crate::page::state::{Pace, PageHandle, use_page, use_run_at};
 
 /// Renders the verdict, followed by the current note if `has_notes` is set.
-pub fn with_note(page: &PageHandle, has_notes: bool) -> Html {
+pub fn view_with_note(page: &PageHandle, has_notes: bool) -> Html {
     html! {
         <div class="verdict" part="verdict">
             <Headline />
@@ -25,16 +25,16 @@ fn Headline() -> Html {
     let lang = page.lang;
     let verdict = use_run_at(Pace::Picture, &page.run.clone(), move |_| current(&page));
     let headline = verdict.headline.text();
-    let is_plain = verdict.headline.0.len() == 1;
+    let is_unstyled = verdict.headline.0.len() == 1;
     // Definitions go in an attribute, so that screen readers do not read them as part of the headline.
     let word = |word: &str| {
-        let meaning = Term::of(word).map(|term| term.means(lang)).filter(|_| is_plain);
+        let meaning = Term::of(word).map(|term| term.means(lang)).filter(|_| is_unstyled);
         html! { <><span data-meaning={meaning}>{ word.to_owned() }</span>{ " " }</> }
     };
     html! {
         <>
             <h1>
-                if is_plain { { for headline.split(' ').map(word) } } else { { line(&verdict.headline) } }
+                if is_unstyled { { for headline.split(' ').map(word) } } else { { line(&verdict.headline) } }
                 { line(&verdict.count) }
             </h1>
             <p>{ line(&verdict.line) }</p>
@@ -47,13 +47,13 @@ fn Headline() -> Html {
 
 /// Renders the current note, in a box sized for the scenario's longest note.
 pub(super) fn note(page: &PageHandle) -> Html {
-    let longest = page.run.with_player(|player| {
+    let longest_note = page.run.with_player(|player| {
         let scenario = player.scenario();
         let notes = (0..scenario.notes.len()).map(|index| scenario.note_in(index, page.lang));
         notes.max_by_key(|text| text.len()).map(str::to_owned)
     });
-    let current = super::prose::note(page).map(|text| line(&note::line(&text)));
-    html! { <p class="note" data-longest={longest}><span>{ current }</span></p> }
+    let current_note = super::prose::current_note(page).map(|text| line(&note::line(&text)));
+    html! { <p class="note" data-longest={longest_note}><span>{ current_note }</span></p> }
 }
 
 /// Returns the headline and its details for the current instant.

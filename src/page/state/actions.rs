@@ -20,8 +20,8 @@ impl PageHandle {
         }
         // In a comparison, actions go through the first run, so map the action's monitor ids to that run's ids.
         let (now, is_second) = (self.run.now(), self.run.is_second());
-        let translated = self.run.comparison(|comparison| comparison.for_both(now, action.clone(), is_second));
-        let action = translated.unwrap_or(Ok(action));
+        let mapped_action = self.run.comparison(|comparison| comparison.for_both(now, action.clone(), is_second));
+        let action = mapped_action.unwrap_or(Ok(action));
         if let Err(reason) = action.and_then(|action| self.run.first().apply(action).map_err(Said::from)) {
             self.notify(true, Phrase::NoticeNot.with("what", reason.text(self.lang)).line(self.lang));
         }
@@ -76,10 +76,10 @@ impl PageHandle {
             }
             Tool::Cut => {
                 match self.picked.first() {
-                    Some(first) if *first != id => {
+                    Some(first_picked) if *first_picked != id => {
                         // Open the link's menu, which is a keyboard user's only way to choose the direction of the cut.
-                        self.dispatch(Change::OpenMenu(Menu::Link(*first, id, None)));
-                        self.dispatch(Change::Pick(*first));
+                        self.dispatch(Change::OpenMenu(Menu::Link(*first_picked, id, None)));
+                        self.dispatch(Change::Pick(*first_picked));
                     }
                     _ => self.dispatch(Change::Pick(id)),
                 }

@@ -40,11 +40,11 @@ impl<T> Deref for Shared<T> {
 
 /// Why evidence is being read.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Cause {
+pub enum SubmissionCause {
     NewCase,
     /// Files were added. Holds the number of files that the case already had.
-    Added(usize),
-    Removed,
+    FilesAdded(usize),
+    FileRemoved,
     /// The user has asked for the [`PreviousCase`].
     Reopened,
     Example(Symptom),
@@ -54,30 +54,31 @@ pub enum Cause {
 
 /// The complete evidence of a case, for the worker to read.
 pub struct Submission {
-    pub cause: Cause,
+    pub cause: SubmissionCause,
     pub files: Vec<File>,
     /// Whether the evidence was restored from storage after a reload.
     pub is_restored: bool,
 }
 
 impl Submission {
-    pub const fn new(cause: Cause, files: Vec<File>) -> Self {
+    pub const fn new(cause: SubmissionCause, files: Vec<File>) -> Self {
         Self { cause, files, is_restored: false }
     }
 
     /// Whether the evidence was submitted without a user action.
     pub const fn is_automatic(&self) -> bool {
-        self.is_restored || matches!(self.cause, Cause::Document)
+        self.is_restored || matches!(self.cause, SubmissionCause::Document)
     }
 
     /// Whether the evidence starts a new case rather than updating or restoring one.
     pub const fn starts_case(&self) -> bool {
-        !self.is_restored && matches!(self.cause, Cause::NewCase | Cause::Example(_) | Cause::Document)
+        !self.is_restored
+            && matches!(self.cause, SubmissionCause::NewCase | SubmissionCause::Example(_) | SubmissionCause::Document)
     }
 
     /// Whether the user supplied the evidence. Only such evidence can be extended with more files.
     pub const fn is_from_user(&self) -> bool {
-        !matches!(self.cause, Cause::Example(_) | Cause::Document)
+        !matches!(self.cause, SubmissionCause::Example(_) | SubmissionCause::Document)
     }
 }
 
@@ -122,14 +123,14 @@ pub struct CaseState {
     /// The label of the simulation that was started last, and the run's load count at that time.
     pub simulation: Option<(String, u32)>,
     /// Set while a loaded document has yet to be checked for evidence. The value is whether to keep showing its run.
-    pub loaded_document: Option<bool>,
+    pub unexamined_document: Option<bool>,
     /// The text of the loaded document, unless only part of it could be parsed.
     pub document_text: Option<Rc<str>>,
     /// The cluster keys of scenarios derived from evidence. Kept when the case closes, because the scenarios remain
     /// usable.
     pub derived_keys: Vec<String>,
     /// Changes when the player gets the case's scenario, so that an open Share dialog renders its link again.
-    scenario_loads: u32,
+    scenario_load_count: u32,
 }
 
 #[derive(Clone, PartialEq)]
@@ -146,7 +147,7 @@ pub enum CaseChange {
     Submit(Shared<Submission>),
     Progress(Progress),
     /// Stops reading, and diagnoses the evidence read so far.
-    Stop,
+    StopReading,
     Open(Shared<OpenCase>),
     /// Reading ended without a case, with these errors if any.
     Finish(Vec<String>),
@@ -164,22 +165,24 @@ impl CaseState {
     pub fn apply(&mut self, change: CaseChange) {
         match change {
             CaseChange::DocumentLoaded { keeps_run, text } => {
-                (self.loaded_document, self.document_text) = (Some(keeps_run), text);
+                (self.unexamined_document, self.document_text) = (Some(keeps_run), text);
             }
-            CaseChange::DocumentExamined => (self.loaded_document, self.document_text) = (None, None),
-            CaseChange::ScenarioLoaded => (self.scenario_loads, self.simulation) = (self.scenario_loads + 1, None),
+            CaseChange::DocumentExamined => (self.unexamined_document, self.document_text) = (None, None),
+            CaseChange::ScenarioLoaded => {
+                (self.scenario_load_count, self.simulation) = (self.scenario_load_count + 1, None)
+            }
             CaseChange::Downloading => self.is_downloading = true,
             CaseChange::Submit(submission) => {
                 if submission.starts_case() {
                     self.save_as_previous(self.pending.clone());
                 }
-                self.finish(Vec::new());
+                self.finish_reading(Vec::new());
                 self.pending = Some(submission);
             }
             CaseChange::Progress(progress) => self.progress = Some(progress),
-            CaseChange::Stop => self.is_stopping = true,
+            CaseChange::StopReading => self.is_stopping = true,
             CaseChange::Open(open) => {
-                self.finish(Vec::new());
+                self.finish_reading(Vec::new());
                 if open.evidence.starts_case() {
                     self.save_as_previous(self.evidence());
                     self.is_anonymous = false;
@@ -190,11 +193,11 @@ impl CaseState {
                 self.simulation = self.simulation.take().filter(|_| open.evidence.is_restored);
                 self.open = Some(open);
             }
-            CaseChange::Finish(errors) => self.finish(errors),
+            CaseChange::Finish(errors) => self.finish_reading(errors),
             CaseChange::DismissErrors => self.errors.clear(),
             CaseChange::Method(method) => self.chosen_method = Some(method),
             CaseChange::Anonymize(is_anonymous) => self.is_anonymous = is_anonymous,
-            CaseChange::Simulate(label, loads) => self.simulation = Some((label, loads)),
+            CaseChange::Simulate(label, load_count) => self.simulation = Some((label, load_count)),
             CaseChange::MarkDerived(key) => self.derived_keys.push(key),
             CaseChange::Close => {
                 self.save_as_previous(self.evidence());
@@ -204,7 +207,7 @@ impl CaseState {
             CaseChange::Reopen => {
                 let Some(previous) = self.previous.clone() else { return };
                 (self.chosen_method, self.is_anonymous) = (previous.chosen_method, previous.is_anonymous);
-                self.apply(Submission::new(Cause::Reopened, previous.files).into());
+                self.apply(Submission::new(SubmissionCause::Reopened, previous.files).into());
             }
         }
     }
@@ -220,14 +223,14 @@ impl CaseState {
         }
     }
 
-    fn finish(&mut self, errors: Vec<String>) {
+    fn finish_reading(&mut self, errors: Vec<String>) {
         (self.pending, self.progress, self.is_stopping, self.is_downloading) = (None, None, false, false);
         self.errors = errors;
     }
 
     /// The label of the simulation that is still loaded, given the run's load count.
-    pub fn simulation_label(&self, loads: u32) -> Option<&str> {
-        self.simulation.as_ref().filter(|(_, start_loads)| *start_loads == loads).map(|(label, _)| label.as_str())
+    pub fn simulation_label(&self, load_count: u32) -> Option<&str> {
+        self.simulation.as_ref().filter(|(_, start_count)| *start_count == load_count).map(|(label, _)| label.as_str())
     }
 
     /// Whether there is a cluster to draw beside the report.
@@ -238,7 +241,7 @@ impl CaseState {
     /// The example that is open or being read.
     pub fn example(&self) -> Option<Symptom> {
         match self.pending.as_ref().or(self.open.as_ref().map(|open| &open.evidence))?.cause {
-            Cause::Example(symptom) => Some(symptom),
+            SubmissionCause::Example(symptom) => Some(symptom),
             _ => None,
         }
     }

@@ -94,14 +94,14 @@ const THEMES: [(Theme, &str); 3] = [(Theme::Auto, "auto"), (Theme::Light, "light
 pub struct VisibleParts {
     /// The parts listed in the `show` option, or `None` for all.
     pub requested: Option<Vec<Panel>>,
-    hides_bar: bool,
+    hides_top_bar: bool,
 }
 
 impl VisibleParts {
     /// Derives the parts from the options. An embedded element that selects only some parts has no top bar.
-    pub fn from_options(options: &PageOptions, standalone: bool) -> Self {
+    pub fn from_options(options: &PageOptions, is_standalone: bool) -> Self {
         let requested = options.show.clone();
-        Self { hides_bar: options.embed || !standalone && requested.is_some(), requested }
+        Self { hides_top_bar: options.embed || !is_standalone && requested.is_some(), requested }
     }
 
     pub const fn has_all(&self) -> bool {
@@ -114,7 +114,7 @@ impl VisibleParts {
     }
 
     pub const fn has_bar(&self) -> bool {
-        !self.hides_bar
+        !self.hides_top_bar
     }
 }
 
@@ -155,7 +155,7 @@ pub struct UiState {
     /// Whether a panel has been opened in presenter mode.
     pub has_presenter_panel: bool,
     /// Whether the presenter has blanked the screen.
-    pub is_blank: bool,
+    pub is_screen_blank: bool,
     /// Whether the less common tools are unfolded.
     pub shows_all_tools: bool,
     /// Whether the Why panel lists every step of a decision.
@@ -273,7 +273,7 @@ impl Reducible for UiState {
                 ui.tab = tab;
                 ui.has_presenter_panel = ui.is_presenting;
             }
-            Change::SelectFailure(lost) => ui.failed_mons = lost,
+            Change::SelectFailure(failed_mons) => ui.failed_mons = failed_mons,
 
             Change::Dragging(is_dragging) => ui.is_dragging = is_dragging,
             Change::AutoAdvance(auto_advance) => ui.auto_advance = auto_advance,
@@ -283,10 +283,11 @@ impl Reducible for UiState {
                 if is_presenting {
                     (ui.view, ui.experiment) = (View::Run, None);
                 }
-                (ui.is_presenting, ui.has_presenter_panel, ui.is_blank, ui.menu) = (is_presenting, false, false, None);
+                (ui.is_presenting, ui.has_presenter_panel, ui.is_screen_blank, ui.menu) =
+                    (is_presenting, false, false, None);
             }
-            Change::Blank(is_blank) => ui.is_blank = is_blank,
-            Change::Escape => ui.escape(),
+            Change::Blank(is_screen_blank) => ui.is_screen_blank = is_screen_blank,
+            Change::Escape => ui.apply_escape(),
             Change::ShowAllSteps(is_shown) => ui.shows_all_steps = is_shown,
             Change::ShowAllTools(is_shown) => ui.shows_all_tools = is_shown,
             Change::TimeControls(is_shown) => ui.shows_time_controls = is_shown,
@@ -357,22 +358,22 @@ impl UiState {
     }
 
     fn close_menu(&mut self) -> bool {
-        let closed = self.menu.take();
-        if let Some(Menu::Selection(..)) = closed {
+        let closed_menu = self.menu.take();
+        if let Some(Menu::Selection(..)) = closed_menu {
             self.picked.clear();
         }
-        closed.is_some()
+        closed_menu.is_some()
     }
 
     /// Whether [`Change::Escape`] would change anything.
     pub fn handles_escape(&self) -> bool {
-        let mut after = self.clone();
-        after.escape();
-        after != *self
+        let mut after_escape = self.clone();
+        after_escape.apply_escape();
+        after_escape != *self
     }
 
-    fn escape(&mut self) {
-        if std::mem::take(&mut self.is_blank) || self.close_menu() || self.dialog.take().is_some() {
+    fn apply_escape(&mut self) {
+        if std::mem::take(&mut self.is_screen_blank) || self.close_menu() || self.dialog.take().is_some() {
             return;
         }
         if self.tool != Tool::Select {

@@ -7,20 +7,20 @@ use monscope_core::view::why;
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
-use super::{Position, on_click};
+use super::{StoryPosition, on_click};
 use crate::page::stage::prose;
 use crate::page::state::PageHandle;
 use crate::page::widgets::with_code;
 
 /// Maximum length of a short answer. If all of a question's answers are short, they are arranged in a grid.
-const SHORT_ANSWER_BYTES: usize = 16;
+const MAX_SHORT_ANSWER_BYTES: usize = 16;
 
-pub(super) fn view(page: &PageHandle, position: &Position) -> Html {
+pub(super) fn view(page: &PageHandle, position: &StoryPosition) -> Html {
     match &position.phase {
         Phase::Note => note(page, position),
-        Phase::Question(ask) => question(page, *ask),
-        Phase::Answered(ask) => answered_question(page, position, *ask),
-        Phase::Task(ask, status) => task(page, *ask, status),
+        Phase::Question(ask_index) => question(page, *ask_index),
+        Phase::Answered(ask_index) => answered_question(page, position, *ask_index),
+        Phase::Task(ask_index, status) => task(page, *ask_index, status),
         Phase::Left => html! { <p>{ page.lang.say(Phrase::StoryLeft) }</p> },
     }
 }
@@ -28,8 +28,8 @@ pub(super) fn view(page: &PageHandle, position: &Position) -> Html {
 /// The note of the current step, if it has one.
 pub(super) fn note_text(page: &PageHandle) -> Option<String> {
     page.run.story().with_lesson(|lesson, player| {
-        let note = lesson.steps()[lesson.step_index(player)?].note?;
-        Some(player.scenario().note_in(note, page.lang).to_owned())
+        let note_index = lesson.steps()[lesson.step_index(player)?].note?;
+        Some(player.scenario().note_in(note_index, page.lang).to_owned())
     })
 }
 
@@ -40,49 +40,49 @@ pub(super) fn related_stories(page: &PageHandle) -> Vec<&'static Entry> {
 }
 
 /// Whether the step is a lesson's closing statement.
-pub(super) fn is_takeaway(page: &PageHandle, position: &Position) -> bool {
-    position.is_end() && !tasks(page).is_empty() && page.run.story().with_lesson(Lesson::due_questions).is_empty()
+pub(super) fn is_takeaway(page: &PageHandle, position: &StoryPosition) -> bool {
+    position.is_at_end() && !tasks(page).is_empty() && page.run.story().with_lesson(Lesson::due_questions).is_empty()
 }
 
-fn note(page: &PageHandle, position: &Position) -> Html {
+fn note(page: &PageHandle, position: &StoryPosition) -> Html {
     let text = note_text(page).unwrap_or_else(|| {
         page.run.with_player(|player| {
             // Before the first step, show the introductory note that `skip_startup` moved to that step.
-            let introduction = player.note_in(page.lang).filter(|_| position.step.is_none());
+            let introduction = player.note_in(page.lang).filter(|_| position.step_index.is_none());
             introduction.unwrap_or_else(|| player.scenario().title_in(page.lang)).to_owned()
         })
     });
     // Mark the note as past while playing toward the next step, because it may no longer be true.
-    let is_past = position.is_advancing && position.step > Some(0);
-    let (verdicts, other_answers) = verdicts(page);
+    let is_past = position.is_advancing && position.step_index > Some(0);
+    let (verdicts, revealed_explanations) = render_verdicts(page);
     html! {
         <>
             { verdicts }
             <p class={classes!("note", is_past.then_some("past"))}>{ prose::view(page, &text) }</p>
-            { other_answers }
-            { ending(page, position) }
+            { revealed_explanations }
+            { final_step_links(page, position) }
         </>
     }
 }
 
-fn heading(page: &PageHandle, ask: usize) -> Html {
-    let text = page.run.with_player(|player| player.scenario().question_in(ask, page.lang).to_owned());
+fn question_heading(page: &PageHandle, ask_index: usize) -> Html {
+    let text = page.run.with_player(|player| player.scenario().question_in(ask_index, page.lang).to_owned());
     // An open question is the `h1`, because the page's headline is hidden so as not to reveal the answer.
-    let level = if page.run.story().is_question_open() { "h1" } else { "h2" };
+    let heading_tag = if page.run.story().is_question_open() { "h1" } else { "h2" };
     // Without the label, the heading's accessible name would include the definitions of its glossary terms.
-    html! { <@{level} class="question" tabindex="-1" aria-label={text.clone()}>{ prose::view(page, &text) }</@> }
+    html! { <@{heading_tag} class="question" tabindex="-1" aria-label={text.clone()}>{ prose::view(page, &text) }</@> }
 }
 
-fn question(page: &PageHandle, ask: usize) -> Html {
-    let labels = page.run.with_player(|player| answer_labels(player.scenario(), ask, page.lang));
-    let is_short = labels.iter().all(|label| label.range.is_some() || label.text.len() <= SHORT_ANSWER_BYTES);
+fn question(page: &PageHandle, ask_index: usize) -> Html {
+    let labels = page.run.with_player(|player| answer_labels(player.scenario(), ask_index, page.lang));
+    let all_short = labels.iter().all(|label| label.range.is_some() || label.text.len() <= MAX_SHORT_ANSWER_BYTES);
     let has_hint = !page.is_presenting && labels.iter().any(|label| label.monitor.is_some());
-    let (scene, (verdicts, other_answers)) = (page.run.scene(), verdicts(page));
-    let answer = |(index, label): (usize, &AnswerLabel)| {
+    let (scene, (verdicts, revealed_explanations)) = (page.run.scene(), render_verdicts(page));
+    let answer_button = |(index, label): (usize, &AnswerLabel)| {
         let rank = label.monitor.and_then(|mon| scene.mon(mon)?.rank);
         html! {
             // Keyed, so that the focus does not stay on an answer when the next question follows at once.
-            <li key={format!("{ask}.{index}")}>
+            <li key={format!("{ask_index}.{index}")}>
                 <button type="button" class="line" onclick={on_click(page, Command::Answer(index))}>
                     if let Some(rank) = rank {
                         <small aria-hidden="true">{ rank.0 }</small>
@@ -95,61 +95,61 @@ fn question(page: &PageHandle, ask: usize) -> Html {
     html! {
         <>
             { verdicts }
-            { other_answers }
+            { revealed_explanations }
             if let Some(text) = note_text(page) {
                 <p class="lead">{ prose::view(page, &text) }</p>
             }
-            { heading(page, ask) }
+            { question_heading(page, ask_index) }
             if has_hint {
                 <p class="story-hint">{ page.lang.say(Phrase::QuestionPickMonitor) }</p>
             }
-            <ul class={classes!("answers", is_short.then_some("short"))}>
-                { for labels.iter().enumerate().map(answer) }
+            <ul class={classes!("answers", all_short.then_some("short"))}>
+                { for labels.iter().enumerate().map(answer_button) }
             </ul>
         </>
     }
 }
 
-fn answered_question(page: &PageHandle, position: &Position, ask: usize) -> Html {
+fn answered_question(page: &PageHandle, position: &StoryPosition, ask_index: usize) -> Html {
     let status = page.run.story().with_lesson(|lesson, player| {
-        let labels = answer_labels(player.scenario(), ask, page.lang);
-        let status = match lesson.chosen(ask) {
-            Some(answer) => Phrase::QuestionAnswered.with("answer", &labels[answer].text),
+        let labels = answer_labels(player.scenario(), ask_index, page.lang);
+        let status = match lesson.chosen(ask_index) {
+            Some(answer_index) => Phrase::QuestionAnswered.with("answer", &labels[answer_index].text),
             None => Phrase::QuestionWatch.into(),
         };
         lesson.due_questions(player).is_empty().then(|| status.text(page.lang))
     });
-    let (verdicts, other_answers) = verdicts(page);
+    let (verdicts, revealed_explanations) = render_verdicts(page);
     html! {
         <>
             if let Some(text) = note_text(page).filter(|_| !position.is_advancing) {
                 <p class="lead">{ prose::view(page, &text) }</p>
             }
-            { heading(page, ask) }
+            { question_heading(page, ask_index) }
             if let Some(status) = status {
                 <p>{ with_code(&status) }</p>
             }
             { verdicts }
-            { other_answers }
-            { ending(page, position) }
+            { revealed_explanations }
+            { final_step_links(page, position) }
         </>
     }
 }
 
 /// Renders the verdicts that are due and, separately, the explanations for questions that were revealed without an
 /// answer. The explanations are long, and must not push the note out of view.
-fn verdicts(page: &PageHandle) -> (Html, Html) {
-    let due: Vec<(Verdict, bool)> = page.run.story().with_lesson(|lesson, player| {
-        let verdict = |ask| {
-            let chosen = lesson.chosen(ask);
-            (Verdict::new(player.scenario(), ask, chosen, page.lang), chosen.is_some())
+fn render_verdicts(page: &PageHandle) -> (Html, Html) {
+    let due_verdicts: Vec<(Verdict, bool)> = page.run.story().with_lesson(|lesson, player| {
+        let verdict = |ask_index| {
+            let chosen = lesson.chosen(ask_index);
+            (Verdict::new(player.scenario(), ask_index, chosen, page.lang), chosen.is_some())
         };
         lesson.due_questions(player).into_iter().map(verdict).collect()
     });
     let explanations = |verdict: &Verdict| -> Html {
         verdict.explanations.iter().map(|text| html! { <p class="because">{ prose::view(page, text) }</p> }).collect()
     };
-    let view = |(verdict, was_chosen): &(Verdict, bool)| {
+    let render_verdict = |(verdict, was_chosen): &(Verdict, bool)| {
         html! {
             <div class={classes!("outcome-box", verdict.right.then_some("right"))}>
                 <p><b>{ with_code(&verdict.summary) }</b></p>
@@ -157,34 +157,34 @@ fn verdicts(page: &PageHandle) -> (Html, Html) {
             </div>
         }
     };
-    let revealed = due.iter().filter(|(_, was_chosen)| !was_chosen).map(|(verdict, _)| explanations(verdict));
-    (due.iter().map(view).collect(), revealed.collect())
+    let revealed = due_verdicts.iter().filter(|(_, was_chosen)| !was_chosen).map(|(verdict, _)| explanations(verdict));
+    (due_verdicts.iter().map(render_verdict).collect(), revealed.collect())
 }
 
 fn tasks(page: &PageHandle) -> Vec<(usize, String)> {
     page.run.with_player(|player| {
         let scenario = player.scenario();
-        let tasks = (0..scenario.asks.len()).filter(|ask| scenario.is_task(*ask));
-        tasks.map(|ask| (ask, scenario.question_in(ask, page.lang).replace('`', ""))).collect()
+        let tasks = (0..scenario.asks.len()).filter(|ask_index| scenario.is_task(*ask_index));
+        tasks.map(|ask_index| (ask_index, scenario.question_in(ask_index, page.lang).replace('`', ""))).collect()
     })
 }
 
 /// Renders the tasks and related stories that the last step offers.
-fn ending(page: &PageHandle, position: &Position) -> Html {
-    if !position.is_end() {
+fn final_step_links(page: &PageHandle, position: &StoryPosition) -> Html {
+    if !position.is_at_end() {
         return Html::default();
     }
     let tasks = tasks(page);
-    let task = |(ask, text): (usize, String)| {
+    let task_button = |(ask_index, text): (usize, String)| {
         html! {
             <li>
-                <button type="button" class="line" onclick={on_click(page, Command::StartTask(ask))}>
+                <button type="button" class="line" onclick={on_click(page, Command::StartTask(ask_index))}>
                     <span>{ text }</span>{ " " }<b>{ page.lang.say(Phrase::TaskStart) }</b>
                 </button>
             </li>
         }
     };
-    let related = |entry: &'static Entry| {
+    let related_story_button = |entry: &'static Entry| {
         html! {
             <button type="button" class="text-button related"
                 onclick={page.callback(move |page, _| page.open_built_in(entry))}>
@@ -197,17 +197,17 @@ fn ending(page: &PageHandle, position: &Position) -> Html {
             if !tasks.is_empty() {
                 <div class="tasks">
                     <h2 class="story-label">{ page.lang.say(Phrase::TaskList) }</h2>
-                    <ul>{ for tasks.into_iter().map(task) }</ul>
+                    <ul>{ for tasks.into_iter().map(task_button) }</ul>
                 </div>
             }
-            { for related_stories(page).into_iter().skip(1).map(related) }
+            { for related_stories(page).into_iter().skip(1).map(related_story_button) }
         </>
     }
 }
 
-fn task(page: &PageHandle, ask: usize, status: &TaskStatus) -> Html {
+fn task(page: &PageHandle, ask_index: usize, status: &TaskStatus) -> Html {
     let lang = page.lang;
-    let hint = page.run.with_player(|player| player.scenario().because_in(ask, 0, lang).map(str::to_owned));
+    let hint = page.run.with_player(|player| player.scenario().because_in(ask_index, 0, lang).map(str::to_owned));
     let hint = hint.filter(|_| *status != TaskStatus::Solved);
     let status = match status {
         TaskStatus::Open => html! {
@@ -225,7 +225,7 @@ fn task(page: &PageHandle, ask: usize, status: &TaskStatus) -> Html {
     };
     html! {
         <>
-            { heading(page, ask) }
+            { question_heading(page, ask_index) }
             { status }
             if let Some(hint) = hint {
                 <details><summary>{ lang.say(Phrase::TaskHint) }</summary><p>{ prose::view(page, &hint) }</p></details>

@@ -14,18 +14,18 @@ use crate::page::widgets::use_loaded;
 
 /// The position of the open lesson in its course.
 #[derive(Clone, PartialEq)]
-pub(super) struct Placement {
+pub(super) struct CoursePlacement {
     pub(super) index: usize,
-    pub(super) count: usize,
+    pub(super) lesson_count: usize,
     pub(super) next_title: Option<String>,
 }
 
 #[hook]
-pub(super) fn use_placement(page: &PageHandle) -> Option<Placement> {
+pub(super) fn use_placement(page: &PageHandle) -> Option<CoursePlacement> {
     use_loaded((current_lesson(page), page.lang), fetch_placement).flatten()
 }
 
-async fn fetch_placement((path, lang): (Option<LessonPath>, Lang)) -> Option<Placement> {
+async fn fetch_placement((path, lang): (Option<LessonPath>, Lang)) -> Option<CoursePlacement> {
     let path = path?;
     let lessons = fetch_index(&path).await.ok()?;
     let index = lessons.iter().position(|lesson| *lesson == path)?;
@@ -34,7 +34,7 @@ async fn fetch_placement((path, lang): (Option<LessonPath>, Lang)) -> Option<Pla
         Some(next) => Some(lesson_title(next, fetch_lesson(next, lang).await.ok().as_ref(), lang)),
         None => None,
     };
-    Some(Placement { index, count: lessons.len(), next_title })
+    Some(CoursePlacement { index, lesson_count: lessons.len(), next_title })
 }
 
 pub(super) fn lesson_title(path: &LessonPath, scenario: Option<&Scenario>, lang: Lang) -> String {
@@ -47,8 +47,8 @@ pub(super) fn current_lesson(page: &PageHandle) -> Option<LessonPath> {
 
 /// Returns the id of the open lesson or built-in story in the Learn list.
 pub(super) fn entry_id(page: &PageHandle) -> Option<String> {
-    let story = || page.run.with_player(|player| Some(player.built_in()?.slug.to_owned()));
-    current_lesson(page).map(|path| path.url()).or_else(story)
+    let story_slug = || page.run.with_player(|player| Some(player.built_in()?.slug.to_owned()));
+    current_lesson(page).map(|path| path.url()).or_else(story_slug)
 }
 
 fn absolute_url(url: &str) -> Option<String> {
@@ -57,9 +57,9 @@ fn absolute_url(url: &str) -> Option<String> {
 }
 
 /// The built-in course, as a path without a lesson name. It is relative to the document where possible.
-pub(super) fn built_in(lang: Lang) -> Option<LessonPath> {
-    let (folder, document) = (site_folder()?, absolute_url("./").unwrap_or_default());
-    let course = format!("{}course/", folder.strip_prefix(&document).unwrap_or(&folder));
+pub(super) fn built_in_path(lang: Lang) -> Option<LessonPath> {
+    let (folder, document_folder) = (site_folder()?, absolute_url("./").unwrap_or_default());
+    let course = format!("{}course/", folder.strip_prefix(&document_folder).unwrap_or(&folder));
     Some(LessonPath { course, name: String::new(), language: lang.tag().to_owned() })
 }
 
@@ -72,8 +72,8 @@ pub(super) fn page_url(lesson: &LessonPath, lang: Lang) -> Option<String> {
 
 /// The lessons of the course that `path` belongs to.
 pub(super) async fn fetch_index(path: &LessonPath) -> Result<Vec<LessonPath>, String> {
-    let index = fetch_text(&path.index_url()).await?;
-    Ok(lesson_names(&index).iter().map(|name| path.sibling(name)).collect())
+    let index_text = fetch_text(&path.index_url()).await?;
+    Ok(lesson_names(&index_text).iter().map(|name| path.sibling(name)).collect())
 }
 
 pub(super) async fn fetch_lesson(path: &LessonPath, lang: Lang) -> Result<Scenario, String> {
@@ -82,10 +82,10 @@ pub(super) async fn fetch_lesson(path: &LessonPath, lang: Lang) -> Result<Scenar
 }
 
 /// Fetches and opens a lesson, or reports why that failed. Another run that is opened meanwhile takes precedence.
-pub(super) async fn open(page: PageHandle, path: LessonPath) {
-    let loads = page.run.revision().loads;
+pub(super) async fn open_lesson(page: PageHandle, path: LessonPath) {
+    let load_count = page.run.revision().loads;
     match fetch_lesson(&path, page.lang).await {
-        _ if page.run.revision().loads != loads => {}
+        _ if page.run.revision().loads != load_count => {}
         Ok(scenario) => page.open_story(scenario, Some(&path.url())),
         Err(error) => page.notify(true, Phrase::CourseFailed.with("error", error).line(page.lang)),
     }
@@ -98,7 +98,7 @@ pub(super) fn open_next(page: &PageHandle) {
         let lessons = fetch_index(&path).await.unwrap_or_default();
         let next = lessons.into_iter().skip_while(|lesson| *lesson != path).nth(1);
         if let Some(next) = next.filter(|_| current_lesson(&page).as_ref() == Some(&path)) {
-            open(page, next).await;
+            open_lesson(page, next).await;
         }
     });
 }

@@ -7,39 +7,39 @@ use wasm_bindgen::JsCast;
 use web_sys::{CustomEvent, CustomEventInit, Element, ShadowRoot};
 use yew::prelude::*;
 
-use super::{Position, content};
+use super::{StoryPosition, content};
 use crate::page::browser::{SizeObserver, prefers_reduced_motion, scroll_into_view, to_js, use_element};
 use crate::page::state::PageHandle;
 use crate::page::widgets::focus;
 
 /// How long a lesson plays before it skips to the next step. Some runs take minutes.
-const MAX_WATCH_MS: u32 = 15_000;
+const MAX_STEP_PLAYBACK_MS: u32 = 15_000;
 
 /// Sends the commands that need no user input: going to a lesson's first step, starting a loop, and advancing on a
 /// timer.
 #[hook]
-pub(super) fn use_playback(page: &PageHandle, position: &Position) {
+pub(super) fn use_playback(page: &PageHandle, position: &StoryPosition) {
     let is_lesson = page.run.story().has_questions();
-    let has_next = matches!(position.phase, Phase::Note | Phase::Answered(_)) && !position.is_end();
+    let has_next_step = matches!(position.phase, Phase::Note | Phase::Answered(_)) && !position.is_at_end();
     let has_loop = || page.run.story().with_lesson(Lesson::pending_loop).is_some() && !prefers_reduced_motion();
-    let immediate_command = match position.step {
+    let immediate_command = match position.step_index {
         _ if page.run.seek_progress().is_some() || !position.follows_script() => None,
         None if is_lesson => Some(Command::GoTo(0)),
         _ => (!position.is_advancing && has_loop()).then_some(Command::Loop),
     };
     let delay_ms = match (is_lesson, position.is_advancing) {
-        _ if !has_next => None,
+        _ if !has_next_step => None,
         // Never skip automatically in presenter mode, where the presenter sets the pace.
-        (true, true) if !page.is_presenting => Some(MAX_WATCH_MS),
+        (true, true) if !page.is_presenting => Some(MAX_STEP_PLAYBACK_MS),
         (false, false) if page.auto_advance => Some(reading_ms(&content::note_text(page).unwrap_or_default())),
         _ => None,
     };
-    let (run, loads) = (page.run.clone(), page.run.revision().loads);
-    use_effect_with((immediate_command, loads), {
+    let (run, load_count) = (page.run.clone(), page.run.revision().loads);
+    use_effect_with((immediate_command, load_count), {
         let run = run.clone();
         move |(command, _)| command.iter().for_each(|command| run.story().command(*command))
     });
-    use_effect_with((delay_ms, position.step, loads), move |(delay_ms, ..)| {
+    use_effect_with((delay_ms, position.step_index, load_count), move |(delay_ms, ..)| {
         let timer = delay_ms.map(|delay_ms| Timeout::new(delay_ms, move || run.story().command(Command::Next)));
         move || drop(timer)
     });
@@ -75,19 +75,19 @@ pub(super) fn use_lesson_attribute(page: &PageHandle, section: &NodeRef) {
     let (run, section) = (page.run.clone(), section.clone());
     use_effect_with(run.story().has_questions(), move |_| {
         let host = section.cast::<Element>().as_ref().and_then(shadow_root).map(|root| root.host());
-        let update = move || {
+        let sync_attribute = move || {
             drop(host.as_ref().map(|host| host.toggle_attribute_with_force("data-lesson", run.story().has_questions())))
         };
-        update();
+        sync_attribute();
         // Recheck on cleanup instead of removing the attribute, so that it stays while the lesson list is shown.
-        update
+        sync_attribute
     });
 }
 
 /// Whether a usable control inside `container` has the focus.
 pub(super) fn has_focus(container: &Element) -> bool {
-    let active = shadow_root(container).and_then(|root| root.active_element());
-    active.is_some_and(|active| container.contains(Some(&active)) && !active.matches(":disabled").unwrap_or(false))
+    let focused = shadow_root(container).and_then(|root| root.active_element());
+    focused.is_some_and(|focused| container.contains(Some(&focused)) && !focused.matches(":disabled").unwrap_or(false))
 }
 
 /// Focuses the primary button of the story in `container`, or else the open question. Never focuses an answer, which an
@@ -102,12 +102,12 @@ pub(super) fn focus_story(container: &Element) {
 
 /// Keeps the focus in the story when a step change removes the focused control.
 #[hook]
-pub(super) fn use_step_focus(page: &PageHandle, section: &NodeRef, position: &Position) {
+pub(super) fn use_step_focus(page: &PageHandle, section: &NodeRef, position: &StoryPosition) {
     let had_focus = use_mut_ref(|| false);
-    let step = (position.clone(), page.run.revision().loads);
+    let step_key = (position.clone(), page.run.revision().loads);
     // Unlike an effect, a memo runs before the DOM is updated.
-    use_memo(step.clone(), |_| *had_focus.borrow_mut() |= section.cast().as_ref().is_some_and(has_focus));
-    use_element(section, step, move |section: Element| {
+    use_memo(step_key.clone(), |_| *had_focus.borrow_mut() |= section.cast().as_ref().is_some_and(has_focus));
+    use_element(section, step_key, move |section: Element| {
         if had_focus.take() && !has_focus(&section) {
             focus_story(&section);
         }
@@ -116,12 +116,12 @@ pub(super) fn use_step_focus(page: &PageHandle, section: &NodeRef, position: &Po
 
 /// Scrolls the text to the top at each step, and makes it focusable for keyboard scrolling if it overflows.
 #[hook]
-pub(super) fn use_scrolling(page: &PageHandle, text: &NodeRef, position: &Position) {
-    let step = (position.step, position.phase.clone(), page.run.revision().loads);
-    use_element(text, step, |text: Element| {
+pub(super) fn use_scrolling(page: &PageHandle, text: &NodeRef, position: &StoryPosition) {
+    let step_key = (position.step_index, position.phase.clone(), page.run.revision().loads);
+    use_element(text, step_key, |text: Element| {
         text.set_scroll_top(0);
-        let watched = text.clone();
-        SizeObserver::new(&watched, move || {
+        let observed = text.clone();
+        SizeObserver::new(&observed, move || {
             let overflows = text.scroll_height() > text.client_height();
             let _ = if overflows { text.set_attribute("tabindex", "0") } else { text.remove_attribute("tabindex") };
         })

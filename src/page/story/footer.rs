@@ -6,19 +6,19 @@ use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::view::wording::{Phrase, Said};
 use yew::prelude::*;
 
-use super::course::{self, Placement};
+use super::course::{self, CoursePlacement};
 use super::storage::Recorder;
-use super::{Position, content, on_click};
+use super::{StoryPosition, content, on_click};
 use crate::page::browser::icon;
 use crate::page::state::{Change, PageHandle, SANDBOX_START, View, sandbox_scenario};
 
-pub(super) fn view(page: &PageHandle, position: &Position, placement: Option<&Placement>) -> Html {
+pub(super) fn view(page: &PageHandle, position: &StoryPosition, placement: Option<&CoursePlacement>) -> Html {
     let lang = page.lang;
-    let back = lang.say(Phrase::StoryBack);
-    let primary = match primary_action(page, position, placement) {
+    let back_label = lang.say(Phrase::StoryBack);
+    let primary_button = match primary_action(page, position, placement) {
         Some((label, onclick)) => {
-            let is_pending = matches!(&position.phase, Phase::Task(_, status) if *status != TaskStatus::Solved);
-            let class = classes!("primary", if is_pending { "line" } else { "solid" });
+            let is_task_unsolved = matches!(&position.phase, Phase::Task(_, status) if *status != TaskStatus::Solved);
+            let class = classes!("primary", if is_task_unsolved { "line" } else { "solid" });
             html! { <button type="button" {class} {onclick}><span>{ label.text(lang) }</span></button> }
         }
         // Show no button at a question, so that a late click meant for "Skip ahead" cannot reveal the answer.
@@ -27,12 +27,12 @@ pub(super) fn view(page: &PageHandle, position: &Position, placement: Option<&Pl
     html! {
         <div class="story-foot">
             if position.follows_script() {
-                <button type="button" class="line icon-only" aria-label={back} title={back}
-                    disabled={position.step.unwrap_or(0) == 0} onclick={on_click(page, Command::Back)}>
+                <button type="button" class="line icon-only" aria-label={back_label} title={back_label}
+                    disabled={position.step_index.unwrap_or(0) == 0} onclick={on_click(page, Command::Back)}>
                     { icon::BACK.view() }
                 </button>
             }
-            { primary }
+            { primary_button }
             { secondary_control(page, position) }
             <Recorder position={position.clone()} />
         </div>
@@ -41,15 +41,15 @@ pub(super) fn view(page: &PageHandle, position: &Position, placement: Option<&Pl
 
 fn primary_action(
     page: &PageHandle,
-    position: &Position,
-    placement: Option<&Placement>,
+    position: &StoryPosition,
+    placement: Option<&CoursePlacement>,
 ) -> Option<(Said, Callback<MouseEvent>)> {
     let (phrase, command) = match position.phase {
         Phase::Left => (Phrase::StoryReturn, Command::Return),
         Phase::Task(..) => (Phrase::TaskLeave, Command::Return),
         Phase::Question(_) if page.is_presenting => (Phrase::QuestionReveal, Command::Next),
         Phase::Question(_) => return None,
-        _ if position.is_end() => return Some(final_step_action(page, placement)),
+        _ if position.is_at_end() => return Some(final_step_action(page, placement)),
         _ if position.is_advancing => (Phrase::StorySkip, Command::Next),
         _ => (Phrase::StoryContinue, Command::Next),
     };
@@ -57,7 +57,7 @@ fn primary_action(
 }
 
 /// Returns the label and handler of the primary button on the last step.
-fn final_step_action(page: &PageHandle, placement: Option<&Placement>) -> (Said, Callback<MouseEvent>) {
+fn final_step_action(page: &PageHandle, placement: Option<&CoursePlacement>) -> (Said, Callback<MouseEvent>) {
     let is_last_story = page.run.with_player(|player| player.built_in()) == GALLERY.last();
     if let Some(title) = placement.and_then(|placement| placement.next_title.as_ref()) {
         (Phrase::LessonNext.with("title", title), page.callback(|page, _| course::open_next(page)))
@@ -68,7 +68,7 @@ fn final_step_action(page: &PageHandle, placement: Option<&Placement>) -> (Said,
         let label = Phrase::StoryNextTitle.with("title", page.lang.told(entry.headline()));
         (label, page.callback(move |page, _| page.open_built_in(entry)))
     } else if can_navigate(page) {
-        (Strings::LearnAll.into(), show_list(page))
+        (Strings::LearnAll.into(), on_show_list(page))
     } else {
         (Phrase::StoryRestart.into(), on_click(page, Command::GoTo(0)))
     }
@@ -78,14 +78,14 @@ fn can_navigate(page: &PageHandle) -> bool {
     page.parts.has_bar() && !page.is_presenting
 }
 
-fn show_list(page: &PageHandle) -> Callback<MouseEvent> {
+fn on_show_list(page: &PageHandle) -> Callback<MouseEvent> {
     page.callback(|page, _| {
         page.run.set_playing(false);
         page.dispatch(Change::View(View::Lessons));
     })
 }
 
-fn secondary_control(page: &PageHandle, position: &Position) -> Html {
+fn secondary_control(page: &PageHandle, position: &StoryPosition) -> Html {
     let button = |phrase: Phrase, command: Command| {
         let onclick = on_click(page, command);
         // The key keeps yew from reusing a focused button for a different command.
@@ -94,23 +94,25 @@ fn secondary_control(page: &PageHandle, position: &Position) -> Html {
         </button> }
     };
     match position.phase {
-        Phase::Task(ask, _) => button(Phrase::TaskRetry, Command::StartTask(ask)),
+        Phase::Task(ask_index, _) => button(Phrase::TaskRetry, Command::StartTask(ask_index)),
         Phase::Question(_) if !page.is_presenting => button(Phrase::QuestionSkip, Command::Next),
         Phase::Note if !position.is_advancing && !page.run.story().with_lesson(Lesson::due_questions).is_empty() => {
             button(Phrase::LessonReplay, Command::Replay)
         }
-        Phase::Note if !page.run.story().has_questions() && !position.is_end() => html! {
+        Phase::Note if !page.run.story().has_questions() && !position.is_at_end() => html! {
             <label class="check">
                 <input type="checkbox" checked={page.auto_advance}
                     onclick={page.on_click(Change::AutoAdvance(!page.auto_advance))} />
                 { page.lang.say(Phrase::StoryByItself) }
             </label>
         },
-        Phase::Note if position.is_end() && can_navigate(page) && !content::related_stories(page).is_empty() => html! {
-            <button type="button" class="text-button" onclick={show_list(page)}>
-                { page.lang.say(Strings::LearnAll) }
-            </button>
-        },
+        Phase::Note if position.is_at_end() && can_navigate(page) && !content::related_stories(page).is_empty() => {
+            html! {
+                <button type="button" class="text-button" onclick={on_show_list(page)}>
+                    { page.lang.say(Strings::LearnAll) }
+                </button>
+            }
+        }
         _ => Html::default(),
     }
 }

@@ -17,29 +17,29 @@ use yew::prelude::*;
 
 use crate::page::state::{Change, PageHandle, View, use_page, use_run};
 pub use course::translated_src;
-use course::{Placement, use_placement};
+use course::{CoursePlacement, use_placement};
 pub use cover::TimelineCover;
 pub use list::Course;
 
 /// Where the reader is in the story.
 #[derive(Clone, PartialEq)]
-struct Position {
+struct StoryPosition {
     phase: Phase,
     /// The index of the current step, or `None` before the first step.
-    step: Option<usize>,
+    step_index: Option<usize>,
     step_count: usize,
     /// Whether the run is playing toward the next step.
     is_advancing: bool,
 }
 
-impl Position {
+impl StoryPosition {
     fn from_page(page: &PageHandle) -> Self {
-        let playing = page.run.is_playing();
+        let is_playing = page.run.is_playing();
         page.run.story().with_lesson(|lesson, player| Self {
             phase: lesson.phase(player),
-            step: lesson.step_index(player),
+            step_index: lesson.step_index(player),
             step_count: lesson.steps().len(),
-            is_advancing: playing && !lesson.is_looping(),
+            is_advancing: is_playing && !lesson.is_looping(),
         })
     }
 
@@ -47,8 +47,8 @@ impl Position {
         !matches!(self.phase, Phase::Task(..) | Phase::Left)
     }
 
-    fn is_end(&self) -> bool {
-        self.step.map(|step| step + 1) == Some(self.step_count)
+    fn is_at_end(&self) -> bool {
+        self.step_index.map(|step| step + 1) == Some(self.step_count)
             && matches!(self.phase, Phase::Note | Phase::Answered(_))
     }
 }
@@ -58,7 +58,7 @@ pub fn Story() -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().redraws);
     let (section, text) = (use_node_ref(), use_node_ref());
-    let position = Position::from_page(page);
+    let position = StoryPosition::from_page(page);
     let placement = use_placement(page);
     effects::use_playback(page, &position);
     effects::use_answer_events(page, &section);
@@ -79,38 +79,38 @@ pub fn Story() -> Html {
     }
 }
 
-fn header(page: &PageHandle, position: &Position, placement: Option<&Placement>) -> Html {
+fn header(page: &PageHandle, position: &StoryPosition, placement: Option<&CoursePlacement>) -> Html {
     let lang = page.lang;
-    let name = page.run.with_player(|player| title(player.scenario(), lang).to_owned());
-    let counter = |phrase: Phrase, index: usize, total: usize| {
+    let story_title = page.run.with_player(|player| title(player.scenario(), lang).to_owned());
+    let format_counter = |phrase: Phrase, index: usize, total: usize| {
         phrase.with("n", index as u64 + 1).with("all", total as u64).text(lang)
     };
     let (current, last_reachable) =
-        (position.step.unwrap_or(0), page.run.story().with_lesson(|it, _| it.last_reachable()));
+        (position.step_index.unwrap_or(0), page.run.story().with_lesson(|it, _| it.last_reachable()));
     // Use the longer label in presenter mode, which hides the step dots that explain the bare numbers.
     let step_phrase = if page.is_presenting { Phrase::StoryStep } else { Phrase::StoryPlace };
-    let dot = |step: usize| {
-        let name = counter(Phrase::StoryStep, step, position.step_count);
+    let step_dot = |step: usize| {
+        let label = format_counter(Phrase::StoryStep, step, position.step_count);
         html! {
             <li class={classes!((step < current).then_some("been"), (step == current).then_some("current"))}>
-                <button type="button" aria-label={name.clone()} title={name}
+                <button type="button" aria-label={label.clone()} title={label}
                     aria-current={(step == current).then_some("step")} disabled={step > last_reachable}
                     onclick={on_click(page, Command::GoTo(step))}></button>
             </li>
         }
     };
-    let has_course = page.run.story().has_questions() && (placement.is_some() || course::built_in(lang).is_some());
-    let is_draft = placement.is_none() && page.is_trying_draft();
-    let show_all = page.callback(|page, _: MouseEvent| {
+    let has_course = page.run.story().has_questions() && (placement.is_some() || course::built_in_path(lang).is_some());
+    let is_draft = placement.is_none() && page.is_previewing_draft();
+    let show_lesson_list = page.callback(|page, _: MouseEvent| {
         page.run.set_playing(false);
         page.dispatch(Change::View(View::Lessons));
     });
     html! {
         <div class="story-head">
             <div class="story-title">
-                <b>{ name }</b>
+                <b>{ story_title }</b>
                 if let Some(placement) = placement {
-                    <span>{ counter(Phrase::LessonPlace, placement.index, placement.count) }</span>
+                    <span>{ format_counter(Phrase::LessonPlace, placement.index, placement.lesson_count) }</span>
                 }
             </div>
             <div class="story-links">
@@ -120,14 +120,14 @@ fn header(page: &PageHandle, position: &Position, placement: Option<&Placement>)
                         { lang.say(if is_draft { Strings::EditorReturn } else { Strings::EditorEdit }) }</button>
                 }
                 if has_course && !is_draft {
-                    <button type="button" class="text-button" onclick={show_all}>
+                    <button type="button" class="text-button" onclick={show_lesson_list}>
                         { lang.say(Phrase::LessonAll) }</button>
                 }
             </div>
             if position.follows_script() {
                 <div class="steps-bar">
-                    <ol>{ for (0..position.step_count).map(dot) }</ol>
-                    <span>{ counter(step_phrase, current, position.step_count) }</span>
+                    <ol>{ for (0..position.step_count).map(step_dot) }</ol>
+                    <span>{ format_counter(step_phrase, current, position.step_count) }</span>
                     if content::is_takeaway(page, position) {
                         <b>{ lang.say(Phrase::LessonTakeaway) }</b>
                     }
@@ -137,10 +137,14 @@ fn header(page: &PageHandle, position: &Position, placement: Option<&Placement>)
     }
 }
 
-fn send(page: &PageHandle, command: Command) {
-    if let (Command::Answer(answer), Phase::Question(ask)) = (command, page.run.story().with_lesson(Lesson::phase)) {
+fn send_command(page: &PageHandle, command: Command) {
+    if let (Command::Answer(answer_index), Phase::Question(ask_index)) =
+        (command, page.run.story().with_lesson(Lesson::phase))
+    {
         let mut progress = storage::load();
-        page.run.with_player(|player| progress.record(player.scenario(), page.run.src().as_deref(), ask, answer));
+        page.run.with_player(|player| {
+            progress.record(player.scenario(), page.run.src().as_deref(), ask_index, answer_index)
+        });
         storage::save(&progress);
     }
     page.run.story().command(command);
@@ -151,23 +155,23 @@ fn send(page: &PageHandle, command: Command) {
 }
 
 fn on_click(page: &PageHandle, command: Command) -> Callback<MouseEvent> {
-    page.callback(move |page, _| send(page, command))
+    page.callback(move |page, _| send_command(page, command))
 }
 
 /// Answers the open question with a monitor, if that is one of its answers.
 pub fn answer_with_monitor(page: &PageHandle, monitor: MonId) {
-    let Phase::Question(ask) = page.run.story().with_lesson(Lesson::phase) else { return };
-    let labels = page.run.with_player(|player| answer_labels(player.scenario(), ask, page.lang));
-    if let Some(answer) = labels.iter().position(|label| label.monitor == Some(monitor)) {
-        send(page, Command::Answer(answer));
+    let Phase::Question(ask_index) = page.run.story().with_lesson(Lesson::phase) else { return };
+    let labels = page.run.with_player(|player| answer_labels(player.scenario(), ask_index, page.lang));
+    if let Some(answer_index) = labels.iter().position(|label| label.monitor == Some(monitor)) {
+        send_command(page, Command::Answer(answer_index));
     }
 }
 
 /// Goes to the next step. At an open question, reveals the answer. At the last step in presenter mode, opens the next
 /// lesson or story.
 pub fn next_step(page: &PageHandle) {
-    if !page.is_presenting || !Position::from_page(page).is_end() {
-        send(page, Command::Next);
+    if !page.is_presenting || !StoryPosition::from_page(page).is_at_end() {
+        send_command(page, Command::Next);
     } else if let Some(story) = content::related_stories(page).first() {
         page.open_built_in(story);
     } else {
@@ -176,5 +180,5 @@ pub fn next_step(page: &PageHandle) {
 }
 
 pub fn previous_step(page: &PageHandle) {
-    send(page, Command::Back);
+    send_command(page, Command::Back);
 }

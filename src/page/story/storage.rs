@@ -5,30 +5,33 @@ use monscope_core::lesson::{Phase, Progress, TaskStatus};
 use web_sys::{Storage, window};
 use yew::prelude::*;
 
-use super::{Position, course};
+use super::{StoryPosition, course};
 use crate::page::state::use_page;
 
-const KEY: &str = "monscope-guesses";
+const PROGRESS_KEY: &str = "monscope-guesses";
 
 fn storage() -> Option<Storage> {
     window()?.local_storage().ok()?
 }
 
 pub(super) fn load() -> Progress {
-    storage().and_then(|storage| storage.get_item(KEY).ok()?).map(|json| Progress::parse(&json)).unwrap_or_default()
+    storage()
+        .and_then(|storage| storage.get_item(PROGRESS_KEY).ok()?)
+        .map(|json| Progress::parse(&json))
+        .unwrap_or_default()
 }
 
 pub(super) fn save(progress: &Progress) {
-    let _ = storage().map(|storage| storage.set_item(KEY, &progress.to_json()));
+    let _ = storage().map(|storage| storage.set_item(PROGRESS_KEY, &progress.to_json()));
 }
 
 pub(super) fn clear() {
-    let _ = storage().map(|storage| storage.remove_item(KEY));
+    let _ = storage().map(|storage| storage.remove_item(PROGRESS_KEY));
 }
 
 #[derive(PartialEq, Properties)]
 pub(super) struct RecorderProps {
-    pub(super) position: Position,
+    pub(super) position: StoryPosition,
 }
 
 /// An invisible component that saves progress when a task is solved or the last step is reached.
@@ -37,11 +40,11 @@ pub(super) fn Recorder(RecorderProps { position }: &RecorderProps) -> Html {
     let page = use_page();
     use_effect_with(position.clone(), move |position| {
         let mut progress = load();
-        if let Phase::Task(ask, TaskStatus::Solved) = position.phase {
+        if let Phase::Task(ask_index, TaskStatus::Solved) = position.phase {
             let src = page.run.src();
-            page.run.with_player(|player| record_solved(&mut progress, player.scenario(), src.as_deref(), ask));
+            page.run.with_player(|player| record_solved(&mut progress, player.scenario(), src.as_deref(), ask_index));
             save(&progress);
-        } else if position.is_end()
+        } else if position.is_at_end()
             // An embedded story with no link to the Learn list stores nothing on the host site.
             && (page.parts.has_bar() || page.run.story().has_questions())
             && let Some(id) = course::entry_id(&page)

@@ -13,7 +13,7 @@ use web_sys::Element;
 
 use super::marker::{Marker, set_extent, set_length};
 use crate::page::browser::{css_zoom, set_position};
-use crate::page::stage::canvas::{Canvas, read_palette, text_scale};
+use crate::page::stage::canvas::{Canvas, measure_text_scale, read_palette};
 use crate::page::state::RunHandle;
 
 /// Width of the area left of the playhead that is repainted after a new event. Arriving messages and expanding quiet
@@ -24,29 +24,29 @@ const REPAINT_MARGIN_PX: f32 = 300.0;
 const GROWTH_STEP_PX: f32 = 3.0;
 
 /// Minimum height of the timeline for the full style.
-const MIN_FULL_HEIGHT: f32 = 90.0;
+const MIN_FULL_HEIGHT_PX: f32 = 90.0;
 /// Minimum height for the compact style, which shows only lanes and waits.
-const MIN_COMPACT_HEIGHT: f32 = 52.0;
+const MIN_COMPACT_HEIGHT_PX: f32 = 52.0;
 
 /// Minimum height at which the timeline of a compared run has room for an axis.
-const MIN_ALIGNED_HEIGHT: f32 = 40.0;
+const MIN_ALIGNED_HEIGHT_PX: f32 = 40.0;
 
 /// The minimum lane spacing in pixels at which labels do not overlap.
-const MIN_LABELED_PITCH: f32 = 9.0;
+const MIN_LABELED_LANE_SPACING_PX: f32 = 9.0;
 
 /// When zooming to fit, the run's width is rounded to a multiple of this, so that the zoom rarely changes.
-pub(super) const FIT_STEP: i64 = 48;
+pub(super) const FIT_STEP_PX: i64 = 48;
 
 /// The rightmost position of the playhead while a question is open, as a fraction of the width.
-pub(super) const QUESTION_POSITION: f32 = 0.45;
+pub(super) const MAX_QUESTION_PLAYHEAD_FRACTION: f32 = 0.45;
 
 /// The page state that affects how the timeline is drawn.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(super) struct Mode {
+pub(super) struct DrawMode {
     pub is_presenting: bool,
     pub in_story: bool,
     /// Whether a question is open.
-    pub is_locked: bool,
+    pub is_question_open: bool,
     /// Whether the playhead is being dragged, in which case the view must not move.
     pub is_dragged: bool,
     /// The end of the time scale that two compared runs share, or `None` outside a comparison.
@@ -59,7 +59,7 @@ pub(super) struct Mode {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct Viewport {
     /// Whether time is drawn to scale, without compressing quiet periods.
-    pub real_time: bool,
+    pub is_to_scale: bool,
     /// The zoom factor, in millionths.
     pub zoom: u64,
     /// The scroll offset from time zero, in 256ths of a pixel.
@@ -76,29 +76,29 @@ struct PaintKey {
     is_dense: bool,
     /// Whether the run is playing. Included so that pausing repaints everything: partial repaints can leave labels
     /// stale.
-    playing: bool,
+    is_playing: bool,
     highlight: Option<EventId>,
     style: Style,
-    is_locked: bool,
+    is_question_open: bool,
 }
 
 pub(super) struct TimelineRenderer {
     pub(super) data: Facts,
     /// The load, source and fork counts of the run that `data` describes.
-    version: Option<((u32, u32), u32)>,
+    data_version: Option<((u32, u32), u32)>,
     pub view: Viewport,
     /// The phase bar, if it serves as the axis. The viewport's zoom and scroll offset are then ignored.
-    bar: Option<PhaseBar>,
+    phase_bar: Option<PhaseBar>,
     pub(super) follows_playhead: bool,
     pub(super) now: Time,
     /// Whether all of a recording stays in view when the size or the scale changes.
     pub(super) is_fitted: bool,
-    pub(super) mode: Mode,
+    pub(super) mode: DrawMode,
     text_scale: f32,
     elements: TimelineElements,
     last_paint: Option<PaintKey>,
     /// The duration, canvas size and rightmost pixel that the minimap was last painted for.
-    minimap_painted: Option<(Time, (f32, f32), i32)>,
+    last_minimap_paint: Option<(Time, (f32, f32), i32)>,
     highlight: Option<(EventId, Family)>,
     lang: Lang,
 }
@@ -114,45 +114,45 @@ pub(super) struct TimelineElements {
     pub(super) cover: Marker,
     /// Tells the style sheet where the lanes begin and end.
     pub(super) margins: Marker,
-    pub(super) names: Marker,
+    pub(super) lane_names: Marker,
     /// Marks the range that loops.
     pub(super) loop_range: Marker,
     /// Circles the event whose causes and effects are highlighted.
     pub(super) event_ring: Marker,
     /// Outlines the visible range on the minimap.
-    pub(super) frame: Marker,
+    pub(super) viewport_outline: Marker,
 }
 
 impl TimelineRenderer {
     pub(super) fn new(lang: Lang, elements: TimelineElements) -> Self {
         Self {
             data: Facts::new(Vec::new(), Folding::default()),
-            version: None,
-            view: Viewport { real_time: false, zoom: ZOOM_ONE, left: 0 },
-            bar: None,
+            data_version: None,
+            view: Viewport { is_to_scale: false, zoom: ZOOM_ONE, left: 0 },
+            phase_bar: None,
             follows_playhead: true,
             now: Time::ZERO,
             is_fitted: false,
-            mode: Mode::default(),
+            mode: DrawMode::default(),
             text_scale: 0.9,
             elements,
             last_paint: None,
-            minimap_painted: None,
+            last_minimap_paint: None,
             highlight: None,
             lang,
         }
     }
 
     /// Reloads the colors and the font, and invalidates both canvases.
-    pub(super) fn read_theme(&mut self, element: &Element) {
-        let Some(theme) = read_palette(element) else {
+    pub(super) fn reload_palette(&mut self, element: &Element) {
+        let Some(palette) = read_palette(element) else {
             return;
         };
         for canvas in [&mut self.elements.lanes, &mut self.elements.minimap] {
-            canvas.set_palette(&theme);
+            canvas.set_palette(&palette);
             canvas.zoom = css_zoom(element);
         }
-        self.text_scale = text_scale(&theme.font);
+        self.text_scale = measure_text_scale(&palette.font);
         self.invalidate();
     }
 
@@ -164,10 +164,10 @@ impl TimelineRenderer {
 
     fn invalidate(&mut self) {
         self.last_paint = None;
-        self.minimap_painted = None;
+        self.last_minimap_paint = None;
     }
 
-    pub(super) const fn set_mode(&mut self, mode: Mode) {
+    pub(super) const fn set_mode(&mut self, mode: DrawMode) {
         if self.mode.aligned_end.is_some() && mode.aligned_end.is_none() {
             (self.view.zoom, self.follows_playhead) = (ZOOM_ONE, true);
         }
@@ -175,7 +175,7 @@ impl TimelineRenderer {
     }
 
     pub(super) fn is_lanes_only(&self) -> bool {
-        let min_height = if self.mode.aligned_end.is_some() { MIN_ALIGNED_HEIGHT } else { MIN_COMPACT_HEIGHT };
+        let min_height = if self.mode.aligned_end.is_some() { MIN_ALIGNED_HEIGHT_PX } else { MIN_COMPACT_HEIGHT_PX };
         self.elements.lanes.size.1 < min_height
     }
 
@@ -184,9 +184,9 @@ impl TimelineRenderer {
             _ if self.mode.aligned_end.is_some() => {
                 Style::Aligned { has_axis: self.mode.is_second && !self.is_lanes_only() }
             }
-            _ if self.data.is_recorded() || self.is_lanes_only() || self.bar.is_some() => Style::Full,
+            _ if self.data.is_recorded() || self.is_lanes_only() || self.phase_bar.is_some() => Style::Full,
             _ if self.mode.is_presenting => Style::Bar,
-            ..MIN_FULL_HEIGHT => Style::Compact,
+            ..MIN_FULL_HEIGHT_PX => Style::Compact,
             _ => Style::Full,
         }
     }
@@ -204,16 +204,17 @@ impl TimelineRenderer {
     pub(super) fn layout<'a>(&'a self, source: &'a dyn Source) -> Strip<'a> {
         let (width, height) = self.elements.lanes.size;
         let bounds = Room { width, height, text: self.text_scale, bare: self.is_lanes_only() };
-        let left = if self.bar.is_some() { 0 } else { self.view.left };
+        let left = if self.phase_bar.is_some() { 0 } else { self.view.left };
         let layout = Strip::new(source, &self.data, self.scale(source), left, bounds, self.lang);
-        layout.styled(self.style()).hiding_forecast(self.mode.is_locked)
+        layout.styled(self.style()).hiding_forecast(self.mode.is_question_open)
     }
 
     /// Returns the range and width of an exported image that matches the timeline, if the timeline is zoomable.
     fn export_view(&self) -> Option<(Window, f32)> {
-        let Viewport { real_time, zoom, left } = self.view;
-        let window = Window { real_time, zoom, left: Some(left) };
-        (!self.is_overview() && self.bar.is_none() && self.width() > 0.0).then(|| (window, still::width(self.width())))
+        let Viewport { is_to_scale, zoom, left } = self.view;
+        let window = Window { real_time: is_to_scale, zoom, left: Some(left) };
+        (!self.is_overview() && self.phase_bar.is_none() && self.width() > 0.0)
+            .then(|| (window, still::width(self.width())))
     }
 
     pub(super) fn width(&self) -> f32 {
@@ -221,11 +222,11 @@ impl TimelineRenderer {
     }
 
     pub(super) fn scale<'a>(&'a self, source: &dyn Source) -> Scale<'a> {
-        if let Some(bar) = &self.bar {
+        if let Some(bar) = &self.phase_bar {
             return bar.scale(self.data.folding(), self.width(), source.end());
         }
         match self.style() {
-            Style::Full => Scale::new(self.data.folding(), !self.view.real_time, self.view.zoom, source.end()),
+            Style::Full => Scale::new(self.data.folding(), !self.view.is_to_scale, self.view.zoom, source.end()),
             Style::Aligned { .. } => {
                 Scale::new(self.data.folding(), false, self.view.zoom, self.mode.aligned_end.unwrap_or_default())
             }
@@ -235,20 +236,20 @@ impl TimelineRenderer {
 
     /// Whether the axis is the phase bar, which cannot be zoomed or panned.
     pub(super) const fn has_fixed_axis(&self) -> bool {
-        self.bar.is_some()
+        self.phase_bar.is_some()
     }
 
-    fn update_bar(&mut self, run: &RunHandle) {
+    fn update_phase_bar(&mut self, run: &RunHandle) {
         // Keep the current axis during a drag, so that it does not shift under the pointer.
-        if self.mode.is_dragged && self.bar.is_some() {
+        if self.mode.is_dragged && self.phase_bar.is_some() {
             return;
         }
         let bar = self.mode.has_phase_axis.then(|| run.phases(|phases, player| PhaseBar::new(player, phases)));
-        if bar.is_none() && self.bar.is_some() {
+        if bar.is_none() && self.phase_bar.is_some() {
             (self.view.zoom, self.follows_playhead, self.now) = (ZOOM_ONE, true, Time::ZERO);
         }
-        if bar != self.bar {
-            self.bar = bar;
+        if bar != self.phase_bar {
+            self.phase_bar = bar;
             self.last_paint = None;
         }
     }
@@ -267,7 +268,7 @@ impl TimelineRenderer {
         if lanes.update_pixel_ratio() | minimap.update_pixel_ratio() {
             self.invalidate();
         }
-        self.update_bar(run);
+        self.update_phase_bar(run);
         let revision = run.revision();
         let version = ((revision.loads, revision.sources), run.with_player(Player::forks));
         run.with_source(|source| {
@@ -282,16 +283,16 @@ impl TimelineRenderer {
     }
 
     fn update_data(&mut self, source: &dyn Source, version: ((u32, u32), u32)) {
-        if self.version != Some(version) {
+        if self.data_version != Some(version) {
             self.data = source.new_facts();
-            if self.version.is_none_or(|previous| previous.0 != version.0) {
+            if self.data_version.is_none_or(|previous| previous.0 != version.0) {
                 self.view.left = 0;
                 self.view.zoom = ZOOM_ONE;
                 self.follows_playhead = true;
                 self.is_fitted = self.data.is_recorded();
                 self.now = Time::ZERO;
             }
-            self.version = Some(version);
+            self.data_version = Some(version);
 
             self.highlight = None;
             self.invalidate();
@@ -318,10 +319,12 @@ impl TimelineRenderer {
             set_length(element, "--above-lanes", top);
             set_length(element, "--below-lanes", bottom);
         });
-        self.elements.names.update(Some((heights.pitch, 0.0)), |names, pitch, _| {
-            let _ = names.style().set_property("visibility", if pitch < MIN_LABELED_PITCH { "hidden" } else { "" });
+        self.elements.lane_names.update(Some((heights.pitch, 0.0)), |names, pitch, _| {
+            let _ = names
+                .style()
+                .set_property("visibility", if pitch < MIN_LABELED_LANE_SPACING_PX { "hidden" } else { "" });
         });
-        if self.mode.is_locked || !run.is_playing() {
+        if self.mode.is_question_open || !run.is_playing() {
             self.elements.cover.update(Some(((x + 1.0).max(0.0), 0.0)), |cover, x, _| set_length(cover, "left", x));
         }
         self.elements.playhead.update(Some((x, 0.0)), set_extent);
@@ -330,7 +333,7 @@ impl TimelineRenderer {
         self.elements.event_ring.update(event_ring, set_position);
     }
 
-    fn paint(&mut self, source: &dyn Source, playing: bool) {
+    fn paint(&mut self, source: &dyn Source, is_playing: bool) {
         let canvas = &self.elements.lanes;
         if canvas.size.0 <= 0.0 {
             return;
@@ -343,18 +346,18 @@ impl TimelineRenderer {
             last_event: self.data.upto(),
             until: source.end(),
             is_dense: layout.ends_dense(),
-            playing,
+            is_playing,
             highlight: self.highlight.as_ref().map(|(id, _)| *id),
             style: self.style(),
-            is_locked: self.mode.is_locked,
+            is_question_open: self.mode.is_question_open,
         };
         let width = canvas.size.0;
-        let from = match &self.last_paint {
+        let repaint_x = match &self.last_paint {
             Some(painted) if *painted == key => width,
             Some(painted) => {
-                let extended = PaintKey { last_event: key.last_event, until: key.until, ..painted.clone() };
+                let extended_key = PaintKey { last_event: key.last_event, until: key.until, ..painted.clone() };
                 let (old_end, new_end) = (layout.x(painted.until), layout.x(key.until));
-                if extended != key || !playing {
+                if extended_key != key || !is_playing {
                     0.0
                 } else if new_end - old_end < GROWTH_STEP_PX && painted.last_event + 40 > key.last_event {
                     width
@@ -366,15 +369,15 @@ impl TimelineRenderer {
             }
             None => 0.0,
         };
-        if from >= width {
+        if repaint_x >= width {
             return;
         }
-        let from = from.max(0.0);
-        let mut shapes = layout.draw(from, width, self.highlight.is_some());
+        let repaint_x = repaint_x.max(0.0);
+        let mut shapes = layout.draw(repaint_x, width, self.highlight.is_some());
         if let Some((_, related)) = &self.highlight {
-            shapes.extend(layout.family(related, from, width).shapes(false));
+            shapes.extend(layout.family(related, repaint_x, width).shapes(false));
         }
-        canvas.paint(&shapes, (from, width));
+        canvas.paint(&shapes, (repaint_x, width));
         self.last_paint = Some(key);
     }
 
@@ -385,40 +388,40 @@ impl TimelineRenderer {
             return;
         }
         // Round the duration up, so that the minimap is not rescaled for every event.
-        let until = source.end().0.max(1_000_000);
-        let step = until.next_power_of_two() / 16;
+        let end_us = source.end().0.max(1_000_000);
+        let rounding_us = end_us.next_power_of_two() / 16;
         let is_recorded = self.data.is_recorded();
-        let duration = Time(if is_recorded { until } else { until.next_multiple_of(step.max(1_000_000)) });
+        let duration = Time(if is_recorded { end_us } else { end_us.next_multiple_of(rounding_us.max(1_000_000)) });
         let (width, height) = canvas.size;
         let scale = minimap_scale(&self.data, width, duration);
-        let x = |at| scale.x(at) as f32 / SUB as f32;
-        let key = (duration, canvas.size, x(Time(until)) as i32);
-        let from = match self.minimap_painted {
+        let x_of = |at| scale.x(at) as f32 / SUB as f32;
+        let key = (duration, canvas.size, x_of(Time(end_us)) as i32);
+        let painted_x = match self.last_minimap_paint {
             Some(painted) if (painted.0, painted.1) == (key.0, key.1) => painted.2,
             _ => i32::MIN,
         };
         // Only the end of the run changes, so paint just the new pixels.
-        if from != key.2 {
+        if painted_x != key.2 {
             let bounds = Room { width, height, text: self.text_scale, bare: true };
             let layout = Strip::new(source, &self.data, scale, 0, bounds, self.lang);
-            let from = (from.max(2) - 2) as f32;
-            let shapes = layout.picture(from, width).shapes(false);
-            canvas.paint(&shapes, (from, width));
-            self.minimap_painted = Some(key);
+            let repaint_x = (painted_x.max(2) - 2) as f32;
+            let shapes = layout.picture(repaint_x, width).shapes(false);
+            canvas.paint(&shapes, (repaint_x, width));
+            self.last_minimap_paint = Some(key);
         }
         let layout = self.layout(source);
         let (from, to) = (layout.time(0.0), layout.time(self.width()));
-        let visible_range = (x(from), (x(to) - x(from)).max(4.0));
-        self.elements.frame.update(Some(visible_range), set_extent);
+        let visible_range = (x_of(from), (x_of(to) - x_of(from)).max(4.0));
+        self.elements.viewport_outline.update(Some(visible_range), set_extent);
     }
 
     pub(super) fn minimap_time(&self, x: f32) -> Option<Time> {
-        let (duration, (width, _), _) = self.minimap_painted?;
+        let (duration, (width, _), _) = self.last_minimap_paint?;
         Some(minimap_scale(&self.data, width, duration).time((x * SUB as f32) as i64))
     }
 }
 
 fn minimap_scale(data: &Facts, width: f32, end: Time) -> Scale<'_> {
-    let fit = if data.is_recorded() { Scale::filling } else { Scale::fitting };
-    Scale::new(data.folding(), false, fit(data.folding(), false, width, end), end)
+    let fit_zoom = if data.is_recorded() { Scale::filling } else { Scale::fitting };
+    Scale::new(data.folding(), false, fit_zoom(data.folding(), false, width, end), end)
 }

@@ -58,9 +58,10 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     }
     let revision = page.run.revision();
     let monitor_count = page.run.scene().monitors.iter().filter(|mon| mon.exists()).count();
-    let lanes = if page.run.is_recorded() { page.run.scene().monitors.len() } else { page.run.with_player(lane_count) };
-    let names = use_memo((revision.loads, revision.sources, page.selected, monitor_count, lanes), |_| {
-        lane_labels(&page, lanes)
+    let lane_total =
+        if page.run.is_recorded() { page.run.scene().monitors.len() } else { page.run.with_player(lane_count) };
+    let names = use_memo((revision.loads, revision.sources, page.selected, monitor_count, lane_total), |_| {
+        lane_labels(&page, lane_total)
     });
     // Disable seeking while a question is open, because it could reveal the answer.
     let is_locked = page.run.story().is_question_open();
@@ -105,17 +106,17 @@ pub fn has_phase_axis(page: &PageHandle) -> bool {
         && !page.is_presenting
 }
 
-fn lane_labels(page: &PageHandle, lanes: usize) -> Html {
+fn lane_labels(page: &PageHandle, lane_total: usize) -> Html {
     let scene = page.run.scene();
     let name = |id: MonId, name: &str| match name.len() {
         ..=MAX_FULL_NAME_CHARS => ["mon.", name].concat(),
         _ if page.run.is_recorded() => name.to_owned(),
         _ => page.run.with_player(|player| short_name(player, id)),
     };
-    let monitors = scene.monitors.iter().take(lanes).filter(|_| lanes <= MAX_LABELED_LANES);
-    let item = |mon: &MonScene| {
+    let monitors = scene.monitors.iter().take(lane_total).filter(|_| lane_total <= MAX_LABELED_LANES);
+    let render_label = |mon: &MonScene| {
         let class = (page.selected == Some(mon.id)).then_some("sel");
         html! { <li {class}>{ mon.exists().then(|| name(mon.id, &mon.name)) }</li> }
     };
-    monitors.map(item).collect()
+    monitors.map(render_label).collect()
 }

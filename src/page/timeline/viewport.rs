@@ -5,13 +5,13 @@ use monscope_core::view::Source;
 use monscope_core::view::timeline::Scale;
 use monscope_core::view::timeline::scale::{SUB, ZOOM_MAX, ZOOM_MIN, ZOOM_ONE};
 
-use super::canvas::{FIT_STEP, QUESTION_POSITION, TimelineRenderer};
+use super::canvas::{FIT_STEP_PX, MAX_QUESTION_PLAYHEAD_FRACTION, TimelineRenderer};
 
 impl TimelineRenderer {
     /// Switches between linear and compressed time. A switch resets the zoom and scrolls to the playhead.
-    pub(super) fn set_real_time(&mut self, source: &dyn Source, real_time: bool) {
-        if self.view.real_time != real_time {
-            self.view.real_time = real_time;
+    pub(super) fn set_to_scale(&mut self, source: &dyn Source, is_to_scale: bool) {
+        if self.view.is_to_scale != is_to_scale {
+            self.view.is_to_scale = is_to_scale;
             self.view.zoom = ZOOM_ONE;
             self.is_fitted = self.data.is_recorded();
             self.scroll_to(source, source.now(), 0.6);
@@ -21,14 +21,14 @@ impl TimelineRenderer {
     /// Multiplies the zoom by `factor_milli` thousandths, keeping the time at `x` in place.
     pub(super) fn zoom(&mut self, source: &dyn Source, x: f32, factor_milli: u64) {
         let at = self.layout(source).time(x);
-        let fit = self.fit_zoom(source);
-        self.view.zoom = (self.view.zoom * factor_milli).div_ceil(1_000).min(ZOOM_MAX).max(fit);
-        self.is_fitted = self.data.is_recorded() && self.view.zoom == fit;
+        let min_zoom = self.fit_zoom(source);
+        self.view.zoom = (self.view.zoom * factor_milli).div_ceil(1_000).min(ZOOM_MAX).max(min_zoom);
+        self.is_fitted = self.data.is_recorded() && self.view.zoom == min_zoom;
         self.view.left = self.scale(source).x(at) - (x * SUB as f32) as i64;
         self.clamp_scroll(source);
     }
 
-    pub(super) fn fit(&mut self, source: &dyn Source) {
+    pub(super) fn zoom_to_fit(&mut self, source: &dyn Source) {
         self.view.zoom = self.fit_zoom(source);
         self.view.left = 0;
         self.follows_playhead = true;
@@ -36,13 +36,13 @@ impl TimelineRenderer {
     }
 
     fn fit_zoom(&self, source: &dyn Source) -> u64 {
-        let (is_compressed, until) = (!self.view.real_time, source.end());
-        let fit = if self.data.is_recorded() { Scale::filling } else { Scale::fitting };
-        fit(self.data.folding(), is_compressed, self.width() - 8.0, until)
+        let (is_compressed, until) = (!self.view.is_to_scale, source.end());
+        let compute_zoom = if self.data.is_recorded() { Scale::filling } else { Scale::fitting };
+        compute_zoom(self.data.folding(), is_compressed, self.width() - 8.0, until)
     }
 
-    pub(super) fn pan(&mut self, source: &dyn Source, offset: f32) {
-        self.view.left += (offset * SUB as f32) as i64;
+    pub(super) fn pan(&mut self, source: &dyn Source, offset_px: f32) {
+        self.view.left += (offset_px * SUB as f32) as i64;
         self.clamp_scroll(source);
         self.follows_playhead = self.is_playhead_visible(source);
     }
@@ -53,10 +53,10 @@ impl TimelineRenderer {
     }
 
     fn clamp_scroll(&mut self, source: &dyn Source) {
-        let end = self.scale(source).x(source.end());
-        let window = (self.width() * SUB as f32) as i64;
-        let min_visible = if self.data.is_recorded() { window - 8 * SUB } else { window / 2 };
-        self.view.left = self.view.left.min(end - min_visible).max(0);
+        let end_x = self.scale(source).x(source.end());
+        let viewport_width = (self.width() * SUB as f32) as i64;
+        let min_visible = if self.data.is_recorded() { viewport_width - 8 * SUB } else { viewport_width / 2 };
+        self.view.left = self.view.left.min(end_x - min_visible).max(0);
     }
 
     /// Scrolls so that the time `at` is at `fraction` of the width.
@@ -72,7 +72,7 @@ impl TimelineRenderer {
     }
 
     /// Keeps the playhead visible. Scrolls in jumps, to avoid a full repaint in every frame.
-    pub(super) fn auto_scroll(&mut self, source: &dyn Source, playing: bool) {
+    pub(super) fn auto_scroll(&mut self, source: &dyn Source, is_playing: bool) {
         let width = self.width();
         if width <= 0.0 || self.has_fixed_axis() {
             return;
@@ -84,7 +84,7 @@ impl TimelineRenderer {
             return;
         }
         if self.is_fitted || self.is_lanes_only() && self.data.is_recorded() {
-            self.fit(source);
+            self.zoom_to_fit(source);
         } else if self.is_overview() {
             if !self.mode.is_dragged {
                 self.fit_overview(source);
@@ -96,11 +96,11 @@ impl TimelineRenderer {
         let has_moved = std::mem::replace(&mut self.now, now) != now;
         let x = self.layout(source).x(now);
         if self.follows_playhead && has_moved {
-            let max_x = if playing && !self.data.is_recorded() { width * 0.92 } else { width };
+            let max_x = if is_playing && !self.data.is_recorded() { width * 0.92 } else { width };
             if x > max_x || x < 0.0 {
                 let fraction = match x {
                     x if x < 0.0 => 0.5,
-                    _ if playing || self.mode.in_story => 0.6,
+                    _ if is_playing || self.mode.in_story => 0.6,
                     _ => 0.85,
                 };
                 self.scroll_to(source, now, fraction);
@@ -110,27 +110,27 @@ impl TimelineRenderer {
             }
         }
         let x = self.layout(source).x(now);
-        if self.mode.is_locked && !(0.0..=width * QUESTION_POSITION).contains(&x) {
-            self.view.left = (self.scale(source).x(now) - (width * QUESTION_POSITION) as i64 * SUB).max(0);
+        if self.mode.is_question_open && !(0.0..=width * MAX_QUESTION_PLAYHEAD_FRACTION).contains(&x) {
+            self.view.left = (self.scale(source).x(now) - (width * MAX_QUESTION_PLAYHEAD_FRACTION) as i64 * SUB).max(0);
         }
     }
 
     /// Returns the earliest time to show. A story hides the startup election once a later mark has been reached.
     fn start_time(&self, now: Time) -> Time {
-        let is_past = |end: &Time| self.data.marks().iter().any(|mark| mark.at > *end && mark.at <= now);
-        self.data.startup_end().filter(|end| self.mode.in_story && is_past(end)).unwrap_or_default()
+        let has_later_mark = |end: &Time| self.data.marks().iter().any(|mark| mark.at > *end && mark.at <= now);
+        self.data.startup_end().filter(|end| self.mode.in_story && has_later_mark(end)).unwrap_or_default()
     }
 
     /// Fits the run into the width, including a wait that has not ended.
     fn fit_overview(&mut self, source: &dyn Source) {
         let (from, wait_end) = (self.start_time(source.now()), self.data.waits().last().map(|wait| wait.to));
-        let (to, width) = match self.mode.is_locked {
-            true => (source.now(), self.width() * QUESTION_POSITION),
+        let (to, width) = match self.mode.is_question_open {
+            true => (source.now(), self.width() * MAX_QUESTION_PLAYHEAD_FRACTION),
             false => (source.end().max(wait_end.unwrap_or_default()), self.width() - 8.0),
         };
         self.view.zoom = ZOOM_ONE;
         let scale = self.scale(source);
-        let needed_width = ((scale.x(to) - scale.x(from)) / SUB / FIT_STEP + 1) * FIT_STEP;
+        let needed_width = ((scale.x(to) - scale.x(from)) / SUB / FIT_STEP_PX + 1) * FIT_STEP_PX;
         self.view.zoom = (width.max(1.0) as u64 * ZOOM_ONE / needed_width.max(1) as u64).clamp(ZOOM_MIN, ZOOM_ONE);
         self.view.left = self.scale(source).x(from);
     }

@@ -24,10 +24,10 @@ pub fn is_users_cluster(page: &PageHandle, scenario: &Scenario) -> bool {
 }
 
 /// Whether the loaded scenario was derived from the open case.
-pub fn belongs_to_case(page: &PageHandle) -> bool {
-    page.case.open.as_ref().is_some_and(|open| {
+pub fn run_belongs_to_case(page: &PageHandle) -> bool {
+    page.case.open.as_ref().is_some_and(|open_case| {
         let key = page.run.with_player(|player| cluster_key(player.scenario()));
-        [&open.case.named, &open.case.anonymous].iter().any(|variant| variant.keys.contains(&key))
+        [&open_case.case.named, &open_case.case.anonymous].iter().any(|variant| variant.keys.contains(&key))
     })
 }
 
@@ -43,19 +43,19 @@ pub(super) fn simulate(page: &PageHandle, simulation: &Simulation) {
 pub fn SimulationBanner() -> Html {
     let page = &use_page();
     let lang = page.lang;
-    let loads = page.run.revision().loads;
-    let label = page.case.simulation_label(loads);
+    let load_count = page.run.revision().loads;
+    let label = page.case.simulation_label(load_count);
     let button = use_node_ref();
     let takes_focus = label.is_some();
-    use_element(&button, (takes_focus, loads), move |button: Element| focus(takes_focus.then_some(button)));
+    use_element(&button, (takes_focus, load_count), move |button: Element| focus(takes_focus.then_some(button)));
     let title = match label {
         Some(label) => Phrase::CaseSimulationOf.with("label", label).text(lang),
         None => lang.owned(Phrase::CaseSimulation),
     };
-    let report = page.case.report().filter(|_| belongs_to_case(page));
+    let report = page.case.report().filter(|_| run_belongs_to_case(page));
     let on_back = page.callback(|page, _: MouseEvent| {
         let is_imported = page.run.with_player(|player| player.scenario().origin != Origin::Written);
-        if is_imported && !belongs_to_case(page) && !page.case.is_busy() {
+        if is_imported && !run_belongs_to_case(page) && !page.case.is_busy() {
             diagnose_run(page, None);
         }
         page.dispatch(Change::View(View::Troubleshoot));

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::intake::{collect_files, open_files, open_text};
 use crate::page::browser::use_element;
-use crate::page::state::case::{CaseChange, Cause, OpenCase, Submission};
+use crate::page::state::case::{CaseChange, OpenCase, Submission, SubmissionCause};
 use crate::page::state::{Change, PageHandle, use_page};
 
 #[derive(PartialEq, Properties)]
@@ -20,11 +20,11 @@ pub(super) fn EvidenceForm(props: &EvidenceFormProps) -> Html {
     let lang = page.lang;
     let field = use_node_ref();
     // Clear the field only after the submitted text has been accepted into a case.
-    let submitted = use_mut_ref(String::new);
+    let submitted_text = use_mut_ref(String::new);
     {
-        let submitted = submitted.clone();
+        let submitted_text = submitted_text.clone();
         use_element(&field, page.case.open.clone(), move |field: HtmlTextAreaElement| {
-            if field.value() == submitted.take() {
+            if field.value() == submitted_text.take() {
                 field.set_value("");
             }
         });
@@ -35,7 +35,7 @@ pub(super) fn EvidenceForm(props: &EvidenceFormProps) -> Html {
             event.prevent_default();
             let text = field.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
             open_text(page, &text);
-            submitted.replace(text);
+            submitted_text.replace(text);
         })
     };
     let onchange = page.callback(|page, event: Event| {
@@ -61,11 +61,11 @@ pub(super) fn EvidenceForm(props: &EvidenceFormProps) -> Html {
     }
 }
 
-pub(super) fn section(page: &PageHandle, open: &OpenCase) -> Html {
-    let evidence = &open.evidence;
+pub(super) fn section(page: &PageHandle, open_case: &OpenCase) -> Html {
+    let evidence = &open_case.evidence;
     // Hide the files of an anonymized report, because their names can identify a cluster.
-    let is_listed = evidence.is_from_user() && !page.case.is_anonymous;
-    let files = evidence.files.iter().enumerate().filter(|_| is_listed);
+    let shows_files = evidence.is_from_user() && !page.case.is_anonymous;
+    let files = evidence.files.iter().enumerate().filter(|_| shows_files);
     let (title, hint) = match evidence.is_from_user() {
         true => (Phrase::CaseEvidence, Phrase::CaseEvidenceHint),
         false => (Phrase::CaseOwnEvidence, Phrase::CaseOwnEvidenceHint),
@@ -73,11 +73,11 @@ pub(super) fn section(page: &PageHandle, open: &OpenCase) -> Html {
     html! {
         <div class="case-evidence">
             <h3>{ page.lang.say(title) }</h3>
-            if is_listed {
-                <ul>{ for files.map(|(index, file)| row(page, &evidence.files, index, file)) }</ul>
+            if shows_files {
+                <ul>{ for files.map(|(index, file)| file_row(page, &evidence.files, index, file)) }</ul>
             }
             <p class="dim">{ page.lang.say(hint) }</p>
-            if open.is_unsaved {
+            if open_case.is_unsaved {
                 <p class="dim">{ page.lang.say(Phrase::CaseUnsaved) }</p>
             }
             <EvidenceForm rows={3} />
@@ -85,12 +85,16 @@ pub(super) fn section(page: &PageHandle, open: &OpenCase) -> Html {
     }
 }
 
-fn row(page: &PageHandle, files: &[File], index: usize, file: &File) -> Html {
+fn file_row(page: &PageHandle, files: &[File], index: usize, file: &File) -> Html {
     let files = files.to_vec();
     let onclick = page.callback(move |page, _: MouseEvent| {
-        let mut rest = files.clone();
-        rest.remove(index);
-        let change = if rest.is_empty() { CaseChange::Close } else { Submission::new(Cause::Removed, rest).into() };
+        let mut remaining = files.clone();
+        remaining.remove(index);
+        let change = if remaining.is_empty() {
+            CaseChange::Close
+        } else {
+            Submission::new(SubmissionCause::FileRemoved, remaining).into()
+        };
         page.dispatch(Change::Case(change));
     });
     let label = Phrase::CaseRemoveFile.with("file", file.name()).text(page.lang);
@@ -105,25 +109,25 @@ fn row(page: &PageHandle, files: &[File], index: usize, file: &File) -> Html {
 }
 
 /// Renders a note on whether the latest evidence was added to the case or started a new one.
-pub(super) fn outcome(page: &PageHandle, open: &OpenCase) -> Html {
-    let (evidence, lang) = (&open.evidence, page.lang);
+pub(super) fn submission_note(page: &PageHandle, open_case: &OpenCase) -> Html {
+    let (evidence, lang) = (&open_case.evidence, page.lang);
     let is_mergeable = evidence.starts_case() && page.case.example().is_none();
     let previous = page.case.previous.as_ref().filter(|_| is_mergeable).map_or(&[][..], |previous| &previous.files);
     let phrase = match evidence.cause {
-        Cause::Example(_) => Phrase::CaseIsExample,
-        Cause::Added(_) => Phrase::CaseAdded,
+        SubmissionCause::Example(_) => Phrase::CaseIsExample,
+        SubmissionCause::FilesAdded(_) => Phrase::CaseAdded,
         _ if !previous.is_empty() => Phrase::CaseStarted,
         _ => return Html::default(),
     };
     let files = [previous, &evidence.files].concat();
-    let merge = page.callback(move |page, _: MouseEvent| {
-        page.dispatch(Change::Case(Submission::new(Cause::Added(0), files.clone()).into()));
+    let on_merge = page.callback(move |page, _: MouseEvent| {
+        page.dispatch(Change::Case(Submission::new(SubmissionCause::FilesAdded(0), files.clone()).into()));
     });
     html! {
         <>
             <b>{ lang.say(phrase) }</b>{ " " }
             if !previous.is_empty() {
-                <button type="button" class="link" onclick={merge}>{ lang.say(Phrase::CaseMerge) }</button>{ " " }
+                <button type="button" class="link" onclick={on_merge}>{ lang.say(Phrase::CaseMerge) }</button>{ " " }
             }
         </>
     }

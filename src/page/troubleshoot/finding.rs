@@ -21,13 +21,13 @@ pub(super) fn list(page: &PageHandle, entries: &[Entry]) -> Html {
 
 /// Renders a list with one line per finding: its severity and title.
 pub(super) fn summary(entries: &[Entry], lang: Lang) -> Html {
-    let line = |entry: &Entry| html! { <li><b>{ severity(entry, lang) }</b>{ with_code(&entry.title) }</li> };
+    let line = |entry: &Entry| html! { <li><b>{ severity_label(entry, lang) }</b>{ with_code(&entry.title) }</li> };
     html! {
         <ul class="finding-summary" aria-label={lang.say(Phrase::CaseFindings)}>{ for entries.iter().map(line) }</ul>
     }
 }
 
-fn severity(entry: &Entry, lang: Lang) -> Html {
+fn severity_label(entry: &Entry, lang: Lang) -> Html {
     let Some(severity) = entry.severity else { return Html::default() };
     let class = (severity == Severity::Error).then_some("c-fault");
     html! { <><span {class}>{ severity.label(lang) }</span>{ " · " }</> }
@@ -35,7 +35,7 @@ fn severity(entry: &Entry, lang: Lang) -> Html {
 
 fn entry(page: &PageHandle, entry: &Entry) -> Html {
     let lang = page.lang;
-    let certainty = match entry.confidence {
+    let provenance = match entry.confidence {
         Confidence::Observed => Known::InLog,
         Confidence::Inferred => Known::Concluded,
         _ => Known::Unknown,
@@ -53,12 +53,12 @@ fn entry(page: &PageHandle, entry: &Entry) -> Html {
     html! {
         <li>
             <div class="finding-title">
-                { provenance_mark(certainty, None) }
+                { provenance_mark(provenance, None) }
                 <p class={entry.severity.map(|_| "strong")}>{ with_code(&entry.title) }</p>
                 { show_button }
             </div>
             <p class="dim">
-                { severity(entry, lang) }{ entry.confidence.label(lang) }
+                { severity_label(entry, lang) }{ entry.confidence.label(lang) }
                 if let Some(when) = &entry.when { { " · " }{ when } }
             </p>
             if let Some(likely) = &entry.likely {
@@ -66,18 +66,18 @@ fn entry(page: &PageHandle, entry: &Entry) -> Html {
             }
             { quotes(entry, lang) }
             { steps(&entry.next) }
-            { entry.learn_more.as_ref().and_then(|more| learn_more(more, lang)).unwrap_or_default() }
+            { entry.learn_more.as_ref().and_then(|links| learn_more_links(links, lang)).unwrap_or_default() }
         </li>
     }
 }
 
 /// Renders links to the related story and lesson, which open in a new tab so that the report stays open. Returns `None`
 /// if a bundler has renamed the page's files.
-fn learn_more(links: &LearnMore, lang: Lang) -> Option<Html> {
-    let (folder, tag) = (scripts::site_folder()?, lang.tag());
-    let lesson = LessonPath { course: "course/".to_owned(), name: links.lesson.clone(), language: tag.to_owned() };
+fn learn_more_links(links: &LearnMore, lang: Lang) -> Option<Html> {
+    let (folder, lang_tag) = (scripts::site_folder()?, lang.tag());
+    let lesson = LessonPath { course: "course/".to_owned(), name: links.lesson.clone(), language: lang_tag.to_owned() };
     let link = |name: &str, value: &str, label: Phrase| {
-        let href = format!("{folder}index.html#{name}={value}&lang={tag}");
+        let href = format!("{folder}index.html#{name}={value}&lang={lang_tag}");
         html! { <a {href} target="_blank" rel="noopener">{ lang.say(label) }</a> }
     };
     Some(html! {
@@ -91,7 +91,7 @@ fn learn_more(links: &LearnMore, lang: Lang) -> Option<Html> {
 
 /// Renders the quoted evidence, collapsed to a preview of its first line.
 fn quotes(entry: &Entry, lang: Lang) -> Html {
-    let Some(first) = entry.evidence.first() else { return Html::default() };
+    let Some(first_quote) = entry.evidence.first() else { return Html::default() };
     let quote = |quote: &Quote| {
         html! {
             <li><small>{ quote.location() }{ " " }{ quote.repetitions(lang) }</small><code>{ &quote.text }</code></li>
@@ -101,7 +101,7 @@ fn quotes(entry: &Entry, lang: Lang) -> Html {
         <details class="quotes">
             <summary>
                 { evidence_label(entry, lang) }
-                <code aria-hidden="true">{ &first.text }</code>
+                <code aria-hidden="true">{ &first_quote.text }</code>
             </summary>
             <ul>{ for entry.evidence.iter().map(quote) }</ul>
         </details>

@@ -11,7 +11,7 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{DataTransfer, File, FileList};
 
 use super::is_simulating;
-use crate::page::state::case::{CaseChange, Cause, Submission};
+use crate::page::state::case::{CaseChange, Submission, SubmissionCause};
 use crate::page::state::{Change, Notice, PageHandle, View};
 
 /// Opens files or text that were dropped or pasted on the page.
@@ -30,9 +30,12 @@ pub(super) fn open_text(page: &PageHandle, text: &str) {
     if try_open_scenario(page, text) {
         return;
     }
-    let existing = known_files(page);
-    let name = |number: u64| Phrase::CasePasted.with("number", number).text(page.lang);
-    let name = (1..).map(name).find(|name| existing.iter().all(|file| file.name() != *name)).unwrap_or_default();
+    let existing_files = files_to_extend(page);
+    let numbered_name = |number: u64| Phrase::CasePasted.with("number", number).text(page.lang);
+    let name = (1..)
+        .map(numbered_name)
+        .find(|name| existing_files.iter().all(|file| file.name() != *name))
+        .unwrap_or_default();
     submit(page, text_file(&name, text).into_iter().collect());
 }
 
@@ -75,27 +78,27 @@ pub(super) fn open_scenario(page: &PageHandle, mut scenario: Scenario, remarks: 
 
 /// Returns the evidence files that the user supplied, including those still being read.
 fn user_files(page: &PageHandle) -> &[File] {
-    let open = page.case.open.as_ref().map(|open| &open.evidence);
-    let latest = page.case.pending.as_ref().or(open).filter(|evidence| evidence.is_from_user());
+    let open_evidence = page.case.open.as_ref().map(|open_evidence| &open_evidence.evidence);
+    let latest = page.case.pending.as_ref().or(open_evidence).filter(|evidence| evidence.is_from_user());
     latest.map_or(&[], |evidence| &evidence.files)
 }
 
 /// Returns the files that new evidence is added to. If the current case is not in view, returns none, so that a new
 /// case starts.
-fn known_files(page: &PageHandle) -> &[File] {
+fn files_to_extend(page: &PageHandle) -> &[File] {
     if page.view == View::Troubleshoot || is_simulating(page) { user_files(page) } else { &[] }
 }
 
 fn submit(page: &PageHandle, new_files: Vec<File>) {
-    let is_same =
+    let is_same_file =
         |a: &File, b: &File| (a.name(), a.size(), a.last_modified()) == (b.name(), b.size(), b.last_modified());
-    let existing = known_files(page);
-    let submission = if existing.is_empty() {
-        Submission::new(Cause::NewCase, new_files)
+    let existing_files = files_to_extend(page);
+    let submission = if existing_files.is_empty() {
+        Submission::new(SubmissionCause::NewCase, new_files)
     } else {
         let mut files: Vec<File> =
-            existing.iter().filter(|file| !new_files.iter().any(|it| is_same(it, file))).cloned().collect();
-        let cause = Cause::Added(files.len());
+            existing_files.iter().filter(|file| !new_files.iter().any(|it| is_same_file(it, file))).cloned().collect();
+        let cause = SubmissionCause::FilesAdded(files.len());
         files.extend(new_files);
         Submission::new(cause, files)
     };
@@ -106,14 +109,14 @@ fn submit(page: &PageHandle, new_files: Vec<File>) {
 /// that Ceph printed.
 pub fn prepare_document(scenario: &mut Scenario, lang: Lang) -> (Time, Option<Notice>) {
     let remarks = scenario.remarks();
-    let at = as_printed(scenario).map(|(at, _)| at);
+    let printed_state_at = as_printed(scenario).map(|(printed_state_at, _)| printed_state_at);
     let mut lines: Vec<Line> = remarks.iter().map(|remark| Line::plain(remark.text(lang))).collect();
-    let engine = scenario.engine.unwrap_or(ENGINE);
-    if engine != ENGINE {
-        let phrase = if engine > ENGINE { Phrase::NoticeNewer } else { Phrase::NoticeOlder };
+    let engine_version = scenario.engine.unwrap_or(ENGINE);
+    if engine_version != ENGINE {
+        let phrase = if engine_version > ENGINE { Phrase::NoticeNewer } else { Phrase::NoticeOlder };
         lines.push(lang.plain(phrase));
     }
     let notice = (!lines.is_empty()).then_some(Notice { is_error: false, lines });
-    let is_new = matches!(scenario.origin, Origin::Ceph { .. }) && scenario.engine.is_none();
-    (at.unwrap_or(if is_new { NO_LEADER_AT } else { Time::ZERO }), notice)
+    let is_fresh_import = matches!(scenario.origin, Origin::Ceph { .. }) && scenario.engine.is_none();
+    (printed_state_at.unwrap_or(if is_fresh_import { NO_LEADER_AT } else { Time::ZERO }), notice)
 }

@@ -12,7 +12,7 @@ use yew::prelude::*;
 use super::intake::{prepare_document, text_file};
 use super::worker::use_worker;
 use super::{local_files, storage};
-use crate::page::state::case::{CaseChange, Cause, OpenCase, Shared, Submission};
+use crate::page::state::case::{CaseChange, OpenCase, Shared, Submission, SubmissionCause};
 use crate::page::state::{Change, Pace, PageHandle, View};
 
 /// Keeps the case in sync with the rest of the page. Called once, by `App`.
@@ -20,43 +20,45 @@ use crate::page::state::{Change, Pace, PageHandle, View};
 pub fn use_case(page: &PageHandle, standalone: bool) {
     use_automatic_cases(page, standalone);
     use_worker(page, standalone);
-    use_stage(page);
+    use_case_recording(page);
     let state = &page.case;
     let was_open = use_mut_ref(|| false);
-    use_effect_with((state.open.clone(), state.chosen_method, state.is_anonymous), move |(open, method, anonymous)| {
-        match (was_open.replace(open.is_some()), open) {
-            (_, Some(_)) if standalone => storage::save_options(*method, *anonymous),
+    use_effect_with(
+        (state.open.clone(), state.chosen_method, state.is_anonymous),
+        move |(open, method, is_anonymous)| match (was_open.replace(open.is_some()), open) {
+            (_, Some(_)) if standalone => storage::save_options(*method, *is_anonymous),
             (true, None) if standalone => storage::clear(),
             _ => {}
-        }
-    });
+        },
+    );
 }
 
 /// Opens the cases that the user does not submit: the CLI's files, imported documents and the case before a reload.
 #[hook]
 fn use_automatic_cases(page: &PageHandle, standalone: bool) {
-    let token = use_memo((), |()| standalone.then(local_files::token).flatten());
-    let is_first = use_mut_ref(|| true);
+    let token = use_memo((), |()| standalone.then(local_files::token_from_url).flatten());
+    let is_first_render = use_mut_ref(|| true);
     let page = page.clone();
-    use_effect_with((page.view == View::Troubleshoot, page.case.loaded_document), move |(is_shown, document)| {
-        let is_first = is_first.replace(false);
+    use_effect_with((page.view == View::Troubleshoot, page.case.unexamined_document), move |(is_shown, document)| {
+        let is_first_render = is_first_render.replace(false);
         // Read the text first, because `DocumentExamined` clears it.
         let text = page.case.document_text.clone();
         if document.is_some() {
             page.dispatch(Change::Case(CaseChange::DocumentExamined));
         }
-        if let Some(token) = token.as_ref().clone().filter(|_| is_first) {
+        if let Some(token) = token.as_ref().clone().filter(|_| is_first_render) {
             return local_files::open(&page, token);
         }
         let is_imported = page.run.with_player(|player| player.scenario().origin != Origin::Written);
         let keeps_run = document.filter(|_| is_imported);
         let key = page.run.with_player(|player| cluster_key(player.scenario()));
         let is_idle = page.case.open.is_none() && !page.case.is_busy();
-        let saved = (standalone && is_idle && (is_first || *is_shown)).then(storage::load).flatten();
+        let saved_case = (standalone && is_idle && (is_first_render || *is_shown)).then(storage::load).flatten();
         // Prefer an imported document to the stored case, which may have other values even for the same cluster.
-        let saved = saved.filter(|saved| keeps_run.is_none() && (*is_shown || saved.keys.contains(&key)));
-        if let Some(saved) = saved {
-            saved.restore(&page);
+        let saved_case =
+            saved_case.filter(|saved_case| keeps_run.is_none() && (*is_shown || saved_case.keys.contains(&key)));
+        if let Some(saved_case) = saved_case {
+            saved_case.restore(&page);
         } else if let Some(keeps_run) = keeps_run {
             diagnose_run(&page, text);
             if !keeps_run && page.parts.has_all() && page.run.with_player(|player| opens_report(player.scenario())) {
@@ -75,16 +77,16 @@ pub fn opens_report(scenario: &Scenario) -> bool {
 pub(super) fn diagnose_run(page: &PageHandle, text: Option<Rc<str>>) {
     // Setting `engine` marks the text as a saved run, so that its epochs, which were adjusted for the simulation, are
     // not treated as observed.
-    let saved_run =
+    let saved_run_text =
         || page.run.with_player(|player| Scenario { engine: Some(ENGINE), ..player.scenario().clone() }.to_text());
-    let text = text.unwrap_or_else(|| saved_run().into());
+    let text = text.unwrap_or_else(|| saved_run_text().into());
     let files = text_file(page.lang.say(Phrase::CaseDocument), &text).into_iter().collect();
-    page.dispatch(Change::Case(Submission::new(Cause::Document, files).into()));
+    page.dispatch(Change::Case(Submission::new(SubmissionCause::Document, files).into()));
 }
 
 /// While Troubleshoot is open, shows the case's recording in the cluster view and loads its scenario into the player.
 #[hook]
-fn use_stage(page: &PageHandle) {
+fn use_case_recording(page: &PageHandle) {
     // The case that was shown last, and the position in its recording.
     let shown_case = use_mut_ref(|| None::<Shared<OpenCase>>);
     let position = use_memo(page.case.open.clone(), |_| Cell::new(None::<Time>));
@@ -92,9 +94,9 @@ fn use_stage(page: &PageHandle) {
     let open = page.case.open.clone().filter(|_| page.view == View::Troubleshoot);
     use_effect_with((open, page.case.is_anonymous), move |(open, _)| {
         let run = page.run.clone();
-        let tracker = open.as_ref().map(|open| {
-            let is_new = shown_case.replace(Some(open.clone())).as_ref() != Some(open);
-            load_scenario(&page, is_new && !open.evidence.is_automatic() || page.case.simulation.is_some());
+        let position_tracker = open.as_ref().map(|open| {
+            let is_new_case = shown_case.replace(Some(open.clone())).as_ref() != Some(open);
+            load_scenario(&page, is_new_case && !open.evidence.is_automatic() || page.case.simulation.is_some());
             run.show_recording(page.case.recording().cloned());
             position.get().filter(|_| run.is_recorded()).into_iter().for_each(|at| run.go_to(at));
             // Save the position continuously, because other code may hide the recording before this effect's cleanup
@@ -104,8 +106,8 @@ fn use_stage(page: &PageHandle) {
             })
         });
         move || {
-            if tracker.is_some() {
-                drop(tracker);
+            if position_tracker.is_some() {
+                drop(position_tracker);
                 page.run.show_recording(None);
             }
         }

@@ -14,9 +14,9 @@ const TOKEN_LENGTH: usize = 32;
 
 /// Returns the token in `#open=TOKEN`. Accepts only 32 hex digits, so that a link cannot make the page fetch another
 /// URL.
-pub(super) fn token() -> Option<String> {
-    let hash = window()?.location().hash().ok()?;
-    let token = hash.split(['#', '&']).find_map(|option| option.strip_prefix("open="))?;
+pub(super) fn token_from_url() -> Option<String> {
+    let fragment = window()?.location().hash().ok()?;
+    let token = fragment.split(['#', '&']).find_map(|option| option.strip_prefix("open="))?;
     (token.len() == TOKEN_LENGTH && token.bytes().all(|byte| byte.is_ascii_hexdigit())).then(|| token.to_owned())
 }
 
@@ -26,8 +26,8 @@ pub(super) fn open(page: &PageHandle, token: String) {
     spawn_local(async move {
         match download(&token).await {
             Ok(files) if !files.is_empty() => open_files(&page, files),
-            failed => {
-                let message = failed.err().and_then(|error| error.as_string());
+            failure => {
+                let message = failure.err().and_then(|error| error.as_string());
                 let message = message.unwrap_or_else(|| page.lang.owned(Phrase::CaseNoServer));
                 page.dispatch(Change::Case(CaseChange::Finish(vec![message])));
             }

@@ -22,7 +22,7 @@ use super::state::case::CaseChange;
 use super::state::{Change, PageHandle, View, use_page};
 use super::widgets::{focus, icon_button};
 use crate::page::widgets::with_code;
-pub use banner::{SimulationBanner, belongs_to_case, is_simulating, is_users_cluster};
+pub use banner::{SimulationBanner, is_simulating, is_users_cluster, run_belongs_to_case};
 pub use intake::{open_transfer, prepare_document};
 pub use lifecycle::{opens_report, use_case};
 
@@ -32,10 +32,10 @@ pub fn Troubleshoot() -> Html {
     let page = &use_page();
     // Hide the start screen while a case loads automatically, or it would flash briefly.
     let is_loading = page.case.is_downloading || page.case.pending.as_ref().is_some_and(|it| it.is_automatic());
-    let (root, is_open) = (use_node_ref(), page.case.open.is_some());
-    let was_open = use_mut_ref(|| is_open);
-    use_element(&root, is_open, move |root: Element| {
-        if was_open.replace(is_open) && !is_open {
+    let (root, has_open_case) = (use_node_ref(), page.case.open.is_some());
+    let had_open_case = use_mut_ref(|| has_open_case);
+    use_element(&root, has_open_case, move |root: Element| {
+        if had_open_case.replace(has_open_case) && !has_open_case {
             // Deferred until the page has moved the focus out of the closed report.
             spawn_local(async move { focus(root.query_selector("h2").ok().flatten()) });
         }
@@ -48,8 +48,8 @@ pub fn Troubleshoot() -> Html {
                 </button>
             }
             <div class="case-notices">
-                <div role="status">{ progress(page) }</div>
-                <div role="alert">{ errors(page) }</div>
+                <div role="status">{ progress_notice(page) }</div>
+                <div role="alert">{ error_notice(page) }</div>
             </div>
             if page.case.open.is_some() {
                 <report::Report />
@@ -60,38 +60,38 @@ pub fn Troubleshoot() -> Html {
     }
 }
 
-fn progress(page: &PageHandle) -> Html {
+fn progress_notice(page: &PageHandle) -> Html {
     if !page.case.is_busy() {
         return Html::default();
     }
     let Some(progress) = &page.case.progress else {
         return html! { <div class="case-notice">{ page.lang.say(Phrase::CaseReading) }</div> };
     };
-    let [done, total] = [progress.bytes_read, progress.bytes_total].map(|bytes| bytes / 1_000_000);
-    let text = Phrase::CaseProgress.with("name", &progress.file).with("done", done).with("total", total);
+    let [read_mb, total_mb] = [progress.bytes_read, progress.bytes_total].map(|bytes| bytes / 1_000_000);
+    let text = Phrase::CaseProgress.with("name", &progress.file).with("done", read_mb).with("total", total_mb);
     html! {
         // Do not announce progress, because the frequent updates would interrupt a screen reader's other output.
         <div class="case-notice" aria-live="off">
             <p>{ text.text(page.lang) }</p>
-            <button type="button" class="line" onclick={page.on_click(Change::Case(CaseChange::Stop))}>
+            <button type="button" class="line" onclick={page.on_click(Change::Case(CaseChange::StopReading))}>
                 { page.lang.say(Phrase::CaseStop) }
             </button>
         </div>
     }
 }
 
-fn errors(page: &PageHandle) -> Html {
+fn error_notice(page: &PageHandle) -> Html {
     if page.case.errors.is_empty() {
         return Html::default();
     }
-    let dismiss = page.on_click(Change::Case(CaseChange::DismissErrors));
+    let on_dismiss = page.on_click(Change::Case(CaseChange::DismissErrors));
     html! {
         <div class="case-notice failed">
             <div>
                 <b>{ page.lang.say(Phrase::CaseRefused) }</b>
                 { for page.case.errors.iter().map(|error| html! { <p>{ with_code(error) }</p> }) }
             </div>
-            { icon_button(icon::CROSS, page.lang.say(Phrase::PageClose), dismiss) }
+            { icon_button(icon::CROSS, page.lang.say(Phrase::PageClose), on_dismiss) }
         </div>
     }
 }

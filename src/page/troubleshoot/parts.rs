@@ -52,19 +52,19 @@ pub(super) fn collection_section(page: &PageHandle) -> Html {
 
 /// Renders the selector for the deployment method, which determines the suggested commands.
 pub(super) fn method_selector(page: &PageHandle) -> Html {
-    let name = |method| match method {
+    let method_name = |method| match method {
         Method::Cephadm => "cephadm",
         Method::Rook => "Rook",
         Method::MicroCeph => "MicroCeph",
         Method::Proxmox => "Proxmox",
         _ => page.lang.say(Phrase::DiagnosisPackages),
     };
-    let chosen = Method::ALL.iter().position(|method| *method == page.case.method()).unwrap_or_default();
-    let choose =
+    let selected_index = Method::ALL.iter().position(|method| *method == page.case.method()).unwrap_or_default();
+    let on_select =
         page.callback(|page, index: usize| page.dispatch(Change::Case(CaseChange::Method(Method::ALL[index]))));
     let label = page.lang.say(Phrase::CaseMethod);
-    let names = Method::ALL.map(|method| name(method).to_owned());
-    html! { <label class="method">{ label }{ select("", label, names, chosen, choose) }</label> }
+    let names = Method::ALL.map(|method| method_name(method).to_owned());
+    html! { <label class="method">{ label }{ select("", label, names, selected_index, on_select) }</label> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -78,17 +78,17 @@ pub(super) struct CopyButtonProps {
 pub(super) fn CopyButton(props: &CopyButtonProps) -> Html {
     let lang = use_page().lang;
     // The text that was copied, and whether that worked.
-    let copied = use_state(|| None::<(AttrValue, bool)>);
-    let label = match copied.as_ref().filter(|(text, _)| *text == props.text) {
+    let copy_result = use_state(|| None::<(AttrValue, bool)>);
+    let label = match copy_result.as_ref().filter(|(text, _)| *text == props.text) {
         Some((_, true)) => Phrase::CephCopied,
         Some((_, false)) => Phrase::CaseCopyFailed,
         None => props.label,
     };
-    let (text, on_copy, on_leave) = (props.text.clone(), copied.setter(), copied.setter());
+    let (text, copy_setter, blur_setter) = (props.text.clone(), copy_result.setter(), copy_result.setter());
     html! {
         <button type="button" class={classes!("copy", props.class)} data-label={lang.say(props.label)}
-            onblur={move |_| on_leave.set(None)}
-            onclick={move |_| on_copy.set(Some((text.clone(), write_to_clipboard(&text))))}>
+            onblur={move |_| blur_setter.set(None)}
+            onclick={move |_| copy_setter.set(Some((text.clone(), write_to_clipboard(&text))))}>
             <span>{ lang.say(label) }</span>
         </button>
     }

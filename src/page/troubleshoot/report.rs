@@ -35,11 +35,11 @@ pub(super) fn Report() -> Html {
     }
     {
         let (shows_log, open) = (shows_log.setter(), page.case.open.clone());
-        let is_requested = open.as_ref().is_some_and(|open| !open.evidence.is_automatic());
+        let is_user_submitted = open.as_ref().is_some_and(|open| !open.evidence.is_automatic());
         use_element(&root, open, move |root: Element| {
             shows_log.set(false);
             // An embedded element must not take the focus from its host page.
-            if is_requested || root.closest(".monscope:focus-within").is_ok_and(|page| page.is_some()) {
+            if is_user_submitted || root.closest(".monscope:focus-within").is_ok_and(|page| page.is_some()) {
                 // Defer scrolling and focusing, because the report may be hidden until the next render.
                 spawn_local(async move {
                     root.query_selector(".case-head").ok().flatten().iter().for_each(scroll_into_view);
@@ -53,34 +53,34 @@ pub(super) fn Report() -> Html {
         return Html::default();
     };
     let has_log = page.case.recording().is_some_and(|recording| recording.has_duration());
-    let is_log = has_log && *shows_log;
+    let is_log_shown = has_log && *shows_log;
     let tabs = [(false, lang.say(Phrase::CaseReportTab)), (true, lang.say(Phrase::CaseLogTab))];
-    let choose = page.callback(move |page, log: bool| {
-        shows_log.set(log);
-        if !log {
+    let on_select_tab = page.callback(move |page, wants_log: bool| {
+        shows_log.set(wants_log);
+        if !wants_log {
             page.dispatch(Change::Select(None));
         }
     });
     html! {
         <section class="case" part="diagnosis" aria-label={lang.say(Phrase::DiagnosisTitle)} ref={root.clone()}>
             <div class="case-head">
-                <p class="dim">{ evidence::outcome(page, open) }<span>{ &variant.summary }</span></p>
-                if has_log { { toggle_group(&tabs, is_log, &choose) } }
+                <p class="dim">{ evidence::submission_note(page, open) }<span>{ &variant.summary }</span></p>
+                if has_log { { toggle_group(&tabs, is_log_shown, &on_select_tab) } }
             </div>
-            <div class={classes!("case-report", is_log.then_some("behind-log"))}>
-                { body(page, open, variant, report) }
+            <div class={classes!("case-report", is_log_shown.then_some("behind-log"))}>
+                { report_body(page, open, variant, report) }
                 { evidence::section(page, open) }
             </div>
-            if is_log {
+            if is_log_shown {
                 <div class="case-log"><RecordedLog /></div>
             } else {
-                { actions(page, report, &root) }
+                { action_buttons(page, report, &root) }
             }
         </section>
     }
 }
 
-fn body(page: &PageHandle, open: &OpenCase, variant: &Variant, report: &CaseReport) -> Html {
+fn report_body(page: &PageHandle, open: &OpenCase, variant: &Variant, report: &CaseReport) -> Html {
     let lang = page.lang;
     let heading = |phrase| html! { <h3>{ lang.say(phrase) }</h3> };
     let paragraphs = |texts: &[String], class: &'static str| -> Html {
@@ -125,7 +125,7 @@ fn body(page: &PageHandle, open: &OpenCase, variant: &Variant, report: &CaseRepo
             } else if report.findings.is_empty() && report.next.is_empty() {
                 <p>{ lang.say(Phrase::CaseNothingToDo) }</p>
             }
-            { simulations(page, variant, report) }
+            { simulations_section(page, variant, report) }
             if let Some(elections) = &report.elections {
                 { heading(Phrase::CaseEvents) }
                 <p>{ with_code(elections) }</p>
@@ -156,14 +156,14 @@ fn monitor(monitor: &MonitorStatus) -> Html {
     }
 }
 
-fn simulations(page: &PageHandle, variant: &Variant, report: &CaseReport) -> Html {
+fn simulations_section(page: &PageHandle, variant: &Variant, report: &CaseReport) -> Html {
     let lang = page.lang;
-    let is_listed = |text: &&String| variant.simulations.iter().any(|it| it.result.as_ref() == Some(text));
-    let predictions: Vec<&String> = report.predictions.iter().filter(|text| !is_listed(text)).collect();
+    let has_simulation = |text: &&String| variant.simulations.iter().any(|it| it.result.as_ref() == Some(text));
+    let predictions: Vec<&String> = report.predictions.iter().filter(|text| !has_simulation(text)).collect();
     if variant.simulations.is_empty() && predictions.is_empty() {
         return Html::default();
     }
-    let row = |simulation: &Simulation| {
+    let simulation_row = |simulation: &Simulation| {
         let (text, label) = button_text(simulation, lang);
         let chosen = simulation.clone();
         html! {
@@ -178,7 +178,7 @@ fn simulations(page: &PageHandle, variant: &Variant, report: &CaseReport) -> Htm
         <>
             <h3>{ lang.say(Phrase::CaseSimulations) }</h3>
             { for predictions.into_iter().map(|text| html! { <p>{ text }</p> }) }
-            <ul class="simulations">{ for variant.simulations.iter().map(row) }</ul>
+            <ul class="simulations">{ for variant.simulations.iter().map(simulation_row) }</ul>
             { for variant.assumptions.iter().map(|text| html! { <p class="dim">{ with_code(text) }</p> }) }
         </>
     }
@@ -198,7 +198,7 @@ fn guide(guide: &Guide) -> Html {
     html! { <details><summary>{ &guide.title }</summary>{ blocks(&guide.blocks) }</details> }
 }
 
-fn actions(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Html {
+fn action_buttons(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Html {
     let lang = page.lang;
     let is_anonymous = page.case.is_anonymous;
     let form_root = root.clone();
@@ -209,13 +209,13 @@ fn actions(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Html {
         let names = page.case.open.as_ref().map_or("", |open| real_names(&open.case));
         page.notify(false, Strings::RealNames.with("names", names).line(page.lang));
         // On a phone, notices are above the report. Scroll there once the notice has been rendered.
-        let app = report_root.cast::<Element>().and_then(|root| root.closest(".monscope").ok()?);
+        let page_root = report_root.cast::<Element>().and_then(|root| root.closest(".monscope").ok()?);
         spawn_local(async move {
-            app.and_then(|app| app.query_selector(".notices").ok()?).iter().for_each(scroll_into_view)
+            page_root.and_then(|page_root| page_root.query_selector(".notices").ok()?).iter().for_each(scroll_into_view)
         });
     });
-    let has_names = page.case.open.as_ref().is_some_and(|open| !real_names(&open.case).is_empty());
-    let print = |_| window().iter().for_each(|window| _ = window.print());
+    let has_real_names = page.case.open.as_ref().is_some_and(|open| !real_names(&open.case).is_empty());
+    let on_print = |_| window().iter().for_each(|window| _ = window.print());
     html! {
         <div class="case-actions">
             if page.case.open.as_ref().is_some_and(|open| open.evidence.is_from_user()) {
@@ -227,10 +227,10 @@ fn actions(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Html {
                 onclick={page.on_click(Change::Case(CaseChange::Anonymize(!is_anonymous)))}>
                 { lang.say(Phrase::CaseAnonymize) }
             </button>
-            if is_anonymous && has_names {
+            if is_anonymous && has_real_names {
                 <button type="button" class="line" onclick={show_names}>{ lang.say(Strings::CaseShowNames) }</button>
             }
-            <button type="button" class="line" onclick={print}>{ lang.say(Phrase::CasePrint) }</button>
+            <button type="button" class="line" onclick={on_print}>{ lang.say(Phrase::CasePrint) }</button>
             <button type="button" class="line" onclick={page.on_click(Change::Case(CaseChange::Close))}>
                 { lang.say(Phrase::CaseNew) }
             </button>

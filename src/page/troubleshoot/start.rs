@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::evidence::EvidenceForm;
 use super::parts::{collection_section, method_selector};
-use crate::page::state::case::{CaseChange, Cause, Submission};
+use crate::page::state::case::{CaseChange, Submission, SubmissionCause};
 use crate::page::state::{Change, PageHandle, use_page};
 use crate::page::widgets::with_code;
 
@@ -40,7 +40,7 @@ fn symptom(page: &PageHandle, symptom: Symptom) -> Html {
     let title = lang.say(symptom.title());
     let label = Phrase::CaseExampleOf.with("symptom", title.replace('`', "")).text(lang);
     let onclick = page.callback(move |page, _: MouseEvent| {
-        page.dispatch(Change::Case(Submission::new(Cause::Example(symptom), Vec::new()).into()));
+        page.dispatch(Change::Case(Submission::new(SubmissionCause::Example(symptom), Vec::new()).into()));
     });
     html! {
         <li>

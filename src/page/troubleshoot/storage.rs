@@ -13,7 +13,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{File, FilePropertyBag, Storage, window};
 
-use crate::page::state::case::{CaseChange, Cause, Submission};
+use crate::page::state::case::{CaseChange, Submission, SubmissionCause};
 use crate::page::state::{Change, PageHandle};
 
 const EVIDENCE_KEY: &str = "monscope-case";
@@ -39,15 +39,18 @@ impl SavedCase {
             clear();
             return dispatch(CaseChange::Finish(vec![page.lang.owned(Phrase::CaseLost)]));
         }
-        let cause =
-            if self.is_document { Cause::Document } else { self.example.map_or(Cause::NewCase, Cause::Example) };
-        let file = |(name, modified, bytes): &(String, f64, Vec<u8>)| {
+        let cause = if self.is_document {
+            SubmissionCause::Document
+        } else {
+            self.example.map_or(SubmissionCause::NewCase, SubmissionCause::Example)
+        };
+        let to_file = |(name, modified_ms, bytes): &(String, f64, Vec<u8>)| {
             let options = FilePropertyBag::new();
-            options.set_last_modified(*modified);
+            options.set_last_modified(*modified_ms);
             File::new_with_u8_array_sequence_and_options(&Array::of1(&Uint8Array::from(&bytes[..])), name, &options)
                 .ok()
         };
-        let files = self.files.iter().filter_map(file).collect();
+        let files = self.files.iter().filter_map(to_file).collect();
         dispatch(Submission { is_restored: true, ..Submission::new(cause, files) }.into());
         let (method, is_anonymous): (Option<Method>, bool) = read(OPTIONS_KEY).unwrap_or_default();
         method.into_iter().for_each(|method| dispatch(CaseChange::Method(method)));
@@ -61,16 +64,17 @@ pub(super) fn load() -> Option<SavedCase> {
 
 /// Saves the case's evidence. Returns `false` if it could not be stored.
 pub(super) async fn save(evidence: &Submission, case: &Case, is_current: &Cell<bool>) -> bool {
-    let example = if let Cause::Example(symptom) = evidence.cause { Some(symptom) } else { None };
+    let example = if let SubmissionCause::Example(symptom) = evidence.cause { Some(symptom) } else { None };
     let keys = [&case.named.keys[..], &case.anonymous.keys].concat();
-    let mut saved = SavedCase { keys, example, is_document: evidence.cause == Cause::Document, files: Vec::new() };
+    let mut saved =
+        SavedCase { keys, example, is_document: evidence.cause == SubmissionCause::Document, files: Vec::new() };
     // Write once without the files, so that the previous case is replaced even if they do not fit.
     write(EVIDENCE_KEY, &saved);
     if let Some(masked) = masked_files(case) {
-        let modified = |name: &str| evidence.files.iter().find(|file| file.name() == name).map(File::last_modified);
+        let mtime_of = |name: &str| evidence.files.iter().find(|file| file.name() == name).map(File::last_modified);
         saved
             .files
-            .extend(masked.iter().map(|(name, text)| (name.clone(), modified(name).unwrap_or(0.0), text.clone())));
+            .extend(masked.iter().map(|(name, text)| (name.clone(), mtime_of(name).unwrap_or(0.0), text.clone())));
         return !masked.is_empty() && write(EVIDENCE_KEY, &saved);
     }
     if evidence.files.iter().map(|file| file.size()).sum::<f64>() > MAX_SAVED_BYTES as f64 {
@@ -113,6 +117,6 @@ fn read<T: DeserializeOwned>(key: &str) -> Option<T> {
 /// Returns the session storage, or `None` in a frame, because all frames in a tab would share it.
 fn storage() -> Option<Storage> {
     let window = window()?;
-    let is_top = JsValue::from(window.top().ok()??) == JsValue::from(window.clone());
-    window.session_storage().ok()?.filter(|_| is_top)
+    let is_top_level = JsValue::from(window.top().ok()??) == JsValue::from(window.clone());
+    window.session_storage().ok()?.filter(|_| is_top_level)
 }

@@ -14,7 +14,7 @@ use yew::prelude::*;
 use super::intake::open_scenario;
 use super::storage;
 use crate::page::browser::{now_ms, scripts};
-use crate::page::state::case::{CaseChange, Cause, OpenCase, Shared, Submission};
+use crate::page::state::case::{CaseChange, OpenCase, Shared, Submission, SubmissionCause};
 use crate::page::state::{Change, Notice, PageHandle, View};
 use crate::page::widgets::code_spans;
 
@@ -26,24 +26,24 @@ pub(super) fn use_worker(page: &PageHandle, standalone: bool) {
     // The page's state can change while a job runs, so the job reads the latest handle.
     let latest_page = use_mut_ref(|| page.clone());
     latest_page.replace(page.clone());
-    let controller = use_memo(page.case.pending.clone(), |_| AbortController::new().ok());
+    let abort_controller = use_memo(page.case.pending.clone(), |_| AbortController::new().ok());
     {
-        let controller = controller.clone();
+        let abort_controller = abort_controller.clone();
         use_effect_with(page.case.is_stopping, move |is_stopping| {
-            controller.iter().filter(|_| *is_stopping).for_each(AbortController::abort);
+            abort_controller.iter().filter(|_| *is_stopping).for_each(AbortController::abort);
         });
     }
     use_effect_with(page.case.pending.clone(), move |pending| {
         let is_current = Rc::new(Cell::new(true));
-        if let Some((submission, controller)) = pending.clone().zip(controller.as_ref().clone()) {
+        if let Some((submission, abort_controller)) = pending.clone().zip(abort_controller.as_ref().clone()) {
             spawn_local(
                 DiagnosisTask { page: latest_page, submission, is_current: is_current.clone(), standalone }
-                    .run(controller),
+                    .run(abort_controller),
             );
         }
         move || {
             is_current.set(false);
-            controller.iter().for_each(AbortController::abort);
+            abort_controller.iter().for_each(AbortController::abort);
         }
     });
 }
@@ -58,43 +58,43 @@ struct DiagnosisTask {
 }
 
 impl DiagnosisTask {
-    fn page(&self) -> Option<PageHandle> {
+    fn page_if_current(&self) -> Option<PageHandle> {
         self.is_current.get().then(|| self.page.borrow().clone())
     }
 
-    async fn run(self, controller: AbortController) {
-        let Some(page) = self.page() else { return };
+    async fn run(self, abort_controller: AbortController) {
+        let Some(page) = self.page_if_current() else { return };
         if page.view != View::Troubleshoot && !self.submission.is_automatic() {
             page.notify(false, page.lang.plain(Phrase::CaseReading));
         }
         let job = match self.submission.cause {
-            Cause::Example(symptom) => Job::Example(symptom),
-            Cause::Added(known_files) => Job::Diagnose { known_files },
+            SubmissionCause::Example(symptom) => Job::Example(symptom),
+            SubmissionCause::FilesAdded(known_files) => Job::Diagnose { known_files },
             _ => Job::Diagnose { known_files: 0 },
         };
-        let (task, reported_ms) = (self.clone(), Cell::new(None));
+        let (task, last_progress_ms) = (self.clone(), Cell::new(None));
         let on_progress = move |response| {
             let Response::Progress(progress) = response else { return };
-            let is_due = reported_ms.get().is_none_or(|last| now_ms() - last >= PROGRESS_INTERVAL_MS);
-            let Some(page) = task.page().filter(|_| is_due) else { return };
-            if reported_ms.replace(Some(now_ms())).is_none() {
+            let is_due = last_progress_ms.get().is_none_or(|last_ms| now_ms() - last_ms >= PROGRESS_INTERVAL_MS);
+            let Some(page) = task.page_if_current().filter(|_| is_due) else { return };
+            if last_progress_ms.replace(Some(now_ms())).is_none() {
                 // Switch to the view that has the Stop button.
                 task.show_report(&page);
             }
             page.dispatch(Change::Case(CaseChange::Progress(progress)));
         };
-        match scripts::run_job(job, self.submission.files.clone(), page.lang, &controller, on_progress).await {
+        match scripts::run_job(job, self.submission.files.clone(), page.lang, &abort_controller, on_progress).await {
             Some(Response::Diagnosed(outcome)) => self.finish(outcome).await,
             _ => self.reject(vec![page.lang.owned(Phrase::CaseNoWorker)]),
         }
     }
 
     async fn finish(&self, outcome: Outcome) {
-        let Some(page) = self.page() else { return };
+        let Some(page) = self.page_if_current() else { return };
         match outcome {
             Outcome::Case(case) => {
                 let is_unsaved = self.standalone && !storage::save(&self.submission, &case, &self.is_current).await;
-                let Some(page) = self.page() else { return };
+                let Some(page) = self.page_if_current() else { return };
                 page.dispatch(Change::Case(CaseChange::Open(OpenCase::new(
                     self.submission.clone(),
                     *case,
@@ -119,7 +119,7 @@ impl DiagnosisTask {
 
     /// Reports why the evidence was rejected. Outside Troubleshoot, the run stays on screen with a notice.
     fn reject(&self, errors: Vec<String>) {
-        let Some(page) = self.page() else { return };
+        let Some(page) = self.page_if_current() else { return };
         if page.view == View::Troubleshoot {
             return page.dispatch(Change::Case(CaseChange::Finish(errors)));
         }
@@ -131,9 +131,9 @@ impl DiagnosisTask {
 
 /// Converts code spans to bold text, because notices have no style for code.
 fn code_as_strong(text: &str) -> Line {
-    let run = |(text, is_code): (&str, bool)| Run {
+    let to_text_run = |(text, is_code): (&str, bool)| Run {
         text: text.into(),
         role: if is_code { Role::Strong } else { Role::Plain },
     };
-    Line(code_spans(text).map(run).collect())
+    Line(code_spans(text).map(to_text_run).collect())
 }

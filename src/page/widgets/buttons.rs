@@ -7,9 +7,9 @@ use yew::prelude::*;
 
 use crate::page::browser::{Icon, icon};
 
-pub fn icon_button(icon: Icon, name: &str, onclick: Callback<MouseEvent>) -> Html {
+pub fn icon_button(icon: Icon, label: &str, onclick: Callback<MouseEvent>) -> Html {
     html! {
-        <button type="button" class="icon-only" aria-label={name.to_owned()} title={name.to_owned()} {onclick}>
+        <button type="button" class="icon-only" aria-label={label.to_owned()} title={label.to_owned()} {onclick}>
             { icon.view() }
         </button>
     }
@@ -21,14 +21,14 @@ pub fn toggle_group<T: Copy + PartialEq + 'static>(
     selected: T,
     on_select: &Callback<T>,
 ) -> Html {
-    let option = |(value, label): &(T, &'static str)| {
+    let render_option = |(value, label): &(T, &'static str)| {
         let (value, is_selected) = (*value, *value == selected);
         html! {
             <button type="button" class={is_selected.then_some("on")} aria-pressed={is_selected.to_string()}
                 onclick={on_select.reform(move |_: MouseEvent| value)}>{ *label }</button>
         }
     };
-    html! { <span class="choice" role="group">{ for options.iter().map(option) }</span> }
+    html! { <span class="choice" role="group">{ for options.iter().map(render_option) }</span> }
 }
 
 /// Renders a dropdown. `on_select` receives the index of the chosen option.
@@ -36,7 +36,7 @@ pub fn select(
     class: impl Into<Classes>,
     name: &'static str,
     options: impl IntoIterator<Item = String>,
-    selected: usize,
+    selected_index: usize,
     on_select: Callback<usize>,
 ) -> Html {
     let onchange = Callback::from(move |event: Event| {
@@ -44,12 +44,12 @@ pub fn select(
             on_select.emit(select.selected_index().max(0) as usize);
         }
     });
-    let option = |(index, label): (usize, String)| {
-        html! { <option selected={index == selected}>{ label }</option> }
+    let render_option = |(index, label): (usize, String)| {
+        html! { <option selected={index == selected_index}>{ label }</option> }
     };
     html! {
         <select class={class.into()} aria-label={name} title={name} {onchange}>
-            { for options.into_iter().enumerate().map(option) }
+            { for options.into_iter().enumerate().map(render_option) }
         </select>
     }
 }
@@ -67,23 +67,23 @@ pub fn with_shortcut(lang: Lang, description: &str, key: &str) -> String {
 
 /// Renders a link that calls `on_open`, unless a modifier key asks for a new tab or window. Renders a button if `url`
 /// is `None`.
-pub fn link(url: Option<String>, current: Option<&'static str>, open: Callback<()>, content: Html) -> Html {
+pub fn link(url: Option<String>, aria_current: Option<&'static str>, on_open: Callback<()>, content: Html) -> Html {
     let Some(href) = url else {
-        let onclick = open.reform(|_| ());
-        return html! { <button type="button" aria-current={current} {onclick}>{ content }</button> };
+        let onclick = on_open.reform(|_| ());
+        return html! { <button type="button" aria-current={aria_current} {onclick}>{ content }</button> };
     };
     let onclick = Callback::from(move |event: MouseEvent| {
         if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {
             event.prevent_default();
-            open.emit(());
+            on_open.emit(());
         }
     });
-    html! { <a class="button" {href} aria-current={current} {onclick}>{ content }</a> }
+    html! { <a class="button" {href} aria-current={aria_current} {onclick}>{ content }</a> }
 }
 
 /// Renders a link that opens the current run in the standalone page at `url`.
-pub fn page_link(url: String, name: Phrase, lang: Lang, options: impl Fn() -> PageOptions + 'static) -> Html {
-    let (href, name) = (url.clone(), lang.say(name));
+pub fn page_link(url: String, label: Phrase, lang: Lang, options: impl Fn() -> PageOptions + 'static) -> Html {
+    let (href, label) = (url.clone(), lang.say(label));
     // The run changes in every frame, so the URL is completed only when the link is pressed.
     let update_href = Callback::from(move |event: Event| {
         if let Some(link) = event.target_dyn_into::<Element>().and_then(|target| target.closest("a").ok()?) {
@@ -91,7 +91,7 @@ pub fn page_link(url: String, name: Phrase, lang: Lang, options: impl Fn() -> Pa
         }
     });
     html! {
-        <a class="out" {href} target="_blank" rel="noopener" aria-label={name} title={name}
+        <a class="out" {href} target="_blank" rel="noopener" aria-label={label} title={label}
             onclick={update_href.reform(|event: MouseEvent| event.into())}
             onpointerdown={update_href.reform(|event: PointerEvent| event.into())}>{ icon::OPEN.view() }</a>
     }

@@ -21,7 +21,7 @@ fn active_element(node: &Node) -> Option<Element> {
 }
 
 /// Returns the enabled buttons of the list that contains `from`, and the index of `from` among them.
-pub fn siblings(from: &Element) -> Option<(Vec<Element>, usize)> {
+pub fn sibling_buttons(from: &Element) -> Option<(Vec<Element>, usize)> {
     let list = from.closest("[role=menu], [role=tablist], .row").ok()??;
     let buttons = list.query_selector_all("button:enabled").ok()?;
     let items: Vec<Element> = (0..buttons.length()).filter_map(|i| buttons.item(i)?.dyn_into().ok()).collect();
@@ -31,8 +31,8 @@ pub fn siblings(from: &Element) -> Option<(Vec<Element>, usize)> {
 
 /// Returns the list item that an arrow key, Home or End moves to, wrapping around. Returns `None` for other keys.
 pub fn arrow_key_target(event: &KeyboardEvent) -> Option<Element> {
-    let (items, index) = siblings(&event.target_dyn_into()?)?;
-    let to = match event.key().as_str() {
+    let (items, index) = sibling_buttons(&event.target_dyn_into()?)?;
+    let target_index = match event.key().as_str() {
         "ArrowRight" | "ArrowDown" => index + 1,
         "ArrowLeft" | "ArrowUp" => index + items.len() - 1,
         "Home" => 0,
@@ -40,11 +40,11 @@ pub fn arrow_key_target(event: &KeyboardEvent) -> Option<Element> {
         _ => return None,
     };
     event.prevent_default();
-    Some(items[to % items.len()].clone())
+    Some(items[target_index % items.len()].clone())
 }
 
 /// Handles arrow keys in a tab list by focusing and opening the adjacent tab.
-pub fn on_tab_key(event: KeyboardEvent) {
+pub fn on_tab_list_key(event: KeyboardEvent) {
     if let Some(tab) = arrow_key_target(&event) {
         tab.unchecked_ref::<HtmlElement>().click();
         focus(Some(tab));
@@ -73,9 +73,9 @@ pub fn use_popup_focus<T: PartialEq + 'static>(node: &NodeRef, deps: T, selector
     use_effect_with((), move |()| {
         move || {
             let opener = opener.take().flatten();
-            let active = opener.as_ref().and_then(|opener| active_element(opener));
-            let is_inside = |active: &Element| popup.get().is_some_and(|node| node.contains(Some(active)));
-            if active.as_ref().is_none_or(is_inside) {
+            let focused = opener.as_ref().and_then(|opener| active_element(opener));
+            let is_in_popup = |focused: &Element| popup.get().is_some_and(|node| node.contains(Some(focused)));
+            if focused.as_ref().is_none_or(is_in_popup) {
                 focus(opener);
             }
         }

@@ -8,7 +8,7 @@ mod popup;
 mod text;
 
 pub use buttons::{icon_button, link, page_link, select, toggle_group, tooltip_text, with_shortcut};
-pub use focus::{arrow_key_target, focus, keep_focus, on_tab_key, siblings, use_popup_focus};
+pub use focus::{arrow_key_target, focus, keep_focus, on_tab_list_key, sibling_buttons, use_popup_focus};
 pub use loaded::use_loaded;
 pub use modal::Modal;
 pub use popup::{MenuButton, Tooltip, close_on_blur, menu_item, position_beside, position_popup};

@@ -22,7 +22,7 @@ pub fn Modal(props: &ModalProps) -> Html {
     let page = &use_page();
     let ModalProps { title, is_sticky, .. } = props;
     let node = use_node_ref();
-    let pressed_backdrop = use_mut_ref(|| false);
+    let was_backdrop_pressed = use_mut_ref(|| false);
     {
         let node = node.clone();
         use_effect_with((), move |()| {
@@ -35,12 +35,12 @@ pub fn Modal(props: &ModalProps) -> Html {
     }
     // A text selection that ends on the backdrop must not count as a click on it.
     let onmousedown = {
-        let pressed = pressed_backdrop.clone();
+        let pressed = was_backdrop_pressed.clone();
         Callback::from(move |event: MouseEvent| *pressed.borrow_mut() = is_on_backdrop(&event))
     };
     let is_sticky = *is_sticky;
     let onclick = page.callback(move |page, event: MouseEvent| {
-        if pressed_backdrop.take() && is_on_backdrop(&event) && !is_sticky {
+        if was_backdrop_pressed.take() && is_on_backdrop(&event) && !is_sticky {
             page.dispatch(Change::CloseDialog);
         }
     });

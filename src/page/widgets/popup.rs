@@ -46,7 +46,7 @@ pub struct MenuButtonProps {
 pub fn MenuButton(props: &MenuButtonProps) -> Html {
     let page = &use_page();
     let (name, is_open) = (props.name, page.menu == Some(props.menu));
-    let toggle = if is_open { Change::CloseMenu } else { Change::OpenMenu(props.menu) };
+    let toggle_change = if is_open { Change::CloseMenu } else { Change::OpenMenu(props.menu) };
     let button = use_node_ref();
     // Focus the button when an item is clicked, so that a dialog opened by the item can return the focus there.
     let onclick = {
@@ -57,7 +57,7 @@ pub fn MenuButton(props: &MenuButtonProps) -> Html {
         <div class={classes!("dropdown", props.class.clone())}>
             <button type="button" ref={button} aria-haspopup="menu" aria-expanded={is_open.to_string()}
                 aria-label={name}
-                onclick={page.on_click(toggle)} onmousedown={is_open.then(|| Callback::from(keep_focus))}>
+                onclick={page.on_click(toggle_change)} onmousedown={is_open.then(|| Callback::from(keep_focus))}>
                 { props.icon.view() }<span>{ name }</span>
             </button>
             if is_open {
@@ -85,15 +85,15 @@ fn on_key(page: &PageHandle, event: KeyboardEvent) {
 /// focus.
 pub fn close_on_blur(page: &PageHandle, selector: &'static str) -> Callback<FocusEvent> {
     page.callback(move |page, event: FocusEvent| {
-        let to = event.related_target();
-        let to = to.and_then(|to| to.dyn_into::<Node>().ok());
+        let new_focus = event.related_target();
+        let new_focus = new_focus.and_then(|new_focus| new_focus.dyn_into::<Node>().ok());
         let item = event.target_dyn_into::<Element>();
         let Some(menu) = item.and_then(|item| item.closest(selector).ok()?) else {
             return;
         };
         let document = menu.owner_document();
         let window_has_focus = document.is_some_and(|document| document.has_focus() == Ok(true));
-        if !menu.contains(to.as_ref()) && (to.is_some() || window_has_focus) {
+        if !menu.contains(new_focus.as_ref()) && (new_focus.is_some() || window_has_focus) {
             page.dispatch(Change::CloseMenu);
         }
     })
@@ -116,8 +116,8 @@ pub fn Tooltip(props: &TooltipProps) -> Html {
 
 /// Positions `popup` beside `anchor`, within its offset parent.
 pub fn position_popup(popup: &HtmlElement, anchor: (f32, f32, f32)) {
-    if let Some(stage) = popup.offset_parent() {
-        position_beside(popup, &stage, anchor, 0.0);
+    if let Some(container) = popup.offset_parent() {
+        position_beside(popup, &container, anchor, 0.0);
     }
 }
 
@@ -125,8 +125,8 @@ pub fn position_popup(popup: &HtmlElement, anchor: (f32, f32, f32)) {
 pub fn position_beside(popup: &HtmlElement, container: &Element, (x, y, gap): (f32, f32, f32), top: f32) {
     let (popup_width, popup_height) = (popup.offset_width() as f32, popup.offset_height() as f32);
     let (width, height) = (container.client_width() as f32, container.client_height() as f32);
-    let right = x + gap;
-    let left = if right + popup_width + 4.0 <= width { right } else { x - gap - popup_width };
+    let preferred_left = x + gap;
+    let left = if preferred_left + popup_width + 4.0 <= width { preferred_left } else { x - gap - popup_width };
     let popup_top = (y - popup_height / 2.0).max(top + 4.0);
     set_position(
         popup,

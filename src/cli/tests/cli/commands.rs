@@ -5,7 +5,7 @@ use std::io;
 
 use serde_json::Value;
 
-use crate::{STATUS, capture, monscope, run, stdout};
+use crate::{STATUS_PATH, capture, monscope, run, stdout};
 
 /// The JSON line at `index`, counted from the end.
 fn json_from_end(text: &str, index: usize) -> Value {
@@ -39,11 +39,11 @@ fn expectations_are_not_checked_after_a_limit() {
 
 #[test]
 fn the_examples_match_their_commands() {
-    let example = |name, args| capture(monscope(args).env("MONSCOPE_FIXTURE", name));
-    assert_eq!(example("headless", "cold-start --until-ms 900"), run("run cold-start --until 900ms"));
-    assert_eq!(example("headless", "--log logs"), run("run --log logs"));
-    assert_eq!(example("headless", "cold-start").status, 2);
-    assert_eq!(example("still", "cold-start --dark"), run("picture cold-start --dark"));
+    let run_example = |name, args| capture(monscope(args).env("MONSCOPE_FIXTURE", name));
+    assert_eq!(run_example("headless", "cold-start --until-ms 900"), run("run cold-start --until 900ms"));
+    assert_eq!(run_example("headless", "--log logs"), run("run --log logs"));
+    assert_eq!(run_example("headless", "cold-start").status, 2);
+    assert_eq!(run_example("still", "cold-start --dark"), run("picture cold-start --dark"));
 }
 
 #[test]
@@ -63,16 +63,16 @@ fn a_missing_log_is_an_error_but_the_others_are_analyzed() {
 
 #[test]
 fn why_reads_several_files_as_one_input() {
-    let monmap = STATUS.replace("mon_status", "mon_dump");
-    assert_eq!(run(&format!("why {monmap} {STATUS}")).stdout, stdout(&format!("why {STATUS}")));
-    assert_eq!(run(&format!("why {STATUS} missing.json")).status, 2);
+    let monmap = STATUS_PATH.replace("mon_status", "mon_dump");
+    assert_eq!(run(&format!("why {monmap} {STATUS_PATH}")).stdout, stdout(&format!("why {STATUS_PATH}")));
+    assert_eq!(run(&format!("why {STATUS_PATH} missing.json")).status, 2);
 }
 
 const FAULTS_DIR: &str = "../../../../tests/diagnosis/faults";
 
 #[test]
 fn why_warns_about_an_unrecognized_file_beside_usable_input() {
-    let output = run(&format!("why {STATUS} ../../Cargo.toml"));
+    let output = run(&format!("why {STATUS_PATH} ../../Cargo.toml"));
     assert!(
         output.status == 0 && output.stderr.starts_with("warning: ") && output.stderr.contains("Cargo.toml"),
         "{output:?}"
@@ -90,21 +90,21 @@ fn why_prints_json_and_anonymizes_every_format() {
     );
     for format in ["text", "json", "markdown"] {
         let args = format!("why --format {format} {FAULTS_DIR}/changed-address");
-        let (plain, anonymous) = (stdout(&args), stdout(&format!("{args} --anonymize --install cephadm")));
-        assert!(plain.contains("10.0.0.13") && anonymous.contains("192.0.2."), "{anonymous}");
-        assert!(["10.0.0.", "408c2882", "ceph-mon.c.log"].iter().all(|it| !anonymous.contains(it)), "{anonymous}");
+        let (plain, anonymized) = (stdout(&args), stdout(&format!("{args} --anonymize --install cephadm")));
+        assert!(plain.contains("10.0.0.13") && anonymized.contains("192.0.2."), "{anonymized}");
+        assert!(["10.0.0.", "408c2882", "ceph-mon.c.log"].iter().all(|it| !anonymized.contains(it)), "{anonymized}");
     }
 }
 
 #[test]
 fn why_limits_the_logs_to_a_period() {
-    let log = format!("why {FAULTS_DIR}/changed-address/ceph-mon.c.log.gz");
-    assert!(run(&format!("{log} --until 2026-12-25")).stdout.contains("cannot bind"));
-    assert!(run(&format!("{log} --since 2026-12-25T02:28 --zone +02:00")).stdout.contains("02:28:49 +02:00"));
+    let base_args = format!("why {FAULTS_DIR}/changed-address/ceph-mon.c.log.gz");
+    assert!(run(&format!("{base_args} --until 2026-12-25")).stdout.contains("cannot bind"));
+    assert!(run(&format!("{base_args} --since 2026-12-25T02:28 --zone +02:00")).stdout.contains("02:28:49 +02:00"));
     for args in
         ["--since 2026-12-26", "--until 2026-12-25T00:20", "--since soon", "--since 2026-12-26 --until 2026-12-24"]
     {
-        assert_eq!(run(&format!("{log} {args}")).status, 2, "{args}");
+        assert_eq!(run(&format!("{base_args} {args}")).status, 2, "{args}");
     }
 }
 
@@ -139,7 +139,7 @@ fn file_names_need_not_be_utf8() -> io::Result<()> {
 fn lang_selects_chinese() {
     let has_chinese = |text: String| text.contains(|c| ('\u{4e00}'..='\u{9fff}').contains(&c));
     for args in
-        [&format!("why {STATUS}"), "list", "run --log logs", "picture cold-start", "picture cold-start --moving"]
+        [&format!("why {STATUS_PATH}"), "list", "run --log logs", "picture cold-start", "picture cold-start --moving"]
     {
         assert!(has_chinese(stdout(&format!("{args} --lang zh"))), "{args}");
         assert!(!has_chinese(stdout(args)), "{args}");

@@ -6,24 +6,24 @@ use std::{fs, io};
 use monscope_core::mon::branches::Branch;
 use monscope_core::view::manual::Topic;
 
-use crate::figures::{DOCS, LANGUAGES, check_image, read, run_in};
+use crate::figures::{DOCS_DIR, LANGUAGES, check_image, read_doc, run_in};
 
 const IMAGE_SIZE: &str = "600x400";
 
 /// Returns each section of the election page, with the path (without extension) of the scenario behind its figure.
-fn sections(suffix: &str) -> Vec<(String, String)> {
-    let page = read(&format!("election{suffix}.md"));
-    let section = |text: &str| {
+fn read_sections(suffix: &str) -> Vec<(String, String)> {
+    let page = read_doc(&format!("election{suffix}.md"));
+    let parse_section = |text: &str| {
         let (_, link) = text.split_once(".svg)](").expect("each section has a figure");
         let name = link.trim_end().strip_suffix(".txt)").expect("the figure ends the section");
         assert!(text.contains(&format!("]({name}{suffix}.svg)")), "{name}: the image is of another scenario");
         (text.to_owned(), name.to_owned())
     };
-    page.split("\n## ").skip(1).map(section).collect()
+    page.split("\n## ").skip(1).map(parse_section).collect()
 }
 
 /// Returns the time of a scenario's only note, and the branch id that begins the note's text.
-fn note(scenario: &str) -> (&str, &str) {
+fn parse_note(scenario: &str) -> (&str, &str) {
     let notes: Vec<_> = scenario.lines().filter_map(|line| line.strip_prefix("note ")).collect();
     assert_eq!(notes.len(), 1, "{scenario}");
     let (time, text) = notes[0].split_once(" \"").expect("a time and a text");
@@ -33,24 +33,24 @@ fn note(scenario: &str) -> (&str, &str) {
 #[test]
 fn both_languages_show_every_scenario_in_the_same_order() -> io::Result<()> {
     let [english, chinese] =
-        LANGUAGES.map(|(_, suffix)| sections(suffix).into_iter().map(|(_, name)| name).collect::<Vec<_>>());
+        LANGUAGES.map(|(_, suffix)| read_sections(suffix).into_iter().map(|(_, name)| name).collect::<Vec<_>>());
     assert_eq!(english, chinese);
     // Each section has a scenario and one image for each language. The overview has only the images.
     let expected = english.len() * (1 + LANGUAGES.len()) + LANGUAGES.len();
-    assert_eq!(fs::read_dir(Path::new(DOCS).join("election"))?.count(), expected);
+    assert_eq!(fs::read_dir(Path::new(DOCS_DIR).join("election"))?.count(), expected);
     Ok(())
 }
 
 #[test]
 fn each_scenario_stops_just_after_a_branch_of_its_section() {
-    for (text, name) in LANGUAGES.into_iter().flat_map(|(_, suffix)| sections(suffix)) {
-        let scenario = read(&format!("{name}.txt"));
-        let (time, branch) = note(&scenario);
+    for (text, name) in LANGUAGES.into_iter().flat_map(|(_, suffix)| read_sections(suffix)) {
+        let scenario = read_doc(&format!("{name}.txt"));
+        let (time, branch) = parse_note(&scenario);
         assert!(text.contains(&format!("`{branch}`")), "{name}: the section does not mention {branch}");
         for expectation in [format!("expect by {time} branch {branch} "), format!(" never branch {branch} ")] {
             assert!(scenario.contains(&expectation), "{name}: missing `{expectation}`");
         }
-        run_in(DOCS, &format!("run {name}.txt --format text"));
+        run_in(DOCS_DIR, &format!("run {name}.txt --format text"));
     }
 }
 
@@ -58,11 +58,11 @@ fn each_scenario_stops_just_after_a_branch_of_its_section() {
 #[test]
 fn the_sections_are_in_the_order_of_their_topics() {
     for (lang, suffix) in LANGUAGES {
-        let sections = sections(suffix);
+        let sections = read_sections(suffix);
         assert_eq!(sections.len(), Topic::Strategies as usize + 1, "{lang}: one section for each topic");
         for (position, (_, name)) in sections.iter().enumerate() {
-            let scenario = read(&format!("{name}.txt"));
-            let (time, id) = note(&scenario);
+            let scenario = read_doc(&format!("{name}.txt"));
+            let (time, id) = parse_note(&scenario);
             assert!(scenario.contains(&format!("expect by {time} branch {id} ")), "{name}: {id} is not expected");
             let topic = Topic::of(Branch::from_id(id).expect("a branch id").procedure());
             assert_eq!(topic as usize, position, "{lang}: {name} shows {id}, which links to {topic:?}");
@@ -73,11 +73,11 @@ fn the_sections_are_in_the_order_of_their_topics() {
 #[test]
 fn the_figures_are_up_to_date() -> io::Result<()> {
     for (lang, suffix) in LANGUAGES {
-        for (_, name) in sections(suffix) {
-            let scenario = read(&format!("{name}.txt"));
-            let (time, _) = note(&scenario);
+        for (_, name) in read_sections(suffix) {
+            let scenario = read_doc(&format!("{name}.txt"));
+            let (time, _) = parse_note(&scenario);
             let svg =
-                run_in(DOCS, &format!("picture {name}.txt --at {time} --size {IMAGE_SIZE} --notes --lang {lang}"));
+                run_in(DOCS_DIR, &format!("picture {name}.txt --at {time} --size {IMAGE_SIZE} --notes --lang {lang}"));
             let image = format!("{name}{suffix}.svg");
             check_image(&image, &svg)?;
         }
@@ -88,9 +88,9 @@ fn the_figures_are_up_to_date() -> io::Result<()> {
 #[test]
 fn the_figures_of_the_overview_are_up_to_date() -> io::Result<()> {
     for (lang, suffix) in LANGUAGES {
-        let svg = run_in(DOCS, &format!("picture leader-dies --sequence --lang {lang}"));
+        let svg = run_in(DOCS_DIR, &format!("picture leader-dies --sequence --lang {lang}"));
         let image = format!("election/sequence{suffix}.svg");
-        assert!(read(&format!("election{suffix}.md")).contains(&format!("]({image})")), "{image} is not used");
+        assert!(read_doc(&format!("election{suffix}.md")).contains(&format!("]({image})")), "{image} is not used");
         check_image(&image, &svg)?;
     }
     Ok(())

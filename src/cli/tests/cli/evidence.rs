@@ -13,7 +13,7 @@ use crate::{Output, capture, monscope};
 
 const HEALTHY_STATUS: &str = "mon: 3 daemons, quorum a,b,c (age 5m)\n";
 
-fn why(args: &str, folder: &Path) -> Output {
+fn run_why(args: &str, folder: &Path) -> Output {
     capture(monscope(&format!("why {args}")).current_dir(folder))
 }
 
@@ -38,7 +38,7 @@ fn a_conflict_exits_with_1() {
     let folder = tempdir().expect("a folder");
     write(folder.path(), "monday/ceph-s.txt", HEALTHY_STATUS);
     write(folder.path(), "tuesday/mon_status.c.txt", "");
-    let Output { status, stdout, .. } = why(".", folder.path());
+    let Output { status, stdout, .. } = run_why(".", folder.path());
     // The quorum is unknown, so the finding comes first.
     let verdict = stdout.lines().nth(1).unwrap_or_default();
     assert!(status == 1 && verdict.contains("monday") && verdict.contains("tuesday"), "{stdout}");
@@ -50,7 +50,7 @@ fn multiple_cluster_folders_are_listed_in_the_error() {
     for digit in ["7", "8"] {
         write(folder.path(), &"11111111-2222-3333-4444-555555555555/ceph-s.txt".replace('1', digit), HEALTHY_STATUS);
     }
-    let Output { status, stderr, .. } = why(".", folder.path());
+    let Output { status, stderr, .. } = run_why(".", folder.path());
     assert!(status == 2 && stderr.contains("77777777") && stderr.contains("88888888"), "{stderr}");
     assert!(!stderr.contains("no files"), "{stderr}");
 }
@@ -64,21 +64,21 @@ fn an_unreadable_subfolder_does_not_discard_the_others() -> io::Result<()> {
 
     let folder = tempdir()?;
     write(folder.path(), "logs/ceph-s.txt", HEALTHY_STATUS);
-    let locked = folder.path().join("logs/lost+found");
-    fs::create_dir(&locked)?;
+    let unreadable_dir = folder.path().join("logs/lost+found");
+    fs::create_dir(&unreadable_dir)?;
     // Copy the binary, because the unprivileged user may lack access to the build folder. Use `cp`, so that this
     // process has no open handle that a parallel test's child could inherit.
     let program = folder.path().join("monscope");
     assert!(Command::new("cp").arg(monscope("").get_program()).arg(&program).status()?.success());
     assert!(Command::new("chmod").args(["-R", "a+rX"]).arg(folder.path()).status()?.success());
-    fs::set_permissions(&locked, fs::Permissions::from_mode(0o000))?;
+    fs::set_permissions(&unreadable_dir, fs::Permissions::from_mode(0o000))?;
     let mut command = Command::new(program);
     // Root ignores permissions, so run as an unprivileged user if the folder is still readable.
-    if fs::read_dir(&locked).is_ok() {
+    if fs::read_dir(&unreadable_dir).is_ok() {
         command.uid(NOBODY_ID).gid(NOBODY_ID);
     }
     let Output { status, stdout, stderr } = capture(command.args(["why", "logs"]).current_dir(folder.path()));
-    fs::remove_dir(locked)?;
+    fs::remove_dir(unreadable_dir)?;
     assert!(status == 2 && stdout.starts_with("Quorum: 3 of 3") && stderr.contains("lost+found"), "{stderr}");
     Ok(())
 }
@@ -87,9 +87,9 @@ fn an_unreadable_subfolder_does_not_discard_the_others() -> io::Result<()> {
 fn binary_input_is_rejected_without_reading_it_all() {
     let mut command = monscope("why -");
     let mut child = command.stdin(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the CLI starts");
-    let written = io::copy(&mut io::repeat(0).take(1 << 30), &mut child.stdin.take().expect("a pipe"));
+    let write_result = io::copy(&mut io::repeat(0).take(1 << 30), &mut child.stdin.take().expect("a pipe"));
     let Output { status, stderr, .. } = child.wait_with_output().expect("the CLI ends").into();
-    assert!(written.is_err() && status == 2 && stderr.contains("not text"), "{stderr}");
+    assert!(write_result.is_err() && status == 2 && stderr.contains("not text"), "{stderr}");
 }
 
 #[test]
@@ -97,8 +97,9 @@ fn a_period_without_log_lines_is_noted() {
     let folder = tempdir().expect("a folder");
     write(folder.path(), "ceph-s.txt", HEALTHY_STATUS);
     write(folder.path(), "ceph-mon.a.log", "2026-03-01T10:00:00.000+0000 7f1c2a7fc640  1 mon.a@0(leader) e3 tick\n");
-    let is_noted = |since| why(&format!(". --since {since}"), folder.path()).stdout.contains("the logs were not used");
-    assert_eq!([is_noted("2026-03-01"), is_noted("2026-03-02")], [false, true]);
+    let notes_unused_logs =
+        |since| run_why(&format!(". --since {since}"), folder.path()).stdout.contains("the logs were not used");
+    assert_eq!([notes_unused_logs("2026-03-01"), notes_unused_logs("2026-03-02")], [false, true]);
 }
 
 #[test]
@@ -111,7 +112,7 @@ fn an_anonymized_report_keeps_its_notes_and_redirected_output_has_no_real_names(
         "a.log",
         &format!("2026-03-01 10:00:00.000 7f1c2a7fc640  0 log_channel(cluster) log [INF] : {election}\n"),
     );
-    let Output { stdout, stderr, .. } = why(". --anonymize", folder.path());
+    let Output { stdout, stderr, .. } = run_why(". --anonymize", folder.path());
     assert!(stdout.contains("is anonymized") && stdout.contains("UTC is assumed"), "{stdout}");
     assert!(!stdout.contains("oak") && !stderr.contains("oak"), "{stdout}{stderr}");
 }

@@ -5,7 +5,7 @@ use std::io;
 
 use serde_json::Value;
 
-use crate::{Output, STATUS, capture, monscope, run, stdout};
+use crate::{Output, STATUS_PATH, capture, monscope, run, stdout};
 
 fn json_lines(text: &str) -> Vec<Value> {
     text.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect()
@@ -46,8 +46,8 @@ fn a_plot_marks_lower_bounds_and_an_omitted_run() -> io::Result<()> {
     };
     let (complete, cut_off) = (plot("crash.txt")?, plot("crash.txt --until 25s")?);
     assert!(!complete.contains('≥') && cut_off.contains(">median ≥") && cut_off.contains(">≥ marks a lower bound"));
-    let hollow_bars = |svg: &str| svg.matches("<rect class=\"panel\"").count() - 1;
-    assert!(hollow_bars(&complete) == 0 && hollow_bars(&cut_off) > 0);
+    let count_hollow_bars = |svg: &str| svg.matches("<rect class=\"panel\"").count() - 1;
+    assert!(count_hollow_bars(&complete) == 0 && count_hollow_bars(&cut_off) > 0);
     assert!(plot("exit-vs-kill")?.contains(">Only the first run"));
     Ok(())
 }
@@ -55,9 +55,11 @@ fn a_plot_marks_lower_bounds_and_an_omitted_run() -> io::Result<()> {
 #[test]
 fn a_comparison_ends_where_either_run_stops() {
     let faults = "at 10s pause 0 1 2 3 4 5 6\nat 10s kill 7\n";
-    let in_second = faults.replace("at ", "compare at ");
-    let in_first = format!("{faults}{}", faults.replace("at ", "compare without "));
-    for (script, warning) in [(in_second, "warning: second run"), (in_first, "warning: the simulation stopped")] {
+    let second_run_script = faults.replace("at ", "compare at ");
+    let first_run_script = format!("{faults}{}", faults.replace("at ", "compare without "));
+    for (script, warning) in
+        [(second_run_script, "warning: second run"), (first_run_script, "warning: the simulation stopped")]
+    {
         let output = run_on_stdin("run - --until 4000s --format text", &format!("monitors 15\n{script}"));
         assert!(output.status == 0 && output.stderr.starts_with(warning), "{output:?}");
         assert!(output.stderr.contains("stopped at 17") && output.stdout.contains("blocked: ≥17"), "{output:?}");
@@ -93,25 +95,25 @@ fn plot_title_is_escaped() -> io::Result<()> {
 #[test]
 fn a_failed_sweep_leaves_the_plot_file_alone() -> io::Result<()> {
     let folder = tempfile::tempdir()?;
-    let (old, new) = (folder.path().join("old.svg"), folder.path().join("new.svg"));
-    fs::write(&old, "precious")?;
+    let (existing_path, new_path) = (folder.path().join("old.svg"), folder.path().join("new.svg"));
+    fs::write(&existing_path, "precious")?;
     // The first sweep is rejected immediately, and the second fails during its first run.
     for args in ["leader-dies --vary mon_lease=soon", "too-many-messages.txt --until 1000s --runs 1"] {
-        for path in [&old, &new] {
+        for path in [&existing_path, &new_path] {
             assert_eq!(capture(monscope(&format!("sweep {args} --plot")).arg(path)).status, 2, "{args}");
         }
     }
-    assert_eq!((fs::read_to_string(&old)?.as_str(), new.exists()), ("precious", false));
+    assert_eq!((fs::read_to_string(&existing_path)?.as_str(), new_path.exists()), ("precious", false));
 
-    let output = capture(monscope("sweep leader-dies --runs 1 --plot").arg(old.join("plot.svg")));
+    let output = capture(monscope("sweep leader-dies --runs 1 --plot").arg(existing_path.join("plot.svg")));
     assert!(output.status == 2 && output.stdout.is_empty() && output.stderr.contains("cannot write"), "{output:?}");
     Ok(())
 }
 
 #[test]
 fn status_output_and_standard_input_are_accepted() {
-    assert_eq!(json_lines(&stdout(&format!("sweep {STATUS} --runs 3 --format json")))[0]["leaders"]["b"], 3);
-    assert!(stdout(&format!("find {STATUS} --goal left_out")).contains("expect at"));
+    assert_eq!(json_lines(&stdout(&format!("sweep {STATUS_PATH} --runs 3 --format json")))[0]["leaders"]["b"], 3);
+    assert!(stdout(&format!("find {STATUS_PATH} --goal left_out")).contains("expect at"));
     assert_eq!(run_on_stdin("find - --goal left_out", "monitors 5"), run("find cluster.txt --goal left_out"));
 }
 
@@ -142,9 +144,9 @@ fn run_confirms_a_found_scenario_and_every_fault_is_needed() {
         assert_eq!(run_on_stdin("run - --format text", &found.stdout).status, 0, "{}", found.stdout);
         let lines: Vec<_> = found.stdout.lines().collect();
         let is_fault = |index: &usize| lines[*index].starts_with("at ") && lines[*index] != "at 0s boot";
-        let faults: Vec<_> = (0..lines.len()).filter(is_fault).collect();
-        assert!((1..=3).contains(&faults.len()), "{}", found.stdout);
-        for index in faults {
+        let fault_indices: Vec<_> = (0..lines.len()).filter(is_fault).collect();
+        assert!((1..=3).contains(&fault_indices.len()), "{}", found.stdout);
+        for index in fault_indices {
             let without_fault = [&lines[..index], &lines[index + 1..]].concat().join("\n");
             assert_eq!(run_on_stdin("run - --format text", &without_fault).status, 1, "{without_fault}");
         }
@@ -186,13 +188,13 @@ mod interruption {
 
     /// Runs a command and interrupts it with SIGINT. First waits for its first note, which shows that the signal
     /// handler is installed, and then for enough CPU time to finish hundreds of runs.
-    fn interrupt(command: &mut Command) -> Output {
+    fn run_and_interrupt(command: &mut Command) -> Output {
         let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the CLI starts");
         let mut label = [0; 5];
         child.stderr.as_mut().expect("a pipe").read_exact(&mut label).expect("a message");
         assert_eq!(&label, b"note:");
-        let start = cpu_ticks(child.id());
-        while cpu_ticks(child.id()) < start + 50 {
+        let start_ticks = cpu_ticks(child.id());
+        while cpu_ticks(child.id()) < start_ticks + 50 {
             assert_eq!(child.try_wait().expect("the status is available"), None);
             thread::sleep(Duration::from_millis(10));
         }
@@ -206,7 +208,7 @@ mod interruption {
         let folder = tempfile::tempdir()?;
         let path = folder.path().join("plot.svg");
         let args = "sweep leader-dies --vary strategy=classic,connectivity --until 30s --format json";
-        let output = interrupt(monscope(&format!("{args} --jobs 2 --runs 5000000 --plot")).arg(&path));
+        let output = run_and_interrupt(monscope(&format!("{args} --jobs 2 --runs 5000000 --plot")).arg(&path));
         assert!(output.status == 130 && output.stderr.contains("the results are partial"), "{output:?}");
         assert!(fs::read_to_string(path)?.contains("Partial results"));
         let runs = &json_lines(&output.stdout)[0]["runs"];
@@ -218,7 +220,8 @@ mod interruption {
 
     #[test]
     fn a_search_reports_its_progress() {
-        let output = interrupt(&mut monscope("find leader-dies --goal two_leaders --faults kill --runs 5000000"));
+        let output =
+            run_and_interrupt(&mut monscope("find leader-dies --goal two_leaders --faults kill --runs 5000000"));
         assert_eq!((output.status, output.stdout.as_str()), (130, ""));
         assert!(output.stderr.contains("of 5000000 runs") && output.stderr.contains("Runs searched"), "{output:?}");
     }

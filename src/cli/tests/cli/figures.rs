@@ -5,12 +5,12 @@ use std::{env, fs, io};
 
 use crate::{capture, monscope};
 
-pub const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs");
+pub const DOCS_DIR: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs");
 /// Each language, with the suffix of its files.
 pub const LANGUAGES: [(&str, &str); 2] = [("en", ""), ("zh", ".zh")];
 
-pub fn read(path: &str) -> String {
-    fs::read_to_string(Path::new(DOCS).join(path)).unwrap_or_else(|error| panic!("docs/{path}: {error}"))
+pub fn read_doc(path: &str) -> String {
+    fs::read_to_string(Path::new(DOCS_DIR).join(path)).unwrap_or_else(|error| panic!("docs/{path}: {error}"))
 }
 
 /// Runs the CLI in `folder`, asserts that it succeeds without warnings, and returns its standard output.
@@ -23,8 +23,8 @@ pub fn run_in(folder: impl AsRef<Path>, args: &str) -> String {
 /// Compares an image with `svg`. Under `make figures`, replaces the image first.
 pub fn check_image(image: &str, svg: &str) -> io::Result<()> {
     if env::var_os("UPDATE").is_some() {
-        fs::write(Path::new(DOCS).join(image), svg)?;
+        fs::write(Path::new(DOCS_DIR).join(image), svg)?;
     }
-    assert!(read(image) == svg, "docs/{image} is out of date: run `make figures`");
+    assert!(read_doc(image) == svg, "docs/{image} is out of date: run `make figures`");
     Ok(())
 }

@@ -9,9 +9,9 @@ use tempfile::TempDir;
 
 use crate::{capture, monscope};
 
-struct Lab(TempDir);
+struct LabFixture(TempDir);
 
-impl Lab {
+impl LabFixture {
     fn new() -> Self {
         Self(tempfile::Builder::new().prefix("odd $name; #").tempdir().expect("a folder"))
     }
@@ -22,7 +22,7 @@ impl Lab {
         command
     }
 
-    fn record(&self) -> String {
+    fn recorded_invocations(&self) -> String {
         fs::read_to_string(self.0.path().join("record")).unwrap_or_default()
     }
 
@@ -50,7 +50,7 @@ fn wait_until(is_done: impl Fn() -> bool) {
 #[test]
 fn no_process_or_folder_outlives_a_signal() {
     for (signal, status) in [(Signal::INT, Some(130)), (Signal::TERM, None), (Signal::KILL, None)] {
-        let lab = Lab::new();
+        let lab = LabFixture::new();
         let mut child = lab.command("lab/paused.txt --until 5m").stderr(Stdio::null()).spawn().expect("it starts");
         wait_until(|| lab.process_states().contains(&'T'));
         kill_process(Pid::from_child(&child), signal).expect("it is running");
@@ -61,13 +61,16 @@ fn no_process_or_folder_outlives_a_signal() {
 
 #[test]
 fn a_run_ignores_the_environment_and_never_overwrites_logs() {
-    let (lab, out) = (Lab::new(), Lab::new());
+    let (lab, out) = (LabFixture::new(), LabFixture::new());
     let mut command = lab.command("lab/idle.txt --until 1s --out");
     command.arg(out.0.path()).env("CEPH_CONF", "production.conf").env("CEPH_ARGS", "--cluster production");
     let output = capture(&mut command);
     assert!(output.stdout.contains("epoch 3: leader mon.a, quorum a"), "{output:?}");
     assert!(output.stdout.contains("which shifted later times by "), "{output:?}");
-    assert!(lab.record().starts_with("--conf ceph.conf -i a -f\n") && !lab.record().contains("CEPH_"));
+    assert!(
+        lab.recorded_invocations().starts_with("--conf ceph.conf -i a -f\n")
+            && !lab.recorded_invocations().contains("CEPH_")
+    );
     lab.wait_until_clean();
     let replay = capture(monscope("run --format text").arg(out.0.path().join("replay.txt")));
     assert!(replay.stdout.contains("Real Ceph 1.2.3: active leader: mon.a"), "{replay:?}");
@@ -78,7 +81,7 @@ fn a_run_ignores_the_environment_and_never_overwrites_logs() {
 
 #[test]
 fn a_monitor_that_exits_fails_the_run() {
-    let lab = Lab::new();
+    let lab = LabFixture::new();
     let output = capture(lab.command("lab/idle.txt").env("LIFETIME", "0"));
     let failure = "did not finish: mon.a exited unexpectedly (exit status: 134); FAILED ceph_assert(stub)";
     assert!(output.status == 1 && output.stdout.contains(failure), "{output:?}");
@@ -87,7 +90,7 @@ fn a_monitor_that_exits_fails_the_run() {
 
 #[test]
 fn errors_are_reported_before_a_monitor_starts() {
-    let lab = Lab::new();
+    let lab = LabFixture::new();
     for (args, error) in [
         ("clock-skew", "line 7: the lab does not support the action `clock 2 +8s`"),
         ("leader-dies --ceph logs", "install the packages ceph-mon and ceph-base"),
@@ -97,5 +100,5 @@ fn errors_are_reported_before_a_monitor_starts() {
         let output = capture(lab.command(args).env("MONSCOPE_FIXTURE", "no-page"));
         assert!(output.status == 2 && output.stderr.contains(error), "{output:?}");
     }
-    assert_eq!(lab.record(), "");
+    assert_eq!(lab.recorded_invocations(), "");
 }

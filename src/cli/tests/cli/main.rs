@@ -18,7 +18,7 @@ mod snapshots;
 use std::process::{self, Command, Stdio};
 
 /// The path of status output in which mon.b is the leader and mon.a is down.
-const STATUS: &str = "../../../../tests/pasted/mon_status.leader_down.json";
+const STATUS_PATH: &str = "../../../../tests/pasted/mon_status.leader_down.json";
 
 /// Builds a command that runs the CLI in `tests/data`, with space-separated arguments.
 fn monscope(args: &str) -> Command {
@@ -37,11 +37,11 @@ struct Output {
 
 impl From<process::Output> for Output {
     fn from(output: process::Output) -> Self {
-        let text = |bytes| String::from_utf8(bytes).expect("the output is UTF-8");
+        let decode = |bytes| String::from_utf8(bytes).expect("the output is UTF-8");
         Self {
             status: output.status.code().expect("no signal"),
-            stdout: text(output.stdout),
-            stderr: text(output.stderr),
+            stdout: decode(output.stdout),
+            stderr: decode(output.stderr),
         }
     }
 }

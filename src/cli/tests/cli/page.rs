@@ -15,16 +15,17 @@ fn run_log_report_matches_why() {
     let fixtures = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/diagnosis");
     let recordings = ["faults", "faults-20.2.4"].map(|folder| fs::read_dir(fixtures.join(folder)).expect("a folder"));
     for folder in recordings.into_iter().flatten().flatten().map(|it| it.path()).filter(|it| it.is_dir()) {
-        let [why, run] = ["why", "run --log --format text"].map(|args| capture(monscope(args).arg(&folder)).stdout);
-        assert!(!why.is_empty() && why == run, "{why}\n{run}");
+        let [why_output, run_output] =
+            ["why", "run --log --format text"].map(|args| capture(monscope(args).arg(&folder)).stdout);
+        assert!(!why_output.is_empty() && why_output == run_output, "{why_output}\n{run_output}");
     }
 }
 
 #[test]
 fn page_report_matches_why() {
-    let faults = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/diagnosis/faults");
+    let faults_dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/diagnosis/faults");
     for fault in ["healthy", "majority-killed", "wrong-key", "link-cut"] {
-        let folder = faults.join(fault);
+        let folder = faults_dir.join(fault);
         let mut paths: Vec<_> = fs::read_dir(&folder).expect("a folder").flatten().map(|it| it.path()).collect();
         paths.sort();
         let mut session = Session::new(2026, Lang::En);
@@ -38,22 +39,22 @@ fn page_report_matches_why() {
             ("--install rook", case.named.report(Method::Rook)),
             ("--anonymize", case.anonymous.report(case.method)),
         ] {
-            let why = |format| capture(monscope(&format!("why --format {format} {options}")).args(&paths)).stdout;
-            let markdown = why("markdown");
+            let run_why = |format| capture(monscope(&format!("why --format {format} {options}")).args(&paths)).stdout;
+            let markdown = run_why("markdown");
             assert!(markdown.starts_with("**") && report.markdown == markdown, "{fault} {options}");
 
-            let cli_json: Value = serde_json::from_str(&why("json")).expect("JSON");
+            let cli_json: Value = serde_json::from_str(&run_why("json")).expect("JSON");
             assert!(cli_json["quorum"]["text"].as_str().is_some_and(|text| text.starts_with(&report.verdict)));
             let page_json = json!(report);
             for field in ["next", "monitors", "restart_plan", "notes"] {
                 assert_eq!(page_json[field], cli_json[field], "{fault} {options}: {field}");
             }
-            let findings = |report: &Value| -> Vec<Value> {
-                let fields =
+            let extract_findings = |report: &Value| -> Vec<Value> {
+                let compared_fields =
                     |it: &Value| json!(["severity", "confidence", "likely", "evidence", "next"].map(|k| &it[k]));
-                report["findings"].as_array().into_iter().flatten().map(fields).collect()
+                report["findings"].as_array().into_iter().flatten().map(compared_fields).collect()
             };
-            assert_eq!(findings(&page_json), findings(&cli_json), "{fault} {options}");
+            assert_eq!(extract_findings(&page_json), extract_findings(&cli_json), "{fault} {options}");
         }
     }
 }

@@ -17,14 +17,14 @@ fn every_option_changes_the_result_or_gets_a_warning() -> io::Result<()> {
             assert_eq!(output.status, 0, "{kind} {option}: {}", output.stderr);
             Ok(((output.stdout, fs::read(folder.path().join("slides/01.svg")).ok()), output.stderr))
         };
-        let (plain, warnings) = draw("")?;
+        let (baseline, warnings) = draw("")?;
         assert_eq!(warnings, "");
         // Slides always show notes.
         let is_implied = |option: &str| kind.trim() == option || (kind, option) == (" --steps slides", "--notes");
         for option in options.split(',').filter(|option| !is_implied(option)) {
             let (result, warnings) = draw(option)?;
             let name = option.split(' ').next().unwrap_or_default();
-            assert_eq!(result == plain, warnings.contains(&format!("`{name}` has no effect")), "{kind} {option}");
+            assert_eq!(result == baseline, warnings.contains(&format!("`{name}` has no effect")), "{kind} {option}");
         }
     }
     Ok(())
@@ -67,9 +67,9 @@ fn output_goes_to_the_named_file() -> io::Result<()> {
 fn previews_are_written_without_the_page() -> io::Result<()> {
     let folder = tempfile::tempdir()?;
     assert_eq!(capture(monscope("write-previews").arg(folder.path()).env("MONSCOPE_FIXTURE", "no-page")).status, 0);
-    let count = |name| fs::read_dir(folder.path().join(name)).map(Iterator::count);
-    let scenarios = stdout("list").lines().count();
-    assert_eq!((count("films")?, count("stills")?), (scenarios, 2 * scenarios));
+    let count_files = |name| fs::read_dir(folder.path().join(name)).map(Iterator::count);
+    let scenario_count = stdout("list").lines().count();
+    assert_eq!((count_files("films")?, count_files("stills")?), (scenario_count, 2 * scenario_count));
     let preview = fs::read_to_string(folder.path().join("films/cold-start.svg"))?;
     assert_eq!(preview + "\n", stdout("picture cold-start --for-page"));
     Ok(())

@@ -12,7 +12,7 @@ use monscope_core::mon::Time;
 use monscope_core::player::{Met, Player};
 use monscope_core::scenario;
 
-use crate::figures::{DOCS, LANGUAGES, check_image, read, run_in};
+use crate::figures::{DOCS_DIR, LANGUAGES, check_image, read_doc, run_in};
 
 const EDITIONS: [&str; 2] = ["luminous", "modern"];
 /// Delays that cover one lease renewal interval, including the moments when a lease or its ack is in flight.
@@ -29,13 +29,13 @@ struct Section {
 
 impl Section {
     fn new(text: &str) -> Self {
-        let [id] = attributes(text, "id")[..] else { panic!("a section needs exactly one figure: {text}") };
-        let [scenario, claims] = ["txt", "claims"].map(|extension| read(&format!("primer/{id}.{extension}")));
+        let [id] = attribute_values(text, "id")[..] else { panic!("a section needs exactly one figure: {text}") };
+        let [scenario, claims] = ["txt", "claims"].map(|extension| read_doc(&format!("primer/{id}.{extension}")));
         Self { text: text.to_owned(), id: id.to_owned(), scenario, claims }
     }
 
     fn start_s(&self) -> f64 {
-        parse_seconds(attributes(&self.text, "from")[0]).expect("`from` is in seconds")
+        parse_seconds(attribute_values(&self.text, "from")[0]).expect("`from` is in seconds")
     }
 
     /// Returns the scenario with `lines` appended. Omits the scenario's expectations, which assume no further actions.
@@ -45,12 +45,12 @@ impl Section {
     }
 }
 
-fn sections(suffix: &str) -> Vec<Section> {
-    read(&format!("primer{suffix}.md")).split("\n## ").skip(1).map(Section::new).collect()
+fn read_sections(suffix: &str) -> Vec<Section> {
+    read_doc(&format!("primer{suffix}.md")).split("\n## ").skip(1).map(Section::new).collect()
 }
 
 /// Returns the values of all HTML attributes called `name`, in order.
-fn attributes<'a>(text: &'a str, name: &str) -> Vec<&'a str> {
+fn attribute_values<'a>(text: &'a str, name: &str) -> Vec<&'a str> {
     text.split(&format!(" {name}=\"")).skip(1).filter_map(|rest| rest.split('"').next()).collect()
 }
 
@@ -63,19 +63,19 @@ fn to_time(seconds: f64) -> Time {
 }
 
 fn delay_times(lines: &str, delay_s: f64) -> String {
-    let delay =
+    let delay_if_time =
         |word: &str| parse_seconds(word).map_or_else(|| word.to_owned(), |time| format!("{:.3}s", time + delay_s));
-    lines.split(' ').map(delay).collect::<Vec<_>>().join(" ")
+    lines.split(' ').map(delay_if_time).collect::<Vec<_>>().join(" ")
 }
 
-fn load(text: &str) -> Player {
+fn load_player(text: &str) -> Player {
     Player::new(scenario::read(text).unwrap_or_else(|error| panic!("{error}\n{text}")))
 }
 
 fn check_expectations(text: &str) {
-    let mut player = load(text);
-    let last = player.scenario().expects.iter().map(|expect| expect.when.time()).max().expect("an expectation");
-    player.advance_to(Time(last.0 + 1));
+    let mut player = load_player(text);
+    let last_due = player.scenario().expects.iter().map(|expect| expect.when.time()).max().expect("an expectation");
+    player.advance_to(Time(last_due.0 + 1));
     for (expect, met) in player.score().rows() {
         assert_eq!(*met, Met::Yes, "{}\n\n{text}", player.scenario().expect_line(expect));
     }
@@ -83,48 +83,60 @@ fn check_expectations(text: &str) {
 
 #[test]
 fn both_languages_have_the_same_figures_and_links() -> io::Result<()> {
-    let [english, chinese] = LANGUAGES.map(|(_, suffix)| sections(suffix));
+    let [english, chinese] = LANGUAGES.map(|(_, suffix)| read_sections(suffix));
     assert_eq!(english.len(), chinese.len());
     for (english, chinese) in english.iter().zip(&chinese) {
         for name in ["id", "from", "to", "view", "actions", "href", "data-do", "data-play", "data-mon"] {
-            assert_eq!(attributes(&english.text, name), attributes(&chinese.text, name), "{}: {name}", english.id);
+            assert_eq!(
+                attribute_values(&english.text, name),
+                attribute_values(&chinese.text, name),
+                "{}: {name}",
+                english.id
+            );
         }
     }
     // Each figure has a scenario, its claims, and one image for each language.
-    assert_eq!(fs::read_dir(Path::new(DOCS).join("primer"))?.count(), english.len() * (2 + LANGUAGES.len()));
+    assert_eq!(fs::read_dir(Path::new(DOCS_DIR).join("primer"))?.count(), english.len() * (2 + LANGUAGES.len()));
     Ok(())
 }
 
 #[test]
 fn the_links_and_buttons_fit_the_figure_of_their_section() {
-    for section in sections("") {
+    for section in read_sections("") {
         let Section { text, id, claims, .. } = &section;
-        assert!(attributes(text, "href").iter().all(|href| *href == format!("#{id}")), "{id}: links elsewhere");
+        assert!(attribute_values(text, "href").iter().all(|href| *href == format!("#{id}")), "{id}: links elsewhere");
         let actions = claims.lines().filter_map(|line| Some(line.strip_prefix("at ")?.split_once(' ')?.1));
-        assert_eq!(actions.collect::<Vec<_>>(), attributes(text, "data-do"), "{id}: the claims test other actions");
-        for action in attributes(text, "actions").iter().flat_map(|actions| actions.split(';')) {
-            load(&section.continue_with(&format!("at 60s {action}")));
+        assert_eq!(
+            actions.collect::<Vec<_>>(),
+            attribute_values(text, "data-do"),
+            "{id}: the claims test other actions"
+        );
+        for action in attribute_values(text, "actions").iter().flat_map(|actions| actions.split(';')) {
+            load_player(&section.continue_with(&format!("at 60s {action}")));
         }
-        let phases = Phases::new(&load(&section.continue_with(claims)));
+        let phases = Phases::new(&load_player(&section.continue_with(claims)));
         let visible_phases = phases.all().iter().filter(|phase| phase.start >= to_time(section.start_s()));
-        let names: Vec<_> = visible_phases.map(|phase| format!("{:?}", phase.kind).to_lowercase()).collect();
-        for target in attributes(text, "data-play") {
+        let phase_names: Vec<_> = visible_phases.map(|phase| format!("{:?}", phase.kind).to_lowercase()).collect();
+        for target in attribute_values(text, "data-play") {
             let is_checked_time = section.scenario.contains(&format!("expect at {target} "));
-            assert!(is_checked_time || names.iter().any(|name| name == target), "{id}: no phase or claim at {target}");
+            assert!(
+                is_checked_time || phase_names.iter().any(|name| name == target),
+                "{id}: no phase or claim at {target}"
+            );
         }
     }
 }
 
 #[test]
 fn the_claims_hold_if_the_reader_only_watches() {
-    for section in sections("") {
+    for section in read_sections("") {
         check_expectations(&section.scenario);
     }
 }
 
 #[test]
 fn the_claims_hold_in_both_editions_whenever_the_reader_starts() {
-    for section in sections("") {
+    for section in read_sections("") {
         for edition in EDITIONS {
             for delay_s in CLICK_DELAYS_S {
                 let claims = delay_times(&section.claims, delay_s);
@@ -136,11 +148,11 @@ fn the_claims_hold_in_both_editions_whenever_the_reader_starts() {
 
 #[test]
 fn the_final_state_is_the_same_if_the_reader_does_not_wait() {
-    for section in sections("") {
+    for section in read_sections("") {
         let final_state = section.claims.lines().last().expect("a claim");
         for interval_s in CLICK_INTERVALS_S {
-            let times = (1..).map(|count: u32| section.start_s() + f64::from(count) * interval_s);
-            let clicks = times.zip(attributes(&section.text, "data-do"));
+            let times = (1..).map(|click_number: u32| section.start_s() + f64::from(click_number) * interval_s);
+            let clicks = times.zip(attribute_values(&section.text, "data-do"));
             let lines: Vec<_> = clicks.map(|(time, action)| format!("at {time:.3}s {action}")).collect();
             check_expectations(&section.continue_with(&format!("{}\n{final_state}", lines.join("\n"))));
         }
@@ -151,9 +163,9 @@ fn the_final_state_is_the_same_if_the_reader_does_not_wait() {
 fn the_figures_are_up_to_date() -> io::Result<()> {
     let folder = tempfile::tempdir()?;
     for (lang, suffix) in LANGUAGES {
-        for section in sections(suffix) {
+        for section in read_sections(suffix) {
             let Section { text, id, claims, .. } = &section;
-            let view = if attributes(text, "view") == ["sequence"] {
+            let view = if attribute_values(text, "view") == ["sequence"] {
                 "--sequence".to_owned()
             } else {
                 let time = claims.lines().find_map(|line| line.strip_prefix("# Image: ")).expect("an image time");
@@ -163,7 +175,7 @@ fn the_figures_are_up_to_date() -> io::Result<()> {
             let svg = run_in(folder.path(), &format!("picture {id}.txt {view} --lang {lang}"));
             let image = format!("primer/{id}{suffix}.svg");
             check_image(&image, &svg)?;
-            assert_eq!(attributes(text, "src"), [format!("primer/{id}.txt"), image]);
+            assert_eq!(attribute_values(text, "src"), [format!("primer/{id}.txt"), image]);
         }
     }
     Ok(())

@@ -10,7 +10,7 @@ struct Server {
     child: Child,
     port: u16,
     /// The part of the printed URL after `http://HOST:PORT/`.
-    location: String,
+    url_suffix: String,
 }
 
 impl Server {
@@ -19,8 +19,8 @@ impl Server {
         let mut line = String::new();
         BufReader::new(child.stdout.take().expect("a pipe")).read_line(&mut line).expect("a line");
         let url = line.split(' ').find_map(|word| word.strip_prefix("http://127.0.0.1:")?.split_once('/'));
-        let (port, location) = url.expect("a loopback URL");
-        Self { child, port: port.parse().expect("a port"), location: location.to_owned() }
+        let (port, url_suffix) = url.expect("a loopback URL");
+        Self { child, port: port.parse().expect("a port"), url_suffix: url_suffix.to_owned() }
     }
 
     /// Sends a request and returns the status, headers and body. Uses HTTP/1.0 to avoid chunked encoding.
@@ -38,7 +38,7 @@ impl Server {
     }
 
     fn files_path(&self) -> String {
-        format!("/open/{}/", self.location.strip_prefix("#open=").expect("a token"))
+        format!("/open/{}/", self.url_suffix.strip_prefix("#open=").expect("a token"))
     }
 }
 
@@ -51,7 +51,7 @@ impl Drop for Server {
 #[test]
 fn the_site_is_at_the_root() {
     let server = Server::start(&["cold-start", "--lang", "zh"]);
-    assert_eq!(server.location, "?scenario=cold-start&lang=zh");
+    assert_eq!(server.url_suffix, "?scenario=cold-start&lang=zh");
     assert_eq!(server.get("/?scenario=cold-start").as_deref(), Ok("<mon-scope>"));
     assert!(server.get("/films/cold-start.svg").is_ok_and(|body| body.starts_with("<svg")));
     assert_eq!(server.get("/films/cold%2Dstart%2esvg"), server.get("/films/cold-start.svg"));
@@ -64,14 +64,14 @@ fn the_site_is_at_the_root() {
 #[test]
 fn only_the_named_files_are_served_and_only_with_the_token() {
     let server = Server::start(&["logs/mon.b.log"]);
-    let files = server.files_path();
-    assert_eq!(server.get(&files).as_deref(), Ok(r#"["mon.b.log"]"#));
-    assert_eq!(server.get(&format!("{files}0")).as_deref(), Ok(include_str!("../data/logs/mon.b.log")));
+    let files_path = server.files_path();
+    assert_eq!(server.get(&files_path).as_deref(), Ok(r#"["mon.b.log"]"#));
+    assert_eq!(server.get(&format!("{files_path}0")).as_deref(), Ok(include_str!("../data/logs/mon.b.log")));
     for name in ["1", "-1", "mon.c.log", "../../invalid.txt", "%2e%2e%2f%2e%2e%2finvalid.txt", "%2530"] {
-        assert_eq!(server.get(&format!("{files}{name}")), Err(404), "{name}");
+        assert_eq!(server.get(&format!("{files_path}{name}")), Err(404), "{name}");
     }
-    let other = Server::start(&["logs/mon.b.log"]).files_path();
-    for path in ["/logs/mon.b.log", "/open/", "/open//0", &other, &format!("{other}0")] {
+    let other_token_path = Server::start(&["logs/mon.b.log"]).files_path();
+    for path in ["/logs/mon.b.log", "/open/", "/open//0", &other_token_path, &format!("{other_token_path}0")] {
         assert_eq!(server.get(path), Err(404), "{path}");
     }
 }
@@ -99,7 +99,7 @@ fn a_large_log_arrives_complete() -> io::Result<()> {
 #[test]
 fn busy_port_error_names_the_port() {
     let server = Server::start(&[]);
-    assert_eq!(server.location, "");
+    assert_eq!(server.url_suffix, "");
     let output = run(&format!("--no-browser --port {}", server.port));
     assert!(output.status == 2 && output.stderr.contains(&format!("port {}", server.port)), "{output:?}");
 }

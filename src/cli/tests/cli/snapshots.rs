@@ -4,34 +4,34 @@ use std::path::Path;
 
 use snapbox::{Data, assert_data_eq};
 
-fn replay(name: &str) {
+fn check_transcript(name: &str) {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/snapshots").join(name);
     let expected = std::fs::read_to_string(&path).expect("the transcript exists");
-    let entry = |args| {
+    let transcribe = |args| {
         let output = crate::run(args);
         let stderr: String = output.stderr.lines().map(|line| format!("! {line}").trim().to_owned() + "\n").collect();
         format!("$ monscope {args}\n{}{stderr}? {}\n", output.stdout, output.status)
     };
-    let actual: Vec<_> = expected.lines().filter_map(|line| line.strip_prefix("$ monscope ")).map(entry).collect();
+    let actual: Vec<_> = expected.lines().filter_map(|line| line.strip_prefix("$ monscope ")).map(transcribe).collect();
     assert_data_eq!(actual.join("\n"), Data::read_from(&path, None).raw());
 }
 
 #[test]
-fn help() {
-    replay("help.txt");
+fn help_matches_snapshot() {
+    check_transcript("help.txt");
 }
 
 #[test]
-fn errors() {
-    replay("errors.txt");
+fn errors_match_snapshot() {
+    check_transcript("errors.txt");
 }
 
 #[test]
-fn experiments() {
-    replay("experiments.txt");
+fn experiments_match_snapshot() {
+    check_transcript("experiments.txt");
 }
 
 #[test]
-fn results() {
-    replay("results.txt");
+fn results_match_snapshot() {
+    check_transcript("results.txt");
 }

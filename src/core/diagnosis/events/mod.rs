@@ -2,9 +2,9 @@
 
 mod sentences;
 
-use super::finding::{Finding, NextStep, Occurrence, next_step};
+use super::finding::{Finding, NextStep, Occurrence, render_step};
 use super::report::{Options, Report};
-use super::rules::{Confidence, for_incident};
+use super::rules::{Confidence, step_for_incident};
 use super::wording::name;
 use crate::input::logs::{Episode, Instant, Kind, Run, Sure, When};
 use crate::shell::{Command, Method};
@@ -13,9 +13,9 @@ pub(crate) use sentences::describe;
 
 const MAX_LISTED_EVENTS: usize = 60;
 /// The incidents that last until the monitor rejoins a quorum.
-const DEPARTURES: [Kind; 5] = [Kind::Shutdown, Kind::Stop, Kind::Lost, Kind::Freeze, Kind::CutOff];
+const DEPARTURE_KINDS: [Kind; 5] = [Kind::Shutdown, Kind::Stop, Kind::Lost, Kind::Freeze, Kind::CutOff];
 /// The incident kinds that both monitors of a pair log, so an event and its finding may name different monitors.
-const MISMATCHES: [Kind; 3] = [Kind::ClockSkew, Kind::LateLease, Kind::OtherCluster];
+const MISMATCH_KINDS: [Kind; 3] = [Kind::ClockSkew, Kind::LateLease, Kind::OtherCluster];
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Event {
@@ -31,7 +31,7 @@ pub(crate) struct EventList<'a> {
     /// The events that no finding explains, in order of time.
     pub events: Vec<&'a Event>,
     /// A note that gives the number of unlisted events.
-    pub omitted: Option<String>,
+    pub omitted_note: Option<String>,
 }
 
 impl Event {
@@ -55,30 +55,32 @@ impl Event {
     }
 
     pub fn steps(&self, run: &Run, options: &Options) -> Vec<NextStep> {
-        let address = |name: &str| run.monitors.iter().find(|monitor| monitor.name == name)?.address.as_deref();
-        let render = |step| next_step(&step, &self.monitors(run), &[], None, &address, options);
-        for_incident(self.episode.kind).map(render).into_iter().collect()
+        let address_of = |name: &str| run.monitors.iter().find(|monitor| monitor.name == name)?.address.as_deref();
+        let render = |step| render_step(&step, &self.monitors(run), &[], None, &address_of, options);
+        step_for_incident(self.episode.kind).map(render).into_iter().collect()
     }
 }
 
 impl Report {
     pub(crate) fn add_events(&mut self, run: &Run, lang: Lang) {
-        let event = |episode: Episode| {
+        let to_event = |episode: Episode| {
             let text = match episode.kind {
                 // Omit the assessment of the elections, because the findings are based on more evidence.
-                Kind::Elections if self.has_faults() || episode.count == 0 => count_elections(run),
+                Kind::Elections if self.has_faults() || episode.count == 0 => summarize_elections(run),
                 _ => describe(run, &episode),
             };
-            let explained_by = explanations(&episode, &self.findings, run);
+            let explained_by = explaining_findings(&episode, &self.findings, run);
             Event { text: text.text(lang).trim_end().to_owned(), explained_by, episode }
         };
-        self.events = run.grouped_episodes().into_iter().map(event).collect();
+        self.events = run.grouped_episodes().into_iter().map(to_event).collect();
         self.has_logs = !run.is_empty();
         // Status output has no timestamp, but the logs may show when the monitors left.
         for (index, finding) in self.findings.iter_mut().enumerate().filter(|(_, it)| it.when.is_none()) {
-            let explained = self.events.iter().filter(|it| it.explained_by.contains(&index)).map(|it| &it.episode);
-            let times = explained.filter(|it| DEPARTURES.contains(&it.kind)).map(|it| it.latest);
-            let span = times.reduce(|a, b| When { from: a.from.min(b.from), to: a.to.max(b.to) });
+            let explained_episodes =
+                self.events.iter().filter(|it| it.explained_by.contains(&index)).map(|it| &it.episode);
+            let departure_times =
+                explained_episodes.filter(|it| DEPARTURE_KINDS.contains(&it.kind)).map(|it| it.latest);
+            let span = departure_times.reduce(|a, b| When { from: a.from.min(b.from), to: a.to.max(b.to) });
             finding.when = span.map(|span| Occurrence {
                 first: span.from.to_string(),
                 last: span.to.to_string(),
@@ -93,7 +95,7 @@ impl Report {
     /// Adds only the election summary to an anonymized report. The other events would reveal real monitor names.
     pub(super) fn add_anonymous_events(&mut self, run: &Run, lang: Lang) {
         let mut episodes = run.grouped_episodes().into_iter();
-        let text = count_elections(run).text(lang).trim_end().to_owned();
+        let text = summarize_elections(run).text(lang).trim_end().to_owned();
         self.events.extend(episodes.next().map(|episode| Event { episode, text, explained_by: Vec::new() }));
         self.notes.extend(episodes.next().map(|_| lang.owned(Strings::EventsWithheld)));
         self.has_logs = !run.is_empty();
@@ -101,19 +103,19 @@ impl Report {
 
     /// Returns the events to list, or `None` if the input has no logs.
     pub(crate) fn event_list(&self, lang: Lang) -> Option<EventList<'_>> {
-        let (elections, others) = self.events.split_first().filter(|_| self.has_logs)?;
-        let mut unexplained = others.iter().filter(|event| event.explained_by.is_empty());
+        let (elections, incidents) = self.events.split_first().filter(|_| self.has_logs)?;
+        let mut unexplained = incidents.iter().filter(|event| event.explained_by.is_empty());
         let mut events: Vec<&Event> = unexplained.by_ref().take(MAX_LISTED_EVENTS).collect();
         events.sort_by_key(|event| (event.start(), event.episode.lines.first()));
-        let omitted = unexplained.count() as u64;
-        let omitted = (omitted > 0).then(|| Strings::EventsOmitted.with("count", omitted).text(lang));
-        Some(EventList { elections: &elections.text, events, omitted })
+        let omitted_count = unexplained.count() as u64;
+        let omitted_note = (omitted_count > 0).then(|| Strings::EventsOmitted.with("count", omitted_count).text(lang));
+        Some(EventList { elections: &elections.text, events, omitted_note })
     }
 }
 
-fn count_elections(run: &Run) -> Said {
+fn summarize_elections(run: &Run) -> Said {
     let is_quiet = run.elections.is_empty() && run.quorum_lost_at().is_none();
-    if is_quiet { Phrase::LogsNoElection.into() } else { sentences::elections(run) }
+    if is_quiet { Phrase::LogsNoElection.into() } else { sentences::describe_elections(run) }
 }
 
 /// Returns the untranslated next step for an incident on `monitor`. `first_monitor` is the first that the incident
@@ -125,7 +127,7 @@ pub(crate) fn first_step(
     first_monitor: &str,
 ) -> Option<(Said, &'static [Command])> {
     let host = Phrase::ReportHost.with("mon", name(monitor));
-    for_incident(kind).map(|step| (step.describe(method, host, name(monitor), name(first_monitor)), step.commands))
+    step_for_incident(kind).map(|step| (step.describe(method, host, name(monitor), name(first_monitor)), step.commands))
 }
 
 /// Returns a finding's monitor names in the timeline's format, in which an unnamed monitor is `2` rather than `rank 2`.
@@ -134,12 +136,14 @@ pub(super) fn timeline_names(finding: &Finding) -> impl Iterator<Item = &str> {
 }
 
 /// Returns the indices of the findings that explain an episode. Empty unless they account for all its monitors.
-fn explanations(episode: &Episode, findings: &[Finding], run: &Run) -> Vec<usize> {
-    let covers_all = |finding: &Finding| finding.monitors.is_empty() || MISMATCHES.contains(&episode.kind);
+fn explaining_findings(episode: &Episode, findings: &[Finding], run: &Run) -> Vec<usize> {
+    let covers_all = |finding: &Finding| finding.monitors.is_empty() || MISMATCH_KINDS.contains(&episode.kind);
     let covers = |finding: &Finding, monitor: &usize| {
         // The reason why a monitor is out of quorum now does not explain an earlier absence.
-        let is_over = || DEPARTURES.contains(&episode.kind) && has_rejoined(run, *monitor, episode.when.to);
-        timeline_names(finding).any(|name| name == run.name(*monitor)) && !(finding.is_explanation && is_over())
+        let has_absence_ended =
+            || DEPARTURE_KINDS.contains(&episode.kind) && has_rejoined(run, *monitor, episode.when.to);
+        timeline_names(finding).any(|name| name == run.name(*monitor))
+            && !(finding.is_explanation && has_absence_ended())
     };
     let related = findings.iter().enumerate().filter(|(_, finding)| {
         finding.explains.contains(&episode.kind)
@@ -149,7 +153,7 @@ fn explanations(episode: &Episode, findings: &[Finding], run: &Run) -> Vec<usize
     if episode.monitors.iter().all(is_covered) { related.map(|(index, _)| index).collect() } else { Vec::new() }
 }
 
-fn has_rejoined(run: &Run, monitor: usize, after: Instant) -> bool {
-    let later = run.elections.iter().rev().take_while(|election| election.at > after);
-    later.filter_map(|election| election.quorum.as_ref()).any(|quorum| quorum.contains(&monitor))
+fn has_rejoined(run: &Run, monitor_index: usize, after: Instant) -> bool {
+    let later_elections = run.elections.iter().rev().take_while(|election| election.at > after);
+    later_elections.filter_map(|election| election.quorum.as_ref()).any(|quorum| quorum.contains(&monitor_index))
 }

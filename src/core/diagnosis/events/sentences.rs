@@ -7,36 +7,37 @@ const SECOND_US: i64 = 1_000_000;
 
 pub(crate) fn describe(run: &Run, episode: &Episode) -> Said {
     let time = time_range(episode.latest, run.zone);
-    let bind = |phrase: Phrase| {
+    let with_episode_values = |phrase: Phrase| {
         let text = phrase.with("mons", run.names(&episode.monitors)).with("when", time.clone());
         text.with("count", u64::from(episode.count))
     };
-    let latest = match episode.detail {
-        None if episode.kind == Kind::Elections => elections(run).with("verdict", assessment(run)),
-        None if episode.kind == Kind::Stop && may_be_hung(run, episode) => bind(Strings::LogsStopOrHang),
-        None => bind(phrase(episode)),
-        Some(EpisodeDetail::Added) => bind(Phrase::LogsJoined),
-        Some(EpisodeDetail::Removed) => bind(Phrase::LogsRemoved),
-        Some(EpisodeDetail::StartedAfterRemoval) => bind(Phrase::LogsNotInMap),
-        Some(EpisodeDetail::Command(command)) => bind(phrase(episode)).with("command", command),
+    let latest_text = match episode.detail {
+        None if episode.kind == Kind::Elections => describe_elections(run).with("verdict", describe_assessment(run)),
+        None if episode.kind == Kind::Stop && may_be_hung(run, episode) => with_episode_values(Strings::LogsStopOrHang),
+        None => with_episode_values(episode_phrase(episode)),
+        Some(EpisodeDetail::Added) => with_episode_values(Phrase::LogsJoined),
+        Some(EpisodeDetail::Removed) => with_episode_values(Phrase::LogsRemoved),
+        Some(EpisodeDetail::StartedAfterRemoval) => with_episode_values(Phrase::LogsNotInMap),
+        Some(EpisodeDetail::Command(command)) => with_episode_values(episode_phrase(episode)).with("command", command),
         Some(EpisodeDetail::Skew { ahead_us, has_direction, reference, is_measured }) => {
             let phrase = match ahead_us {
                 _ if !has_direction => Phrase::LogsClockDiffers,
                 1.. => Phrase::LogsClockAhead,
                 _ => Phrase::LogsClockBehind,
             };
-            let other = reference.map_or(Phrase::LogsOtherMonitors.into(), |monitor| run.names(&[monitor]));
-            let skew = bind(phrase).with("span", format_span(ahead_us.abs())).with("other", other);
-            if is_measured { bind(Phrase::LogsMeasured).with("skew", skew) } else { skew }
+            let reference_name = reference.map_or(Phrase::LogsOtherMonitors.into(), |monitor| run.names(&[monitor]));
+            let skew =
+                with_episode_values(phrase).with("span", format_span(ahead_us.abs())).with("other", reference_name);
+            if is_measured { with_episode_values(Phrase::LogsMeasured).with("skew", skew) } else { skew }
         }
     };
-    let repeated = match episode.interval_us {
-        _ if episode.occurrences == 1 => return latest,
+    let repetition_text = match episode.interval_us {
+        _ if episode.occurrences == 1 => return latest_text,
         Some(interval) => Phrase::LogsRepeatedEvery.with("period", format_span(interval)),
         None => Phrase::LogsRepeated.into(),
     };
-    let first = episode.when.from.in_zone(run.zone);
-    repeated.with("latest", latest).with("count", u64::from(episode.occurrences)).with("first", first)
+    let first_time = episode.when.from.in_zone(run.zone);
+    repetition_text.with("latest", latest_text).with("count", u64::from(episode.occurrences)).with("first", first_time)
 }
 
 /// Whether a monitor whose log ends may be hung. Only a later start proves that it had exited.
@@ -45,7 +46,7 @@ fn may_be_hung(run: &Run, episode: &Episode) -> bool {
     last_states.any(|last| last.state == State::Down && last.from <= episode.latest.to)
 }
 
-fn phrase(&Episode { kind, count, certainty, .. }: &Episode) -> Phrase {
+fn episode_phrase(&Episode { kind, count, certainty, .. }: &Episode) -> Phrase {
     match kind {
         Kind::Elections => Phrase::LogsElections,
         Kind::NoMajority if count == 0 => Phrase::LogsQuorumLost,
@@ -79,7 +80,7 @@ fn phrase(&Episode { kind, count, certainty, .. }: &Episode) -> Phrase {
 }
 
 /// Describes the number of elections and the length of the outages. The caller may fill in the `{verdict}` placeholder.
-pub(super) fn elections(run: &Run) -> Said {
+pub(super) fn describe_elections(run: &Run) -> Said {
     let open_outage = run.quorum_lost_at().map(|at| Strings::LogsOpenOutage.with("at", at.in_zone(run.zone)));
     let count = match run.elections.len() {
         0 => return open_outage.map_or(Phrase::LogsNone.into(), |it| Phrase::LogsNoneLost.with("outage", it)),
@@ -109,7 +110,7 @@ fn may_omit_outage(run: &Run) -> bool {
         && run.elections.iter().any(is_unexplained)
 }
 
-fn assessment(run: &Run) -> Said {
+fn describe_assessment(run: &Run) -> Said {
     match run.assess_elections() {
         Assessment::Abnormal => Phrase::LogsNotNormal.into(),
         Assessment::OtherFault => Phrase::LogsFaults.into(),
@@ -122,11 +123,13 @@ fn assessment(run: &Run) -> Said {
 /// Describes the total outage. An outage can begin before the first log line, if that line is the timeout that detected
 /// it. That part is inferred, so it is stated separately.
 fn outage_sentence(run: &Run, total_us: i64) -> Said {
-    let before_us = run.from.zip(run.outages.first()).map_or(0, |(from, outage)| from.since(outage.from));
-    if before_us <= 0 || before_us >= total_us {
+    let before_logs_us = run.from.zip(run.outages.first()).map_or(0, |(from, outage)| from.since(outage.from));
+    if before_logs_us <= 0 || before_logs_us >= total_us {
         return Phrase::LogsOutage.with("span", format_span(total_us));
     }
-    Phrase::LogsOutageAndBefore.with("span", format_span(total_us - before_us)).with("before", format_span(before_us))
+    Phrase::LogsOutageAndBefore
+        .with("span", format_span(total_us - before_logs_us))
+        .with("before", format_span(before_logs_us))
 }
 
 /// Describes the interval between elections. Returns `None` if they are not regularly spaced.
@@ -161,8 +164,8 @@ fn format_span(micros: i64) -> Said {
 }
 
 /// Formats a time or an interval: `between 2026-11-23 03:24:42 and 03:24:47 UTC`.
-pub(super) fn time_range(time_range: When, zone: i64) -> Said {
-    let (from, to) = (time_range.from.in_zone(zone), time_range.to.in_zone(zone));
+pub(super) fn time_range(when: When, zone: i64) -> Said {
+    let (from, to) = (when.from.in_zone(zone), when.to.in_zone(zone));
     if from == to {
         return Phrase::LogsAt.with("at", from);
     }

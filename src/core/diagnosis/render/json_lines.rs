@@ -61,40 +61,40 @@ pub fn log_lines(report: &Report, run: &Run, options: &Options) -> impl Iterator
 /// Returns the election summary, then the causes, then the incidents. A finding is merged into the line of the event
 /// that it explains, because scripts select lines by event kind.
 pub(crate) fn log_findings(report: &Report, run: &Run, options: &Options) -> Vec<LogFinding> {
-    let join = |first: &str, second: &str| {
+    let join_sentences = |first: &str, second: &str| {
         Phrase::ReportSentences.with("first", first).with("second", second).text(options.lang)
     };
     let is_replaced = |event: &Event| event.explained_by.iter().any(|it| fixed_kind(&report.findings[*it]).is_some());
     let events: Vec<&Event> = report.events.iter().filter(|event| !is_replaced(event)).collect();
     let mut lines: Vec<LogFinding> = events.iter().map(|event| event_line(event, run, options)).collect();
-    let mut causes = Vec::new();
+    let mut cause_lines = Vec::new();
     for (index, finding) in report.findings.iter().enumerate() {
-        let matching = lines.iter_mut().zip(&events).filter(|(line, event)| {
+        let matching_lines = lines.iter_mut().zip(&events).filter(|(line, event)| {
             event.explained_by.contains(&index)
                 && can_represent(event.episode.kind, finding)
                 && line.cause.is_none_or(|cause| cause == finding.cause)
         });
-        let mut matching: Vec<&mut LogFinding> = matching.map(|(line, _)| line).collect();
+        let mut matching_lines: Vec<&mut LogFinding> = matching_lines.map(|(line, _)| line).collect();
         let names_all_monitors =
             |line: &LogFinding| timeline_names(finding).all(|name| line.monitors.iter().any(|it| it == name));
         let is_covered =
-            !UNMERGED_CAUSES.contains(&finding.kind) && matching.iter().any(|line| names_all_monitors(line));
-        let is_shared = matching.last().is_some_and(|line| line.cause.is_some());
-        matching.iter_mut().for_each(|line| line.cause = Some(finding.cause));
-        match matching.last_mut().filter(|_| is_covered) {
+            !UNMERGED_CAUSES.contains(&finding.kind) && matching_lines.iter().any(|line| names_all_monitors(line));
+        let has_earlier_finding = matching_lines.last().is_some_and(|line| line.cause.is_some());
+        matching_lines.iter_mut().for_each(|line| line.cause = Some(finding.cause));
+        match matching_lines.last_mut().filter(|_| is_covered) {
             Some(line) => {
-                line.text = join(&line.text, &finding.sentences(options.lang));
-                if !is_shared {
+                line.text = join_sentences(&line.text, &finding.sentences(options.lang));
+                if !has_earlier_finding {
                     line.next.clear();
                 }
                 line.next.extend_from_slice(&finding.next);
             }
-            None => causes.push(cause_line(finding, run, options)),
+            None => cause_lines.push(cause_line(finding, run, options)),
         }
     }
     let mut lines = lines.into_iter();
-    let summary = lines.next().map(|line| LogFinding { text: join(&line.text, &report.quorum.text), ..line });
-    summary.into_iter().chain(causes).chain(lines).collect()
+    let summary = lines.next().map(|line| LogFinding { text: join_sentences(&line.text, &report.quorum.text), ..line });
+    summary.into_iter().chain(cause_lines).chain(lines).collect()
 }
 
 /// Whether an event of `kind` can represent the finding. An event that is only the effect of a fault cannot.
@@ -151,7 +151,7 @@ fn timestamp(run: &Run, at: Instant) -> Option<String> {
 pub fn with_findings(run: &Run, findings: impl Iterator<Item = String>) -> impl Iterator<Item = String> {
     let elections = run.elections.iter().map(|election| to_json_line(&election_line(run, election)));
     let outages = run.outages.iter().map(|outage| to_json_line(&outage_line(outage)));
-    elections.chain(outages).chain(findings).chain(std::iter::once_with(|| to_json_line(&summary(run))))
+    elections.chain(outages).chain(findings).chain(std::iter::once_with(|| to_json_line(&summary_line(run))))
 }
 
 pub fn finding(finding: &impl Serialize) -> String {
@@ -182,12 +182,12 @@ fn outage_line(outage: &Outage) -> Line<'_> {
     Line::Outage { from: outage.from.to_string(), to: outage.to.map(|to| to.to_string()) }
 }
 
-fn summary(run: &Run) -> Line<'_> {
-    let last = run.last_quorum();
+fn summary_line(run: &Run) -> Line<'_> {
+    let last_quorum = run.last_quorum();
     Line::Summary {
         elections: run.elections.len(),
         outage_ms: run.outage_ms(),
-        leader: last.map(|(leader, _)| run.name(leader)),
-        quorum: last.map(|(_, quorum)| names(run, quorum)),
+        leader: last_quorum.map(|(leader, _)| run.name(leader)),
+        quorum: last_quorum.map(|(_, quorum)| names(run, quorum)),
     }
 }

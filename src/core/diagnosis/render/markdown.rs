@@ -1,6 +1,6 @@
 //! Renders a report as Markdown. Text from the input is escaped or fenced, so that it cannot add markup.
 
-use super::{facts, quote_line};
+use super::{labeled_facts, quote_line};
 use crate::diagnosis::{Finding, NextStep, Report};
 use crate::text::{Lang, Phrase};
 
@@ -15,27 +15,27 @@ fn render(report: &Report, lang: Lang) -> String {
     let title = |finding: &Finding| format!("{}: {}", finding.severity.label(lang), finding.title);
     let mut blocks = vec![format!("**{}**", escape_prose(&report.quorum.text))];
     blocks.extend(report.checks.as_deref().map(escape_prose));
-    let position = if report.findings_come_first() { 0 } else { blocks.len() };
+    let title_index = if report.findings_come_first() { 0 } else { blocks.len() };
     match &report.findings[..] {
         [] => {}
-        [finding] => blocks.insert(position, heading(&title(finding))),
-        findings => blocks.insert(position, list(findings.iter().map(title))),
+        [finding] => blocks.insert(title_index, heading(&title(finding))),
+        findings => blocks.insert(title_index, bullet_list(findings.iter().map(title))),
     }
     for finding in &report.findings {
         blocks.extend((report.findings.len() > 1).then(|| heading(&title(finding))));
-        blocks.push(list(facts(finding, lang).map(|(label, text)| format!("{label}: {text}"))));
-        blocks.push(fence("text", finding.evidence.iter().map(|quote| quote_line(quote, lang))));
+        blocks.push(bullet_list(labeled_facts(finding, lang).map(|(label, text)| format!("{label}: {text}"))));
+        blocks.push(code_block("text", finding.evidence.iter().map(|quote| quote_line(quote, lang))));
         blocks.extend(step_blocks(&finding.next));
     }
     blocks.extend(step_blocks(&report.next));
     if let monitors @ [_, ..] = report.shown_monitors() {
         let items = monitors.iter().map(|monitor| format!("{}: {}", monitor.label, monitor.text));
-        blocks.extend([heading(lang.say(Phrase::ReportMonitors)), list(items)]);
+        blocks.extend([heading(lang.say(Phrase::ReportMonitors)), bullet_list(items)]);
     }
     if let Some(event_list) = report.shown_events(lang) {
         let events = event_list.events.iter().map(|event| event.text.clone());
-        let items = [event_list.elections.to_owned()].into_iter().chain(events).chain(event_list.omitted);
-        blocks.extend([heading(lang.say(Phrase::CaseEvents)), list(items)]);
+        let items = [event_list.elections.to_owned()].into_iter().chain(events).chain(event_list.omitted_note);
+        blocks.extend([heading(lang.say(Phrase::CaseEvents)), bullet_list(items)]);
     }
     if let Some(plan) = report.shown_restart_plan() {
         blocks.extend([heading(lang.say(Phrase::ReportRestartPlan)), escape_prose(&plan.text)]);
@@ -48,19 +48,19 @@ fn render(report: &Report, lang: Lang) -> String {
 
 fn step_blocks(steps: &[NextStep]) -> impl Iterator<Item = String> {
     steps.iter().flat_map(|step| {
-        let commands = (!step.commands.is_empty()).then(|| fence("sh", step.commands.iter().cloned()));
+        let commands = (!step.commands.is_empty()).then(|| code_block("sh", step.commands.iter().cloned()));
         [escape_prose(&step.text)].into_iter().chain(commands)
     })
 }
 
-fn list(items: impl Iterator<Item = String>) -> String {
+fn bullet_list(items: impl Iterator<Item = String>) -> String {
     items.map(|item| format!("- {}", escape_prose(&item))).collect::<Vec<_>>().join("\n")
 }
 
-fn fence(language: &str, lines: impl Iterator<Item = String>) -> String {
+fn code_block(language: &str, lines: impl Iterator<Item = String>) -> String {
     let text = lines.map(|line| escape_controls(&line)).collect::<Vec<_>>().join("\n");
-    let longest_run = text.split(|c| c != '`').map(str::len).max().unwrap_or_default();
-    let fence = "`".repeat(longest_run.max(2) + 1);
+    let max_backticks = text.split(|c| c != '`').map(str::len).max().unwrap_or_default();
+    let fence = "`".repeat(max_backticks.max(2) + 1);
     format!("{fence}{language}\n{text}\n{fence}")
 }
 
@@ -68,12 +68,12 @@ fn fence(language: &str, lines: impl Iterator<Item = String>) -> String {
 fn escape_prose(text: &str) -> String {
     let text = escape_controls(text);
     let is_balanced = text.matches('`').count().is_multiple_of(2);
-    let mut is_code = false;
+    let mut in_code_span = false;
     let mut out = String::with_capacity(text.len());
     for c in text.chars() {
         if c == '`' && is_balanced {
-            is_code = !is_code;
-        } else if !is_code && "\\`*_[]<>&|~".contains(c) {
+            in_code_span = !in_code_span;
+        } else if !in_code_span && "\\`*_[]<>&|~".contains(c) {
             out.push('\\');
         }
         out.push(c);

@@ -12,16 +12,16 @@ impl Report {
     /// Returns whether findings should precede the quorum verdict, because the verdict is uninformative.
     pub(crate) fn findings_come_first(&self) -> bool {
         self.quorum.state == QuorumState::Unknown && !self.findings.is_empty()
-            || self.is_trouble_elsewhere() && self.quorum.members.is_empty()
+            || self.is_fault_outside_monitors() && self.quorum.members.is_empty()
     }
 
     /// Returns the restart plan, unless the problem is outside the monitors, where a restart would not help.
     pub(crate) fn shown_restart_plan(&self) -> Option<&RestartPlan> {
-        self.restart_plan.as_ref().filter(|_| !self.is_trouble_elsewhere())
+        self.restart_plan.as_ref().filter(|_| !self.is_fault_outside_monitors())
     }
 
     fn shown_monitors(&self) -> &[MonitorStatus] {
-        if self.is_trouble_elsewhere() { &[] } else { &self.monitors }
+        if self.is_fault_outside_monitors() { &[] } else { &self.monitors }
     }
 
     /// Returns the events to show, or `None` if there are no elections or unexplained incidents.
@@ -31,13 +31,13 @@ impl Report {
 
     /// Returns the notes to show. The note on the assumed leader is relevant only to a restart plan.
     fn shown_notes(&self) -> impl Iterator<Item = &String> {
-        let unneeded = self.leader_guess.as_ref().filter(|_| self.shown_restart_plan().is_none());
-        self.notes.iter().filter(move |note| Some(*note) != unneeded)
+        let hidden_note = self.leader_guess.as_ref().filter(|_| self.shown_restart_plan().is_none());
+        self.notes.iter().filter(move |note| Some(*note) != hidden_note)
     }
 }
 
 /// The labeled facts below a finding's title.
-fn facts(finding: &Finding, lang: Lang) -> impl Iterator<Item = (&'static str, &str)> {
+fn labeled_facts(finding: &Finding, lang: Lang) -> impl Iterator<Item = (&'static str, &str)> {
     let facts = [
         (Phrase::ReportLikely, finding.likely.as_deref()),
         (Phrase::ReportWhen, finding.when.as_ref().map(|when| when.text.as_str())),

@@ -1,6 +1,6 @@
 //! A report as lines of text. The CLI adds colors, and wraps the lines to the terminal.
 
-use super::{facts, quote_line};
+use super::{labeled_facts, quote_line};
 use crate::diagnosis::{Finding, NextStep, Quote, Report, Severity};
 use crate::text::{Lang, Phrase};
 
@@ -32,27 +32,27 @@ pub enum LineRole {
 pub fn report_lines(report: &Report, lang: Lang) -> Vec<ReportLine> {
     let mut verdict = vec![line(0, LineRole::Heading, &report.quorum.text)];
     verdict.extend(report.checks.iter().map(|checks| line(0, LineRole::Prose, checks)));
-    let titles: Vec<_> = report.findings.iter().map(|finding| title(finding, lang)).collect();
-    let section = |finding| [vec![title(finding, lang)], details(finding, lang)].concat();
+    let titles: Vec<_> = report.findings.iter().map(|finding| title_line(finding, lang)).collect();
+    let section = |finding| [vec![title_line(finding, lang)], detail_lines(finding, lang)].concat();
     let mut sections = match (&report.findings[..], report.findings_come_first()) {
         ([finding], false) => vec![verdict, section(finding)],
-        ([finding], true) => vec![[titles, verdict].concat(), details(finding, lang)],
+        ([finding], true) => vec![[titles, verdict].concat(), detail_lines(finding, lang)],
         (findings, false) => [verdict, titles].into_iter().chain(findings.iter().map(section)).collect(),
         (findings, true) => [[titles, verdict].concat()].into_iter().chain(findings.iter().map(section)).collect(),
     };
     let note = |text| ReportLine { label: severity_label(Severity::Note, lang), ..line(0, LineRole::Note, text) };
     sections.extend([
         with_label(lang.say(Phrase::ReportNext), steps(DETAIL_MARGIN, &report.next)),
-        with_heading(lang.say(Phrase::ReportMonitors), monitors(report)),
-        with_heading(lang.say(Phrase::CaseEvents), events(report, lang)),
-        with_heading(lang.say(Phrase::ReportRestartPlan), restart_plan(report)),
+        with_heading(lang.say(Phrase::ReportMonitors), monitor_lines(report)),
+        with_heading(lang.say(Phrase::CaseEvents), event_lines(report, lang)),
+        with_heading(lang.say(Phrase::ReportRestartPlan), restart_plan_lines(report)),
         report.shown_notes().map(note).collect(),
     ]);
     sections.retain(|section| !section.is_empty());
     sections.join(&ReportLine::default())
 }
 
-fn title(finding: &Finding, lang: Lang) -> ReportLine {
+fn title_line(finding: &Finding, lang: Lang) -> ReportLine {
     let label = severity_label(finding.severity, lang);
     ReportLine { label, ..line(0, LineRole::Title(finding.severity), &finding.title) }
 }
@@ -61,11 +61,11 @@ fn severity_label(severity: Severity, lang: Lang) -> String {
     format!("{}: ", severity.label(lang))
 }
 
-fn details(finding: &Finding, lang: Lang) -> Vec<ReportLine> {
+fn detail_lines(finding: &Finding, lang: Lang) -> Vec<ReportLine> {
     let row = |label, text: &str| with_label(label, [line(DETAIL_MARGIN, LineRole::Prose, text)]);
     let quotes = finding.evidence.iter().map(|quote| line(DETAIL_MARGIN, LineRole::Quote, quote_line(quote, lang)));
     let mut lines = with_label(lang.say(Phrase::ReportEvidence), quotes);
-    lines.extend(facts(finding, lang).flat_map(|(label, text)| row(label, text)));
+    lines.extend(labeled_facts(finding, lang).flat_map(|(label, text)| row(label, text)));
     lines.extend(with_label(lang.say(Phrase::ReportNext), steps(DETAIL_MARGIN, &finding.next)));
     lines.extend(
         finding.learn_more.iter().flat_map(|learn_more| row(lang.say(Phrase::ReportSeeAlso), &learn_more.text(lang))),
@@ -73,7 +73,7 @@ fn details(finding: &Finding, lang: Lang) -> Vec<ReportLine> {
     lines
 }
 
-fn monitors(report: &Report) -> Vec<ReportLine> {
+fn monitor_lines(report: &Report) -> Vec<ReportLine> {
     let monitors = report.shown_monitors();
     let margin = monitors.iter().map(|monitor| monitor.label.chars().count()).max().unwrap_or_default() + 2 * INDENT;
     let rows = monitors.iter().flat_map(|monitor| {
@@ -84,15 +84,15 @@ fn monitors(report: &Report) -> Vec<ReportLine> {
     rows.collect()
 }
 
-fn events(report: &Report, lang: Lang) -> Vec<ReportLine> {
+fn event_lines(report: &Report, lang: Lang) -> Vec<ReportLine> {
     let Some(list) = report.shown_events(lang) else { return Vec::new() };
     let mut lines = vec![line(INDENT, LineRole::Prose, list.elections)];
     lines.extend(list.events.iter().flat_map(|event| with_label("-", [line(INDENT, LineRole::Prose, &event.text)])));
-    lines.extend(list.omitted.map(|omitted| line(INDENT, LineRole::Prose, omitted)));
+    lines.extend(list.omitted_note.map(|omitted| line(INDENT, LineRole::Prose, omitted)));
     lines
 }
 
-fn restart_plan(report: &Report) -> Vec<ReportLine> {
+fn restart_plan_lines(report: &Report) -> Vec<ReportLine> {
     let Some(plan) = report.shown_restart_plan() else { return Vec::new() };
     let mut lines = vec![line(INDENT, LineRole::Prose, &plan.text)];
     lines.extend(steps(INDENT, &plan.steps));

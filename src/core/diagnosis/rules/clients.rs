@@ -29,13 +29,13 @@ pub(super) const RULES: &[Rule] = &[
     Rule::warning(
         Cause::ClientError,
         Strings::ClientError,
-        Detector::Cluster(detect_other),
+        Detector::Cluster(detect_other_errors),
         &[RETRY, QUERY_EACH_MONITOR],
     ),
 ];
 
 /// Detects the matching errors, unless a later command in the same file succeeded.
-fn detect<'a>(context: &Context<'a, '_>, is_wanted: impl Fn(&Observation) -> bool) -> Option<Detection<'a>> {
+fn detect_unresolved<'a>(context: &Context<'a, '_>, is_wanted: impl Fn(&Observation) -> bool) -> Option<Detection<'a>> {
     let cluster = context.cluster;
     let is_resolved = |error: &Observation| cluster.quorum().is_some_and(|quorum| quorum.observation.is_after(error));
     let evidence: Vec<_> = cluster.observations.iter().filter(|it| is_wanted(it) && !is_resolved(it)).collect();
@@ -44,14 +44,15 @@ fn detect<'a>(context: &Context<'a, '_>, is_wanted: impl Fn(&Observation) -> boo
 }
 
 fn detect_setup<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let config = detect(context, |it| it.is(Message::ClientNoConfig)).map(|it| it.with_title(Strings::ClientNoConfig));
-    config.into_iter().chain(detect(context, |it| it.is(Message::ClientNoKeyring))).collect()
+    let missing_config = detect_unresolved(context, |it| it.is(Message::ClientNoConfig))
+        .map(|it| it.with_title(Strings::ClientNoConfig));
+    missing_config.into_iter().chain(detect_unresolved(context, |it| it.is(Message::ClientNoKeyring))).collect()
 }
 
 fn detect_timeout<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let is_timeout =
         |obs: &Observation| obs.is(Message::ClientTimeout) || obs.fact == Fact::NoAnswer && obs.monitors.is_empty();
-    let Some(detection) = detect(context, is_timeout) else { return Vec::new() };
+    let Some(detection) = detect_unresolved(context, is_timeout) else { return Vec::new() };
     // Without a quorum, the timeout is only a symptom of the monitors' fault.
     let is_symptom =
         !context.cluster.has_quorum() && context.matches.iter().any(|(rule, _)| rule.role == Role::Explanation);
@@ -59,19 +60,21 @@ fn detect_timeout<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 }
 
 fn detect_denied<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    detect(context, |it| it.is(Message::ClientDenied)).into_iter().collect()
+    detect_unresolved(context, |it| it.is(Message::ClientDenied)).into_iter().collect()
 }
 
 /// Detects other client errors, unless they may follow from a setup, timeout or authentication error.
-fn detect_other<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+fn detect_other_errors<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let is_explained = context.has_found(&[Cause::ClientSetup, Cause::ClientTimeout, Cause::ClientDenied]);
-    let Some(detection) = detect(context, |it| it.is(Message::ClientError) && !is_explained) else { return Vec::new() };
+    let Some(detection) = detect_unresolved(context, |it| it.is(Message::ClientError) && !is_explained) else {
+        return Vec::new();
+    };
     // A client builds its monmap with the same code as a monitor, so it can fail the same duplicate-address assertion.
-    let is_duplicate = |line: &&Observation| match line.detail.as_deref() {
+    let is_duplicate_address = |line: &&Observation| match line.detail.as_deref() {
         Some(Detail::Crash(crash)) => crash.text().contains(DUPLICATE_ADDRESS),
         _ => false,
     };
-    let has_duplicate = detection.evidence.iter().any(is_duplicate);
+    let has_duplicate = detection.evidence.iter().any(is_duplicate_address);
     vec![if has_duplicate {
         detection.with_likely(Strings::CrashDuplicateAddress).with_steps(&[CHECK_CLIENT_MON_HOST])
     } else {

@@ -8,9 +8,9 @@ use super::steps::{CHECK_CLOCK, CHECK_LOAD};
 use super::{Context, Detection, Detector, Rule};
 use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
-use crate::diagnosis::wording::{duration, name};
+use crate::diagnosis::wording::{format_duration, name};
 use crate::input::logs::Kind;
-use crate::input::observation::{Message, Observation, unnamed_rank};
+use crate::input::observation::{Message, Observation, parse_placeholder};
 use crate::text::Phrase;
 
 /// The maximum relative difference between two skews that are attributed to the same cause.
@@ -53,11 +53,11 @@ pub(super) const RULES: &[Rule] = &[
 /// A monitor whose clock differs from the leader's.
 struct SkewedMonitor<'a> {
     name: &'a str,
-    seconds: Option<f64>,
+    skew_secs: Option<f64>,
     evidence: Vec<&'a Observation>,
 }
 
-fn seconds(observation: &Observation) -> Option<f64> {
+fn parse_skew_secs(observation: &Observation) -> Option<f64> {
     observation.value()?.parse().ok().map(f64::abs)
 }
 
@@ -67,25 +67,26 @@ fn skewed_monitors<'a>(cluster: &Cluster<'a>) -> Vec<SkewedMonitor<'a>> {
         let mut evidence = monitor.messages(&[Message::ClockSkew]);
         evidence.retain(|check| is_failing(cluster, check, "MON_CLOCK_SKEW"));
         if !evidence.is_empty() {
-            skewed.push(SkewedMonitor { name: monitor.name, seconds: None, evidence });
+            skewed.push(SkewedMonitor { name: monitor.name, skew_secs: None, evidence });
         }
     }
     // Ceph identifies a monitor by rank in skew measurements, and by name in health summaries. Without a monmap, they
     // can be matched only if there is one of each.
-    let (ranked, mut named): (Vec<_>, Vec<_>) = skewed.into_iter().partition(|it| unnamed_rank(it.name).is_some());
-    match (&mut named[..], &ranked[..]) {
-        ([], _) => named = ranked,
+    let (known_by_rank, mut named): (Vec<_>, Vec<_>) =
+        skewed.into_iter().partition(|it| parse_placeholder(it.name).is_some());
+    match (&mut named[..], &known_by_rank[..]) {
+        ([], _) => named = known_by_rank,
         ([by_name], [by_rank]) => by_name.evidence.extend(&by_rank.evidence),
         _ => {}
     }
     for monitor in &mut named {
         monitor.evidence.sort_by_key(|check| (check.value().is_none(), check.period.is_some()));
-        monitor.seconds = monitor.evidence.iter().find_map(|check| seconds(check));
+        monitor.skew_secs = monitor.evidence.iter().find_map(|check| parse_skew_secs(check));
     }
     named
 }
 
-fn warnings<'a>(cluster: &Cluster<'a>, kind: Message) -> impl Iterator<Item = &'a Observation> {
+fn current_warnings<'a>(cluster: &Cluster<'a>, kind: Message) -> impl Iterator<Item = &'a Observation> {
     let is_cleared = |warning: &Observation| {
         cluster
             .observations
@@ -101,7 +102,7 @@ fn warnings<'a>(cluster: &Cluster<'a>, kind: Message) -> impl Iterator<Item = &'
 /// Returns `Some(true)` if the monitor's clock is ahead of a peer's, `Some(false)` if it is behind, and `None` if the
 /// logs show both or neither.
 fn is_ahead(cluster: &Cluster<'_>, monitor: &str) -> Option<bool> {
-    let future_timestamps = || warnings(cluster, Message::FutureStamp);
+    let future_timestamps = || current_warnings(cluster, Message::FutureStamp);
     let (ahead, behind) = (
         future_timestamps().any(|it| it.monitors[1] == monitor),
         future_timestamps().any(|it| it.monitors[0] == monitor),
@@ -109,14 +110,14 @@ fn is_ahead(cluster: &Cluster<'_>, monitor: &str) -> Option<bool> {
     (ahead != behind).then_some(ahead)
 }
 
-fn offset(seconds: Option<f64>, is_ahead: Option<bool>) -> crate::text::Said {
+fn describe_offset(seconds: Option<f64>, is_ahead: Option<bool>) -> crate::text::Said {
     let Some(seconds) = seconds else { return Phrase::SkewUnknown.into() };
     let phrase = match is_ahead {
         Some(true) => Phrase::SkewAhead,
         Some(false) => Phrase::SkewBehind,
         None => Phrase::SkewBy,
     };
-    phrase.with("span", duration(seconds))
+    phrase.with("span", format_duration(seconds))
 }
 
 /// Detects a skewed clock on the leader. Ceph measures skew relative to the leader and never reports the leader itself,
@@ -124,15 +125,16 @@ fn offset(seconds: Option<f64>, is_ahead: Option<bool>) -> crate::text::Said {
 fn detect_leader_skew<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
     let skewed = skewed_monitors(cluster);
-    let amounts: Vec<f64> = skewed.iter().filter_map(|it| it.seconds).collect();
-    let largest = amounts.iter().copied().reduce(f64::max);
-    let are_similar = amounts.iter().all(|amount| largest.is_some_and(|it| it - amount <= it * SKEW_TOLERANCE_RATIO));
+    let skews_secs: Vec<f64> = skewed.iter().filter_map(|it| it.skew_secs).collect();
+    let max_skew_secs = skews_secs.iter().copied().reduce(f64::max);
+    let are_similar =
+        skews_secs.iter().all(|amount| max_skew_secs.is_some_and(|it| it - amount <= it * SKEW_TOLERANCE_RATIO));
     if skewed.len() < 2 || !are_similar {
         return Vec::new();
     }
-    let is_measured = amounts.len() == skewed.len();
+    let is_measured = skews_secs.len() == skewed.len();
     let evidence: Vec<&Observation> = skewed.iter().map(|it| it.evidence[0]).collect();
-    let is_skewed = |name: &str| skewed.iter().any(|it| it.name == name || unnamed_rank(it.name).is_some());
+    let is_skewed = |name: &str| skewed.iter().any(|it| it.name == name || parse_placeholder(it.name).is_some());
     let (leader, confidence) = match cluster.quorum() {
         Some(quorum) if quorum.members.len() != skewed.len() + 1 => return Vec::new(),
         Some(quorum) => {
@@ -143,7 +145,7 @@ fn detect_leader_skew<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         None => return Vec::new(),
     };
     let detection = Detection::new(leader.into_iter().collect(), confidence, evidence)
-        .with("offset", offset(largest, leader.and_then(|leader| is_ahead(cluster, leader))));
+        .with("offset", describe_offset(max_skew_secs, leader.and_then(|leader| is_ahead(cluster, leader))));
     vec![if leader.is_some() { detection } else { detection.with_title(Phrase::LeaderSkewUnnamed) }]
 }
 
@@ -154,25 +156,25 @@ fn detect_peon_skew<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     }
     let detect = |monitor: SkewedMonitor<'a>| {
         Detection::new(vec![monitor.name], Observed, monitor.evidence)
-            .with("offset", offset(monitor.seconds, is_ahead(cluster, monitor.name)))
+            .with("offset", describe_offset(monitor.skew_secs, is_ahead(cluster, monitor.name)))
     };
-    let measured: Vec<_> = skewed_monitors(cluster).into_iter().map(detect).collect();
-    if !measured.is_empty() {
-        return measured;
+    let measured_skews: Vec<_> = skewed_monitors(cluster).into_iter().map(detect).collect();
+    if !measured_skews.is_empty() {
+        return measured_skews;
     }
     // Fall back to future-timestamp warnings, because the health check can take five minutes to appear.
-    let from_timestamps = warnings(cluster, Message::FutureStamp).map(|warning| {
+    let from_timestamps = current_warnings(cluster, Message::FutureStamp).map(|warning| {
         Detection::new(vec![&warning.monitors[1]], Observed, vec![warning])
             .with_title(Phrase::SkewBetween)
             .with_likely(Phrase::SkewBetweenLikely)
             .with("peer", name(&warning.monitors[0]))
-            .with("span", duration(seconds(warning).unwrap_or_default()))
+            .with("span", format_duration(parse_skew_secs(warning).unwrap_or_default()))
     });
     from_timestamps.collect()
 }
 
 fn detect_expired_leases<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let warnings = warnings(context.cluster, Message::LeaseExpired).filter(|_| !context.has_found(CAUSES));
+    let warnings = current_warnings(context.cluster, Message::LeaseExpired).filter(|_| !context.has_found(CAUSES));
     let detect = |warning: &'a Observation| {
         Detection::new(vec![&warning.monitors[0]], Possible, vec![warning]).with("peer", name(&warning.monitors[1]))
     };

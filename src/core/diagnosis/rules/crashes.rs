@@ -41,10 +41,10 @@ pub(super) const CURRENT_RULES: &[Rule] = &[
         &[READ_JOURNAL, READ_LOG, START],
     )
     .explains(&[Kind::CrashLoop, Kind::Crash])
-    .plural(Phrase::CrashLoopPlural),
+    .plural_title(Phrase::CrashLoopPlural),
     Rule::new(Cause::Crashed, Phrase::Crashed, Detector::Monitor(detect_crash), &[READ_JOURNAL, READ_LOG, START])
         .explains(&[Kind::Crash])
-        .plural(Phrase::Crashed),
+        .plural_title(Phrase::Crashed),
 ];
 
 pub(super) const EARLIER_RULES: &[Rule] = &[
@@ -63,7 +63,7 @@ pub(super) const EARLIER_RULES: &[Rule] = &[
     )
     .explains(&[Kind::Crash, Kind::CrashLoop]),
     Rule::warning(Cause::SystemError, Strings::SystemError, Detector::Cluster(detect_system_errors), &[SEARCH_TRACKER])
-        .plural(Strings::SystemError),
+        .plural_title(Strings::SystemError),
 ];
 
 /// Keywords, likely cause and next steps. The first row with a keyword in the crash report applies.
@@ -99,31 +99,31 @@ impl<'a> CrashReport<'a> {
             )
             .collect();
         // Keep the last crash of each file. Files without timestamps cannot be ordered relative to each other.
-        let is_last = |line: &Observation| {
-            let in_file = lines.iter().map(|it| it.0).filter(|it| it.source.file == line.source.file);
-            latest(in_file).is_some_and(|last| last.source.line.abs_diff(line.source.line) <= MAX_REPORT_LINES)
+        let is_in_last_crash = |line: &Observation| {
+            let same_file_lines = lines.iter().map(|it| it.0).filter(|it| it.source.file == line.source.file);
+            latest(same_file_lines).is_some_and(|last| last.source.line.abs_diff(line.source.line) <= MAX_REPORT_LINES)
         };
-        lines = lines.iter().copied().filter(|(line, _)| is_last(line)).collect();
+        lines = lines.iter().copied().filter(|(line, _)| is_in_last_crash(line)).collect();
         // Assertions and exceptions end in SIGABRT, so the report of any other signal starts with that signal.
         let signals = || lines.iter().filter(|(_, crash)| matches!(crash, Crash::Signal(_)));
-        let fatal = signals().find(|(line, crash)| {
+        let fatal_signal = signals().find(|(line, crash)| {
             crash.text() != "SIGABRT"
                 && !lines.iter().any(|(other, other_crash)| {
                     other.is(Message::Crashed) && other_crash != crash && other.is_after(line)
                 })
         });
-        if let Some((signal, _)) = fatal.copied() {
+        if let Some((signal, _)) = fatal_signal.copied() {
             lines.retain(|(line, _)| !signal.is_after(line));
         }
         lines.sort_by_key(|(line, crash)| {
-            let rank = match crash {
+            let priority = match crash {
                 Crash::Assertion(_) | Crash::Abort(_) => (0, 0),
                 Crash::Exception(_) => (1, 0),
                 Crash::ExceptionMessage(_) => (2, 0),
                 Crash::Signal(_) => (3, 0),
                 Crash::Frame { depth, .. } => (4, *depth),
             };
-            (rank, std::cmp::Reverse(line.at()), std::cmp::Reverse(line.source.line))
+            (priority, std::cmp::Reverse(line.at()), std::cmp::Reverse(line.source.line))
         });
         let file = lines.first().map(|(line, _)| line.source.file);
         lines.retain(|(line, _)| Some(line.source.file) == file);
@@ -136,10 +136,10 @@ impl<'a> CrashReport<'a> {
 
     /// Sets a detection's title and its `{reason}` placeholder, and cites the log lines that show the reason.
     fn describe(&self, detection: Detection<'a>, title: Phrase) -> Detection<'a> {
-        let Some((line, first)) = self.0.first() else { return detection };
+        let Some((line, primary)) = self.0.first() else { return detection };
         let frame = self.find(|it| matches!(it, Crash::Frame { .. }));
         let message = self.find(|it| matches!(it, Crash::ExceptionMessage(_)));
-        let reason = match (first, message) {
+        let reason = match (primary, message) {
             (Crash::Assertion(_), _) => Strings::CrashAssertion.into(),
             (Crash::Abort(_), _) => Strings::CrashAbort.into(),
             (Crash::Exception(_), Some((_, message))) => Strings::CrashExceptionWithMessage.with("message", message),
@@ -147,7 +147,7 @@ impl<'a> CrashReport<'a> {
             (Crash::Signal(_), _) => Strings::CrashSignal.into(),
             (Crash::Frame { .. }, _) => Strings::CrashUnknown.into(),
         };
-        let reason = reason.with("value", first.text());
+        let reason = reason.with("value", primary.text());
         let reason =
             frame.map_or(reason.clone(), |(_, it)| Strings::CrashIn.with("reason", reason).with("function", it));
         let lines = frame.into_iter().chain(message).map(|(line, _)| line);
@@ -174,19 +174,20 @@ fn detect_crash<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detect
     Some(CrashReport::from_monitor(monitor).explain(detection, Strings::CrashedBecause))
 }
 
-fn is_loop(observation: &Observation, count: u32) -> bool {
+fn is_crash_loop(observation: &Observation, count: u32) -> bool {
     count >= MIN_LOOP_COUNT
-        && observation.period.is_none_or(|it| it.micros() / i64::from(count - 1) <= MAX_LOOP_PERIOD_US)
+        && observation.period.is_none_or(|it| it.duration_us() / i64::from(count - 1) <= MAX_LOOP_PERIOD_US)
 }
 
 /// Repeated crashes, or repeated starts that no orderly stop precedes.
 fn loop_evidence<'a>(monitor: &Monitor<'a>) -> Vec<&'a Observation> {
     let mut evidence = monitor.messages(&[Message::Crashed, Message::Exited]);
-    let stops = monitor.messages(&[Message::Terminated]).iter().map(|it| it.count).max().unwrap_or_default();
+    let orderly_stop_count =
+        monitor.messages(&[Message::Terminated]).iter().map(|it| it.count).max().unwrap_or_default();
     // Without timestamps, the repetitions within one crash report cannot be told from several crashes.
-    evidence.retain(|it| it.period.is_some() && is_loop(it, it.count.saturating_sub(stops)));
+    evidence.retain(|it| it.period.is_some() && is_crash_loop(it, it.count.saturating_sub(orderly_stop_count)));
     let starts = monitor.messages(&[Message::Started]).into_iter();
-    evidence.extend(starts.filter(|it| is_loop(it, it.count.saturating_sub(stops + 1))).take(1));
+    evidence.extend(starts.filter(|it| is_crash_loop(it, it.count.saturating_sub(orderly_stop_count + 1))).take(1));
     evidence
 }
 
@@ -219,7 +220,7 @@ fn detect_earlier_crash<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
     let report = CrashReport::from_monitor(monitor);
     let mut evidence = monitor.messages(&[Message::Crashed, Message::RecentCrash]);
     // Pasted input often contains only the backtrace.
-    evidence.extend(report.0.first().map(|(line, _)| *line).filter(|_| !context.is_cited(Message::Crashed)));
+    evidence.extend(report.0.first().map(|(line, _)| *line).filter(|_| !context.cites_message(Message::Crashed)));
     match Detection::for_monitor(monitor, Observed, evidence) {
         Some(detection) => Some(report.describe(detection, Strings::CrashedBecause)),
         None => Some(
@@ -230,9 +231,9 @@ fn detect_earlier_crash<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
 
 /// Formats a system error as its errno text, followed by the operation and the path.
 pub(super) fn describe_error(error: &SystemError) -> Said {
-    let call: Vec<&str> = [&error.operation, &error.path].into_iter().flatten().map(String::as_str).collect();
-    let template = if call.is_empty() { "{reason}" } else { "{reason} (`{call}`)" };
-    Phrase::verbatim(template).with("reason", error.reason).with("call", call.join(" "))
+    let call_parts: Vec<&str> = [&error.operation, &error.path].into_iter().flatten().map(String::as_str).collect();
+    let template = if call_parts.is_empty() { "{reason}" } else { "{reason} (`{call}`)" };
+    Phrase::verbatim(template).with("reason", error.reason).with("call", call_parts.join(" "))
 }
 
 /// Returns one detection for each distinct system error that a monitor logged and no finding cites yet.
@@ -261,9 +262,9 @@ fn detect_system_errors<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let mut detections = Vec::new();
     for monitor in &context.cluster.monitors {
         let mut lines = monitor.messages(&[Message::SystemError]);
-        lines.retain(|line| !context.cites(line));
-        lines.sort_by_key(|line| (line.detail.as_ref().map(|it| it.key()), std::cmp::Reverse(line.at())));
-        lines.dedup_by_key(|line| line.detail.as_ref().map(|it| it.key()));
+        lines.retain(|line| !context.cites_line(line));
+        lines.sort_by_key(|line| (line.detail.as_ref().map(|it| it.dedup_key()), std::cmp::Reverse(line.at())));
+        lines.dedup_by_key(|line| line.detail.as_ref().map(|it| it.dedup_key()));
         detections.extend(lines.into_iter().filter_map(|line| detect(monitor, line)));
     }
     detections

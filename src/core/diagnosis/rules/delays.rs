@@ -9,7 +9,7 @@ use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::monitor::{Monitor, is_cleared};
 use crate::diagnosis::quorum::QuorumState;
-use crate::diagnosis::wording::duration;
+use crate::diagnosis::wording::format_duration;
 use crate::input::logs::Kind;
 use crate::input::observation::{Message, Observation};
 use crate::shell::Command::{Operations, Restart};
@@ -32,25 +32,26 @@ const RESTART_LATER: Step = step(Strings::StepRestartLater, &[]);
 pub(super) const RULES: &[Rule] =
     &[Rule::warning(Cause::Slow, Phrase::Slow, Detector::Monitor(detect_slowness), &[LIST_OPERATIONS, CHECK_LOAD])
         .explains(&[Kind::SlowStore])
-        .plural(Phrase::SlowPlural)
+        .plural_title(Phrase::SlowPlural)
         .likely(Phrase::SlowLikely)];
 
 fn detect_slowness<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
     // Operations also wait while there is no quorum, or while leases arrive expired.
-    let is_waiting = matches!(cluster.verdict.state, QuorumState::Lost)
+    let has_other_cause = matches!(cluster.verdict.state, QuorumState::Lost)
         || context.has_found(clocks::CAUSES)
         || context.has_found(&[Cause::BrokenLink])
         || context.is_explained(monitor.name)
         || monitor.out_of_quorum_state().is_some();
-    if is_waiting {
+    if has_other_cause {
         return None;
     }
-    let seconds = |obs: &Observation| obs.value()?.parse::<f64>().ok().filter(|seconds| *seconds >= MIN_STALL_SECS);
-    let stall = monitor.messages(&[Message::Stalled]).into_iter().find_map(|it| Some((it, seconds(it)?)));
+    let stall_secs =
+        |obs: &Observation| obs.value()?.parse::<f64>().ok().filter(|stall_secs| *stall_secs >= MIN_STALL_SECS);
+    let stall = monitor.messages(&[Message::Stalled]).into_iter().find_map(|it| Some((it, stall_secs(it)?)));
     let mut slow_ops = monitor.messages(&[Message::SlowOps]);
     slow_ops.retain(|line| is_ongoing(cluster, monitor, line) && is_failing(cluster, line, "SLOW_OPS"));
-    let commits = incidents(monitor, &[Kind::SlowStore]);
+    let slow_commits = incidents(monitor, &[Kind::SlowStore]);
     match stall {
         Some((stall, seconds)) => {
             let title = if slow_ops.is_empty() { Phrase::Stalled } else { Phrase::StalledAndSlow };
@@ -58,42 +59,45 @@ fn detect_slowness<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opti
                 Detection::for_monitor(monitor, Observed, vec![stall])?
                     .with_evidence(slow_ops)
                     .with_title(title)
-                    .with("span", duration(seconds)),
+                    .with("span", format_duration(seconds)),
             )
         }
         None if slow_ops.is_empty() => {
-            Some(Detection::for_monitor(monitor, Inferred, commits)?.with_title(Phrase::SlowCommit))
+            Some(Detection::for_monitor(monitor, Inferred, slow_commits)?.with_title(Phrase::SlowCommit))
         }
-        None => Some(describe(cluster, monitor, Detection::for_monitor(monitor, Observed, slow_ops)?)),
+        None => Some(describe_slow_ops(cluster, monitor, Detection::for_monitor(monitor, Observed, slow_ops)?)),
     }
 }
 
 pub(super) fn is_ongoing(cluster: &Cluster<'_>, monitor: &Monitor<'_>, slow_ops: &Observation) -> bool {
     cluster.is_recent(slow_ops, MAX_ONGOING_AGE_US)
         && !is_cleared(cluster.observations, slow_ops, "SLOW_OPS")
-        && monitor.last_joined.is_none_or(|joined| !joined.is_after(slow_ops))
+        && monitor.last_joined.is_none_or(|election| !election.is_after(slow_ops))
 }
 
 /// How long the oldest slow operation has been waiting, in seconds.
-pub(super) fn age(line: &Observation) -> Option<u64> {
+pub(super) fn oldest_op_age_secs(line: &Observation) -> Option<u64> {
     let ops = line.slow_ops()?;
-    ops.age_secs.or_else(|| u64::try_from(line.at()?.since(ops.since?) / 1_000_000).ok())
+    ops.age_secs.or_else(|| u64::try_from(line.at()?.since(ops.oldest_created_at?) / 1_000_000).ok())
 }
 
 /// Formats an operation's age. Long ages are rounded down to whole hours or days, because the age is a lower bound.
 pub(super) fn describe_age(seconds: u64) -> Said {
-    let unit = [86_400, 3_600].into_iter().find(|unit| seconds >= 10 * unit).unwrap_or(1);
-    duration((seconds / unit * unit) as f64)
+    let unit_secs = [86_400, 3_600].into_iter().find(|unit_secs| seconds >= 10 * unit_secs).unwrap_or(1);
+    format_duration((seconds / unit_secs * unit_secs) as f64)
 }
 
 /// Adds the count, age and type of the slow operations to a detection, and chooses its next steps accordingly.
-fn describe<'a>(cluster: &Cluster<'a>, monitor: &Monitor<'a>, mut detection: Detection<'a>) -> Detection<'a> {
-    let lines = || detection.evidence.iter().filter_map(|line| Some((line.slow_ops()?, age(line))));
-    let Some((ops, age)) = lines().max_by_key(|(ops, age)| (!ops.is_shared, *age)) else { return detection };
-    let operation = lines().find_map(|(ops, _)| ops.operation.as_deref());
+fn describe_slow_ops<'a>(cluster: &Cluster<'a>, monitor: &Monitor<'a>, mut detection: Detection<'a>) -> Detection<'a> {
+    let ops_with_ages =
+        || detection.evidence.iter().filter_map(|line| Some((line.slow_ops()?, oldest_op_age_secs(line))));
+    let Some((ops, age)) = ops_with_ages().max_by_key(|(ops, age)| (!ops.includes_other_daemons, *age)) else {
+        return detection;
+    };
+    let operation = ops_with_ages().find_map(|(ops, _)| ops.operation.as_deref());
     detection.remarks.extend(operation.map(|name| Strings::SlowOpsType.with("type", name)));
     let span = describe_age(age.unwrap_or_default());
-    if ops.is_shared {
+    if ops.includes_other_daemons {
         detection.remarks.push(Strings::SlowOpsShared.with("count", ops.count).with("span", span));
         return detection;
     }
@@ -101,17 +105,17 @@ fn describe<'a>(cluster: &Cluster<'a>, monitor: &Monitor<'a>, mut detection: Det
         && ops.count <= MAX_STUCK_OPERATIONS
         && cluster.has_quorum()
         && monitor.in_quorum != Some(false);
-    let count: Said =
+    let count_text: Said =
         if ops.count == 1 { Strings::SlowOpsOne.into() } else { Strings::SlowOpsMany.with("count", ops.count) };
     let title = match age {
         None => Strings::SlowOpsCount,
         Some(_) if ops.count == 1 => Strings::SlowOpsOneAge,
         Some(_) => Strings::SlowOpsAge,
     };
-    let detection = detection.with_title(title).with("operations", count).with("span", span);
-    let is_complete = cluster.quorum().is_some_and(|it| it.members.len() > 2 && it.size == Some(it.members.len()));
+    let detection = detection.with_title(title).with("operations", count_text).with("span", span);
+    let is_quorum_full = cluster.quorum().is_some_and(|it| it.members.len() > 2 && it.size == Some(it.members.len()));
     match operation {
-        _ if is_stuck && is_complete => {
+        _ if is_stuck && is_quorum_full => {
             detection.with_likely(Strings::StuckLikely).with_steps(&[LIST_OPERATIONS, OK_TO_STOP, RESTART])
         }
         _ if is_stuck => detection.with_likely(Strings::StuckLikely).with_steps(&[LIST_OPERATIONS, RESTART_LATER]),

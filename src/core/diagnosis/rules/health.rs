@@ -23,11 +23,11 @@ const DEFAULT_WARNING_PERCENT: u32 = 30;
 
 pub(super) const RULES: &[Rule] = &[
     Rule::new(Cause::DiskCritical, Phrase::DiskCritical, Detector::Monitor(detect_disk_critical), &[CHECK_DISK_SPACE])
-        .plural(Phrase::DiskCriticalPlural)
+        .plural_title(Phrase::DiskCriticalPlural)
         .likely(Phrase::DiskCriticalLikely)
         .role(HealthCheck),
     Rule::new(Cause::DiskLow, Phrase::DiskLow, Detector::Monitor(detect_disk_low), &[CHECK_DISK_SPACE])
-        .plural(Phrase::DiskLowPlural)
+        .plural_title(Phrase::DiskLowPlural)
         .likely(Phrase::DiskLowLikely)
         .severity(Warning)
         .role(HealthCheck),
@@ -37,7 +37,7 @@ pub(super) const RULES: &[Rule] = &[
         Detector::Monitor(detect_store_large),
         &[step(Strings::StepPlacementGroups, &[PlacementGroups]).unless_known(), step(Phrase::StepCompact, &[Compact])],
     )
-    .plural(Phrase::StoreLargePlural)
+    .plural_title(Phrase::StoreLargePlural)
     .likely(Phrase::StoreLargeLikely)
     .severity(Warning)
     .role(HealthCheck),
@@ -47,7 +47,7 @@ pub(super) const RULES: &[Rule] = &[
     Rule::new(
         Cause::HealthCheck,
         Phrase::OtherCheck,
-        Detector::Cluster(detect_other),
+        Detector::Cluster(detect_other_checks),
         &[HEALTH_DETAIL, step(Strings::StepHealthManual, &[])],
     )
     .severity(Warning)
@@ -86,9 +86,9 @@ fn detect_check<'a>(
 
 fn detect_store_large<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let detection = detect_check(context, monitor, Message::StoreLarge, "MON_DISK_BIG")?;
-    let is_clean =
+    let are_pgs_clean =
         context.cluster.observations.iter().any(|it| it.fact == Fact::StepResult(StepResult::CleanPlacementGroups));
-    Some(if is_clean { detection.with_likely(Strings::StoreLargeClean) } else { detection })
+    Some(if are_pgs_clean { detection.with_likely(Strings::StoreLargeClean) } else { detection })
 }
 
 fn detect_disk_critical<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
@@ -96,30 +96,31 @@ fn detect_disk_critical<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
 }
 
 fn detect_disk_low<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let is_worse = context.has_found_for(monitor.name, &[Cause::DiskCritical])
+    let is_critical_or_full = context.has_found_for(monitor.name, &[Cause::DiskCritical])
         || !monitor.current_messages(&[Message::DiskFull]).is_empty();
-    let detection = detect_check(context, monitor, Message::DiskLow, "MON_DISK_LOW").filter(|_| !is_worse)?;
-    let percent = detection.evidence[0].value().and_then(|percent| percent.parse::<u32>().ok());
-    Some(if percent > Some(DEFAULT_WARNING_PERCENT) {
+    let detection =
+        detect_check(context, monitor, Message::DiskLow, "MON_DISK_LOW").filter(|_| !is_critical_or_full)?;
+    let free_percent = detection.evidence[0].value().and_then(|free_percent| free_percent.parse::<u32>().ok());
+    Some(if free_percent > Some(DEFAULT_WARNING_PERCENT) {
         detection.with_likely(Phrase::DiskLowThreshold)
     } else {
         detection
     })
 }
 
-fn failing_checks<'a>(cluster: &Cluster<'a>, kind: Message, code: fn(&Observation) -> &str) -> Vec<&'a Observation> {
+fn failing_checks<'a>(cluster: &Cluster<'a>, kind: Message, code_of: fn(&Observation) -> &str) -> Vec<&'a Observation> {
     let mut checks: Vec<_> =
-        cluster.observations.iter().filter(|it| it.is(kind) && is_failing(cluster, it, code(it))).collect();
-    checks.sort_by_key(|it| (&it.monitors, it.value(), it.detail.as_ref().map(|it| it.key())));
-    checks.dedup_by_key(|it| (&it.monitors, it.value(), it.detail.as_ref().map(|it| it.key())));
+        cluster.observations.iter().filter(|it| it.is(kind) && is_failing(cluster, it, code_of(it))).collect();
+    checks.sort_by_key(|it| (&it.monitors, it.value(), it.detail.as_ref().map(|it| it.dedup_key())));
+    checks.dedup_by_key(|it| (&it.monitors, it.value(), it.detail.as_ref().map(|it| it.dedup_key())));
     checks
 }
 
 fn detect_netsplit<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let detect = |check: &'a Observation| {
         // Require both ends of the link, because a truncated line names only one.
-        let ends = check.monitors.iter().map(String::as_str).filter(|_| check.monitors.len() == 2);
-        let detection = Detection::new(ends.collect(), Observed, vec![check]);
+        let link_ends = check.monitors.iter().map(String::as_str).filter(|_| check.monitors.len() == 2);
+        let detection = Detection::new(link_ends.collect(), Observed, vec![check]);
         const TEST_SITES: &[Step] = &[step(Strings::StepSiteLink, &[])];
         // Ceph names the locations instead if whole sites are split.
         match check.detail.as_deref() {
@@ -135,10 +136,11 @@ fn detect_netsplit<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     failing_checks(context.cluster, Message::Netsplit, |_| "MON_NETSPLIT").into_iter().map(detect).collect()
 }
 
-fn detect_other<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+fn detect_other_checks<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let checks = failing_checks(context.cluster, Message::OtherCheck, |check| check.value().unwrap_or_default());
-    let is_new = |check: &&Observation| check.value() != Some("MON_NETSPLIT") || !context.has_found(&[Cause::Netsplit]);
+    let is_unreported =
+        |check: &&Observation| check.value() != Some("MON_NETSPLIT") || !context.has_found(&[Cause::Netsplit]);
     let detect =
         |check| Detection::new(Vec::new(), Observed, vec![check]).with("code", check.value().unwrap_or_default());
-    checks.into_iter().filter(is_new).map(detect).collect()
+    checks.into_iter().filter(is_unreported).map(detect).collect()
 }

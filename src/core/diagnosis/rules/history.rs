@@ -5,14 +5,14 @@ use super::steps::{CHECK_LOAD, READ_HOST_LOGS, READ_LOG, TEST_LINK};
 use super::{Context, Detection, Detector, Rule};
 use crate::diagnosis::Cause;
 use crate::diagnosis::monitor::Monitor;
-use crate::diagnosis::wording::duration;
+use crate::diagnosis::wording::format_duration;
 use crate::input::logs::Kind;
 use crate::input::observation::{Fact, Message, Observation};
 use crate::input::timeline::Change;
 use crate::text::{Phrase, Strings};
 
 /// The maximum time that the other monitors need to detect a failed monitor by timeout.
-const MAX_DETECTION_US: i64 = 15_000_000;
+const MAX_DETECTION_DELAY_US: i64 = 15_000_000;
 
 pub(super) const RULES: &[Rule] = &[
     Rule::warning(
@@ -56,17 +56,17 @@ fn detect_earlier_outages<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
             Fact::Change(Change::PastIsolation) => (Strings::EarlierIsolation, Strings::EarlierIsolationLikely),
             _ => return None,
         };
-        let length = if outage.count > 1 { Strings::OutageLengthRepeated } else { Strings::OutageLength };
-        let span = duration(outage.period?.micros() as f64 / 1e6);
-        let length = length.with("span", span).with("count", u64::from(outage.count));
+        let length_text = if outage.count > 1 { Strings::OutageLengthRepeated } else { Strings::OutageLength };
+        let span = format_duration(outage.period?.duration_us() as f64 / 1e6);
+        let length_text = length_text.with("span", span).with("count", u64::from(outage.count));
         let detection = Detection::new(outage.monitors.iter().map(String::as_str).collect(), Inferred, vec![outage]);
-        Some(detection.with_title(title).with_likely(likely).with("length", length))
+        Some(detection.with_title(title).with_likely(likely).with("length", length_text))
     };
     context.cluster.observations.iter().filter_map(detect).collect()
 }
 
 /// How often the monitor left the quorum unintentionally, and the evidence.
-fn departures<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> (u32, Vec<&'a Observation>) {
+fn find_departures<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> (u32, Vec<&'a Observation>) {
     let explaining_causes = [Cause::CrashLoop, Cause::EarlierCrash, Cause::EarlierOutOfMemory, Cause::BrokenLink];
     // The timeline mistakes the elections of two rival quorums for departures.
     if context.has_found_for(monitor.name, &explaining_causes)
@@ -93,27 +93,30 @@ fn has_rejoined(context: &Context<'_, '_>, monitor: &Monitor<'_>, departures: &[
 }
 
 fn detect_flapping<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let (count, evidence) = departures(context, monitor);
+    let (departure_count, evidence) = find_departures(context, monitor);
     let title = if has_rejoined(context, monitor, &evidence) { Phrase::FlappingRejoined } else { Phrase::Flapping };
     Some(
         Detection::for_monitor(monitor, Inferred, evidence)
-            .filter(|_| count > 1)?
+            .filter(|_| departure_count > 1)?
             .with_title(title)
-            .with("count", u64::from(count)),
+            .with("count", u64::from(departure_count)),
     )
 }
 
 fn detect_interruption<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let (count, evidence) = departures(context, monitor);
+    let (departure_count, evidence) = find_departures(context, monitor);
     let departure = evidence.first()?;
     let is_same_event = |obs: &&Observation| {
         let period =
             obs.period.filter(|_| matches!(obs.fact, Fact::Change(Change::PastOutage | Change::PastIsolation)));
         period
             .zip(departure.at())
-            .is_some_and(|(outage, at)| outage.first.since(at) <= MAX_DETECTION_US && at <= outage.last)
+            .is_some_and(|(outage, at)| outage.first.since(at) <= MAX_DETECTION_DELAY_US && at <= outage.last)
     };
-    if count != 1 || !has_rejoined(context, monitor, &evidence) || monitor.observations.iter().any(is_same_event) {
+    if departure_count != 1
+        || !has_rejoined(context, monitor, &evidence)
+        || monitor.observations.iter().any(is_same_event)
+    {
         return None;
     }
     let likely = match departure.fact {
@@ -127,11 +130,11 @@ fn detect_interruption<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> 
 
 fn detect_earlier_broken_link<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let incidents = context.cluster.observations.iter().filter(|it| it.fact == Fact::Incident(Kind::BrokenLink));
-    let is_over = |incident: &&Observation| {
+    let is_link_repaired = |incident: &&Observation| {
         !incident.monitors.iter().any(|name| context.has_found_for(name, &[Cause::BrokenLink, Cause::Netsplit]))
     };
     let detect = |incident: &'a Observation| {
         Detection::new(incident.monitors.iter().map(String::as_str).collect(), Inferred, vec![incident])
     };
-    incidents.filter(is_over).map(detect).collect()
+    incidents.filter(is_link_repaired).map(detect).collect()
 }

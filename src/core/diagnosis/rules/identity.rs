@@ -5,14 +5,14 @@ use std::net::SocketAddr;
 use super::Confidence::{Inferred, Observed, Possible};
 use super::Severity::Warning;
 use super::steps::{
-    CHECK_LOAD, CONFIRM_QUORUM, Condition, KEEP_STORE, QUERY_PEERS, QUERY_STATUS, READ_LOG, REBUILD, Scope, step,
+    CHECK_LOAD, CONFIRM_QUORUM, KEEP_STORE, QUERY_PEERS, QUERY_STATUS, READ_LOG, REBUILD, Scope, StepCondition, step,
 };
 use super::{Context, Detection, Detector, Rule};
 use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::monitor::Monitor;
 use crate::diagnosis::quorum::own_cluster_evidence;
-use crate::diagnosis::wording::duration;
+use crate::diagnosis::wording::format_duration;
 use crate::input::logs::{Instant, Kind};
 use crate::input::observation::{Fact, Message, Monmap, Observation};
 use crate::mon::State;
@@ -23,7 +23,7 @@ use crate::shell::Command::{
 use crate::text::{Phrase, Strings};
 
 /// The maximum interval between the retries of a rejected monitor. An older rejection is no longer current.
-const MAX_RETRY_US: i64 = 5 * 60 * 1_000_000;
+const MAX_RETRY_INTERVAL_US: i64 = 5 * 60 * 1_000_000;
 /// The duration after which a sync is considered endless. Even a large store is copied in less time.
 const MAX_SYNC_US: i64 = 10 * 60 * 1_000_000;
 
@@ -60,8 +60,8 @@ pub(super) const RULES: &[Rule] = &[
         Detector::Cluster(detect_wrong_key),
         &[
             step(Phrase::StepKeys, &[QuorumKeyChecksum, KeyChecksum, Version]),
-            step(Strings::StepKeyWithoutQuorum, &[]).only_if(Condition::WithoutQuorum),
-            step(Phrase::StepRestoreKey, &[RestoreKey]).only_if(Condition::WithQuorum),
+            step(Strings::StepKeyWithoutQuorum, &[]).only_if(StepCondition::WithoutQuorum),
+            step(Phrase::StepRestoreKey, &[RestoreKey]).only_if(StepCondition::WithQuorum),
         ],
     )
     .explains(&[Kind::CutOff, Kind::Outside])
@@ -124,32 +124,32 @@ fn own_monmap<'a>(monitor: &Monitor<'a>) -> Option<(&'a Observation, &'a Monmap)
         .map(|(observation, answer)| (observation, &answer.monmap))
 }
 
-fn answer<'a>(monitor: &Monitor<'a>) -> Option<&'a Observation> {
+fn status_observation<'a>(monitor: &Monitor<'a>) -> Option<&'a Observation> {
     monitor.answer().map(|(observation, _)| observation)
 }
 
 /// A mismatch in a value that all monitors must share, with the texts to use if it is unclear which monitor is wrong.
 struct Mismatch {
     message: Message,
-    suspected: Phrase,
-    between_pair: Phrase,
-    with_unknown_peer: Phrase,
+    suspected_title: Phrase,
+    pair_title: Phrase,
+    unknown_peer_title: Phrase,
     likely: Phrase,
 }
 
 const KEY_MISMATCH: Mismatch = Mismatch {
     message: Message::AuthFailed,
-    suspected: Phrase::WrongKeySuspected,
-    between_pair: Strings::KeysDiffer,
-    with_unknown_peer: Strings::KeysDifferFromPeer,
+    suspected_title: Phrase::WrongKeySuspected,
+    pair_title: Strings::KeysDiffer,
+    unknown_peer_title: Strings::KeysDifferFromPeer,
     likely: Strings::KeysDifferLikely,
 };
 
 const FSID_MISMATCH: Mismatch = Mismatch {
     message: Message::ForeignFsid,
-    suspected: Phrase::WrongFsidSuspected,
-    between_pair: Strings::FsidsDiffer,
-    with_unknown_peer: Strings::FsidsDifferFromPeer,
+    suspected_title: Phrase::WrongFsidSuspected,
+    pair_title: Strings::FsidsDiffer,
+    unknown_peer_title: Strings::FsidsDifferFromPeer,
     likely: Strings::FsidsDifferLikely,
 };
 
@@ -157,21 +157,22 @@ impl Mismatch {
     /// Detects this mismatch among `candidates`. Both sides log a rejection, so one monitor is blamed only if the rest
     /// had a quorum without it.
     fn detect<'a>(&self, cluster: &Cluster<'a>, candidates: &[&Monitor<'a>]) -> Vec<Detection<'a>> {
-        let logged = candidates.iter().filter_map(|monitor| self.detect_in_own_log(cluster, monitor));
-        let (mut detections, undecided): (Vec<_>, Vec<_>) = logged.partition(|it| is_outvoted(cluster, it));
+        let own_log_detections = candidates.iter().filter_map(|monitor| self.detect_in_own_log(cluster, monitor));
+        let (mut detections, undecided): (Vec<_>, Vec<_>) =
+            own_log_detections.partition(|it| had_quorum_without(cluster, it));
         if detections.is_empty() {
             detections.extend(self.merge_undecided(cluster, undecided));
         }
-        let others = candidates.iter().filter(|monitor| self.detect_in_own_log(cluster, monitor).is_none());
-        detections.extend(others.filter_map(|monitor| self.detect_in_quorum_logs(cluster, monitor)));
+        let remaining = candidates.iter().filter(|monitor| self.detect_in_own_log(cluster, monitor).is_none());
+        detections.extend(remaining.filter_map(|monitor| self.detect_in_quorum_logs(cluster, monitor)));
         detections
     }
 
     fn detect_in_own_log<'a>(&self, cluster: &Cluster<'a>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
         let mut evidence = monitor.current_messages(&[self.message]);
-        evidence.retain(|it| cluster.is_recent(it, MAX_RETRY_US));
+        evidence.retain(|it| cluster.is_recent(it, MAX_RETRY_INTERVAL_US));
         evidence.sort_by_key(|it| std::cmp::Reverse(it.count));
-        Some(Detection::for_monitor(monitor, Inferred, evidence)?.with_evidence(answer(monitor)))
+        Some(Detection::for_monitor(monitor, Inferred, evidence)?.with_evidence(status_observation(monitor)))
     }
 
     /// Detects rejections in the quorum members' logs. These do not name the peer, so an absent monitor without a log
@@ -179,11 +180,15 @@ impl Mismatch {
     fn detect_in_quorum_logs<'a>(&self, cluster: &Cluster<'a>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
         let members = cluster.monitors.iter().filter(|it| it.in_quorum == Some(true));
         let evidence = members.flat_map(|it| it.messages(&[self.message]));
-        let evidence = evidence.filter(|it| cluster.is_recent(it, MAX_RETRY_US)).collect();
+        let evidence = evidence.filter(|it| cluster.is_recent(it, MAX_RETRY_INTERVAL_US)).collect();
         let is_suspect = monitor.in_quorum == Some(false)
             && monitor.log_end().is_none()
             && cluster.is_member(monitor.name) != Some(false);
-        Some(Detection::for_monitor(monitor, Possible, evidence).filter(|_| is_suspect)?.with_title(self.suspected))
+        Some(
+            Detection::for_monitor(monitor, Possible, evidence)
+                .filter(|_| is_suspect)?
+                .with_title(self.suspected_title),
+        )
     }
 
     fn merge_undecided<'a>(&self, cluster: &Cluster<'a>, mut sides: Vec<Detection<'a>>) -> Option<Detection<'a>> {
@@ -194,23 +199,27 @@ impl Mismatch {
         // Two of three monitors would form a quorum if they agreed. Two of five may both be rejecting a third.
         let (confidence, title) = match sides.len() {
             0 => return None,
-            2 if cluster.size().is_some_and(|size| size <= 3) => (Inferred, self.between_pair),
-            _ => (Possible, self.with_unknown_peer),
+            2 if cluster.monmap_size().is_some_and(|size| size <= 3) => (Inferred, self.pair_title),
+            _ => (Possible, self.unknown_peer_title),
         };
         let (names, strongest) = sides.iter().map(|side| (side.monitors[0], side.evidence[0])).unzip();
-        let rest = sides.into_iter().flat_map(|side| side.evidence.into_iter().skip(1));
+        let other_evidence = sides.into_iter().flat_map(|side| side.evidence.into_iter().skip(1));
         Some(
-            Detection::new(names, confidence, strongest).with_evidence(rest).with_title(title).with_likely(self.likely),
+            Detection::new(names, confidence, strongest)
+                .with_evidence(other_evidence)
+                .with_title(title)
+                .with_likely(self.likely),
         )
     }
 }
 
 /// Whether the other monitors had a quorum while this one was being rejected.
-fn is_outvoted(cluster: &Cluster<'_>, rejected: &Detection<'_>) -> bool {
-    let since = rejected.evidence.iter().filter_map(|it| Some(it.period?.first)).min();
-    let last =
+fn had_quorum_without(cluster: &Cluster<'_>, rejected: &Detection<'_>) -> bool {
+    let rejected_since = rejected.evidence.iter().filter_map(|it| Some(it.period?.first)).min();
+    let last_quorum =
         cluster.verdict.last_quorum.as_ref().filter(|it| !it.members.is_empty() && !it.contains(rejected.monitors[0]));
-    cluster.has_quorum() || last.is_some_and(|quorum| cluster.verdict.is_current || quorum.observation.at() >= since)
+    cluster.has_quorum()
+        || last_quorum.is_some_and(|quorum| cluster.verdict.is_current || quorum.observation.at() >= rejected_since)
 }
 
 fn unexplained_monitors<'a, 'b>(context: &Context<'a, 'b>) -> Vec<&'b Monitor<'a>> {
@@ -222,7 +231,7 @@ fn unexplained_monitors<'a, 'b>(context: &Context<'a, 'b>) -> Vec<&'b Monitor<'a
 fn detect_no_location<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
     let mut evidence = monitor.current_messages(&[Message::NoLocation]);
-    evidence.retain(|it| cluster.is_recent(it, MAX_RETRY_US) && cluster.is_member(monitor.name) != Some(true));
+    evidence.retain(|it| cluster.is_recent(it, MAX_RETRY_INTERVAL_US) && cluster.is_member(monitor.name) != Some(true));
     Detection::for_monitor(monitor, Observed, evidence)
 }
 
@@ -230,30 +239,31 @@ fn detect_wrong_fsid<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
     let has_same_fsid =
         |monitor: &Monitor<'a>| Some(own_monmap(monitor)?.1.fsid.as_ref()? == cluster.monmap?.fsid.as_ref()?);
-    let (foreign, mut others): (Vec<_>, Vec<_>) =
+    let (foreign, mut remaining): (Vec<_>, Vec<_>) =
         unexplained_monitors(context).into_iter().partition(|it| has_same_fsid(it) == Some(false));
-    let agreeing: Vec<_> = others.iter().copied().filter(|it| has_same_fsid(it) == Some(true)).collect();
+    let agreeing: Vec<_> = remaining.iter().copied().filter(|it| has_same_fsid(it) == Some(true)).collect();
     // A store with monmap epoch 0 has never been in a quorum, so it is no evidence of the cluster's fsid.
-    let votes = |side: &[&Monitor<'a>]| {
-        side.iter().filter_map(|it| own_monmap(it)).filter(|(_, local)| local.epoch != Some(0)).count()
+    let count_established = |side: &[&Monitor<'a>]| {
+        side.iter().filter_map(|it| own_monmap(it)).filter(|(_, local_monmap)| local_monmap.epoch != Some(0)).count()
     };
     let has_two_sides = !foreign.is_empty() && !agreeing.is_empty();
-    if has_two_sides && cluster.quorum().is_none() && votes(&agreeing) <= votes(&foreign) {
-        let (names, evidence) = agreeing.iter().chain(&foreign).filter_map(|it| Some((it.name, answer(it)?))).unzip();
+    if has_two_sides && cluster.quorum().is_none() && count_established(&agreeing) <= count_established(&foreign) {
+        let (names, evidence) =
+            agreeing.iter().chain(&foreign).filter_map(|it| Some((it.name, status_observation(it)?))).unzip();
         return vec![
             Detection::new(names, Observed, evidence)
-                .with_title(FSID_MISMATCH.between_pair)
+                .with_title(FSID_MISMATCH.pair_title)
                 .with_likely(FSID_MISMATCH.likely),
         ];
     }
     if has_two_sides || cluster.quorum().is_some() {
-        others.retain(|it| has_same_fsid(it).is_none());
+        remaining.retain(|it| has_same_fsid(it).is_none());
     }
-    let blame = |monitor: &Monitor<'a>| {
+    let to_detection = |monitor: &Monitor<'a>| {
         Detection::new(vec![monitor.name], Observed, monitor.current_messages(&[FSID_MISMATCH.message]))
-            .with_evidence(answer(monitor))
+            .with_evidence(status_observation(monitor))
     };
-    foreign.into_iter().map(blame).chain(FSID_MISMATCH.detect(cluster, &others)).collect()
+    foreign.into_iter().map(to_detection).chain(FSID_MISMATCH.detect(cluster, &remaining)).collect()
 }
 
 fn detect_own_cluster<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
@@ -281,19 +291,22 @@ fn detect_wrong_key<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     for detection in detections.iter_mut().filter(|it| it.evidence.iter().all(may_be_client)) {
         detection.confidence = Possible;
         detection.title =
-            Some(if detection.monitors.len() == 1 { KEY_MISMATCH.suspected } else { Strings::KeysMayDiffer });
+            Some(if detection.monitors.len() == 1 { KEY_MISMATCH.suspected_title } else { Strings::KeysMayDiffer });
     }
     detections
 }
 
-fn ip(monmap: &Monmap, name: &str) -> Option<std::net::IpAddr> {
+fn member_ip(monmap: &Monmap, name: &str) -> Option<std::net::IpAddr> {
     Some(monmap.member(name)?.address.as_ref()?.parse::<SocketAddr>().ok()?.ip())
 }
 
 fn detect_loopback<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
     let has_address = |monmap: &Monmap, is_loopback: bool| {
-        monmap.members.iter().any(|member| ip(monmap, &member.name).is_some_and(|ip| ip.is_loopback() == is_loopback))
+        monmap
+            .members
+            .iter()
+            .any(|member| member_ip(monmap, &member.name).is_some_and(|ip| ip.is_loopback() == is_loopback))
     };
     // Test clusters run entirely on loopback.
     if cluster
@@ -302,23 +315,24 @@ fn detect_loopback<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opti
     {
         return None;
     }
-    let is_listed = |(_, local): &(&Observation, &Monmap)| {
-        ip(local, monitor.name).is_some_and(|ip| ip.is_loopback())
+    let is_listed = |(_, local_monmap): &(&Observation, &Monmap)| {
+        member_ip(local_monmap, monitor.name).is_some_and(|ip| ip.is_loopback())
             && cluster.monmap.is_some_and(|it| has_address(it, false))
     };
-    let listed = own_monmap(monitor).filter(is_listed).map(|(observation, _)| observation);
+    let loopback_status = own_monmap(monitor).filter(is_listed).map(|(observation, _)| observation);
     Detection::for_monitor(
         monitor,
         Observed,
-        monitor.current_messages(&[Message::Loopback]).into_iter().chain(listed).collect(),
+        monitor.current_messages(&[Message::Loopback]).into_iter().chain(loopback_status).collect(),
     )
 }
 
 fn detect_address_change<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let local = own_monmap(monitor).and_then(|(_, local)| ip(local, monitor.name));
-    match local.zip(context.cluster.monmap.and_then(|monmap| ip(monmap, monitor.name))) {
+    let local = own_monmap(monitor).and_then(|(_, local)| member_ip(local, monitor.name));
+    match local.zip(context.cluster.monmap.and_then(|monmap| member_ip(monmap, monitor.name))) {
         Some((local, expected)) if local != expected => {
-            let detection = Detection::for_monitor(monitor, Observed, answer(monitor).into_iter().collect())?;
+            let detection =
+                Detection::for_monitor(monitor, Observed, status_observation(monitor).into_iter().collect())?;
             Some(detection.with("own", local.to_string()).with("expected", expected.to_string()))
         }
         _ => Some(
@@ -330,8 +344,8 @@ fn detect_address_change<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -
 
 /// Detects a former member: its own monmap lists it, but the cluster's does not.
 fn detect_not_in_monmap<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let (observation, local) = own_monmap(monitor)?;
-    let was_member = local.member(monitor.name).is_some() && local.epoch != Some(0);
+    let (observation, local_monmap) = own_monmap(monitor)?;
+    let was_member = local_monmap.member(monitor.name).is_some() && local_monmap.epoch != Some(0);
     let detection = Detection::for_monitor(monitor, Inferred, vec![observation])
         .filter(|_| was_member && context.cluster.is_member(monitor.name) == Some(false))?;
     // `ceph status` prints no epoch, so it may date from before the monitor was added.
@@ -346,8 +360,8 @@ fn detect_not_in_monmap<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
 
 fn detect_joining<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
-    let is_new = |(_, local): &(&Observation, &Monmap)| {
-        local.member(monitor.name).is_none() || cluster.is_member(monitor.name) == Some(false)
+    let is_new = |(_, local_monmap): &(&Observation, &Monmap)| {
+        local_monmap.member(monitor.name).is_none() || cluster.is_member(monitor.name) == Some(false)
     };
     let answer = own_monmap(monitor).filter(is_new).map(|(observation, _)| observation);
     let logged = monitor.current_messages(&[Message::Joining]).into_iter().filter(|_| monitor.answer().is_none());
@@ -365,24 +379,25 @@ fn detect_synchronizing<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Optio
 }
 
 fn detect_endless_sync<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let logged = monitor.find(|fact| *fact == Fact::State(State::Synchronizing))?;
-    let period = logged.period.filter(|_| context.cluster.is_recent(logged, MAX_RETRY_US))?;
-    let has_moved_on =
+    let sync_obs = monitor.find_latest(|fact| *fact == Fact::State(State::Synchronizing))?;
+    let period = sync_obs.period.filter(|_| context.cluster.is_recent(sync_obs, MAX_RETRY_INTERVAL_US))?;
+    let has_finished_sync =
         monitor.state().is_some_and(|(_, state)| !matches!(state, State::Synchronizing | State::Probing));
     // The oldest slow operation can show that the sync began before the log excerpt. Only timestamps with a time zone
     // can be compared.
     let slow_ops = monitor.current_messages(&[Message::SlowOps]);
-    let oldest =
+    let oldest_op_at =
         slow_ops.iter().filter_map(|it| Instant::parse(it.value().filter(|time| time.contains('T'))?, 0)).min();
-    let micros = period.last.since(oldest.map_or(period.first, |oldest| oldest.min(period.first)));
-    let is_endless = micros >= MAX_SYNC_US && !has_moved_on && monitor.in_quorum != Some(true);
-    let detection = Detection::for_monitor(monitor, Inferred, vec![logged]).filter(|_| is_endless)?;
-    Some(detection.with_evidence(slow_ops).with("span", duration(micros as f64 / 1e6)))
+    let sync_duration_us =
+        period.last.since(oldest_op_at.map_or(period.first, |oldest_op_at| oldest_op_at.min(period.first)));
+    let is_endless = sync_duration_us >= MAX_SYNC_US && !has_finished_sync && monitor.in_quorum != Some(true);
+    let detection = Detection::for_monitor(monitor, Inferred, vec![sync_obs]).filter(|_| is_endless)?;
+    Some(detection.with_evidence(slow_ops).with("span", format_duration(sync_duration_us as f64 / 1e6)))
 }
 
 fn detect_quorum_exit<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let enter_commands = monitor.messages(&[Message::QuorumEnter]);
     let mut evidence = monitor.current_messages(&[Message::QuorumExit]);
     evidence.retain(|exit| !enter_commands.iter().any(|enter| enter.is_after(exit)));
-    Some(Detection::for_monitor(monitor, Observed, evidence)?.with_evidence(answer(monitor)))
+    Some(Detection::for_monitor(monitor, Observed, evidence)?.with_evidence(status_observation(monitor)))
 }

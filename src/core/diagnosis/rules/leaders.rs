@@ -22,11 +22,12 @@ fn detect_one_eligible_leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a
     let quorum = cluster.quorum().filter(|quorum| cluster.has_quorum() && quorum.members.len() > 1);
     let detect = |quorum| {
         let eligible = cluster.eligible_leaders(quorum);
-        let has_spare = 2 * (quorum.members.len() - 1) > quorum.size?;
-        let (source, barred) = cluster.barred_leaders()?;
-        let allowed_count = cluster.monmap?.members.iter().filter(|it| !barred.contains(&it.name)).count();
+        let tolerates_one_failure = 2 * (quorum.members.len() - 1) > quorum.size?;
+        let (source, disallowed) = cluster.barred_leaders()?;
+        let allowed_count = cluster.monmap?.members.iter().filter(|it| !disallowed.contains(&it.name)).count();
         let title = if allowed_count > 1 { Strings::OneLeaderInQuorum } else { Strings::OneLeader };
-        (eligible.len() == 1 && has_spare).then(|| Detection::new(eligible, Observed, vec![source]).with_title(title))
+        (eligible.len() == 1 && tolerates_one_failure)
+            .then(|| Detection::new(eligible, Observed, vec![source]).with_title(title))
     };
     quorum.and_then(detect).into_iter().collect()
 }

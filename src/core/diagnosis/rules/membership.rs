@@ -17,15 +17,15 @@ const SHOW_MONMAP: Step = step(Strings::StepShowMonmap, &[MonDump]);
 pub(super) const RULES: &[Rule] = &[
     Rule::warning(Cause::Maintenance, Phrase::Maintenance, Detector::Monitor(detect_maintenance), &[])
         .explains(&[Kind::Shutdown])
-        .plural(Phrase::MaintenancePlural)
+        .plural_title(Phrase::MaintenancePlural)
         .severity(Note),
     monmap_note(Cause::MonitorAdded, Strings::MonitorAdded, Detector::Monitor(detect_addition)),
     monmap_note(Cause::MonitorRemoved, Strings::MonitorRemoved, Detector::Monitor(detect_removal)),
     monmap_note(Cause::ElectionSettings, Strings::SettingStrategy, Detector::Cluster(detect_setting_changes)),
 ];
 
-const fn monmap_note(cause: Cause, title: Phrase, detect: Detector) -> Rule {
-    Rule::warning(cause, title, detect, &[SHOW_MONMAP])
+const fn monmap_note(cause: Cause, title: Phrase, detector: Detector) -> Rule {
+    Rule::warning(cause, title, detector, &[SHOW_MONMAP])
         .explains(&[Kind::Monmap])
         .likely(Strings::MonmapChangeLikely)
         .severity(Note)
@@ -37,13 +37,13 @@ fn detect_maintenance<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<
 }
 
 fn detect_addition<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let addition = monitor.find(|fact| *fact == Fact::Change(Change::Added))?;
+    let addition = monitor.find_latest(|fact| *fact == Fact::Change(Change::Added))?;
     let title = if monitor.in_quorum == Some(true) { Strings::MonitorAddedJoined } else { Strings::MonitorAdded };
     Some(Detection::for_monitor(monitor, Observed, vec![addition])?.with_title(title))
 }
 
 fn detect_removal<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let removal = monitor.find(|fact| *fact == Fact::Change(Change::Removed))?;
+    let removal = monitor.find_latest(|fact| *fact == Fact::Change(Change::Removed))?;
     Detection::for_monitor(monitor, Observed, vec![removal])
         .filter(|_| !context.has_found_for(monitor.name, &[Cause::Removed]))
 }

@@ -26,10 +26,10 @@ use crate::diagnosis::Cause;
 use crate::input::logs::{Instant, Kind};
 use crate::input::observation::{Message, Observation};
 use crate::text::{Arg, Lang, Phrase, Said};
-pub(super) use steps::{COLLECTION_STEPS, Condition, RESTART_PLAN, Scope, Step, for_incident};
+pub(super) use steps::{COLLECTION_STEPS, RESTART_PLAN, Scope, Step, StepCondition, step_for_incident};
 
 /// All rule tables, in the order in which they run. An out-of-quorum monitor gets only the first matching explanation.
-const TABLES: &[&[Rule]] = &[
+const RULE_TABLES: &[&[Rule]] = &[
     health::RULES,
     clocks::RULES,
     startup::RULES,
@@ -99,10 +99,10 @@ pub(super) struct Rule {
     pub role: Role,
     /// Whether the rule also applies to a monitor that already has an explanation, because both faults must be fixed.
     is_independent: bool,
-    detect: Detector,
+    detector: Detector,
     pub title: Phrase,
     /// The title for several monitors. If it is set, identical detections are merged into one finding.
-    pub plural: Option<Phrase>,
+    pub plural_title: Option<Phrase>,
     pub likely: Option<Phrase>,
     pub steps: &'static [Step],
     /// The incidents in the timeline that a finding of this rule accounts for.
@@ -129,15 +129,15 @@ enum Detector {
 }
 
 impl Rule {
-    const fn new(cause: Cause, title: Phrase, detect: Detector, steps: &'static [Step]) -> Self {
+    const fn new(cause: Cause, title: Phrase, detector: Detector, steps: &'static [Step]) -> Self {
         Self {
             cause,
             severity: Severity::Error,
             role: Role::Explanation,
             is_independent: false,
-            detect,
+            detector,
             title,
-            plural: None,
+            plural_title: None,
             likely: None,
             steps,
             explains: &[],
@@ -146,8 +146,8 @@ impl Rule {
     }
 
     /// Creates a rule for a warning that is reported in addition to any explanation.
-    const fn warning(cause: Cause, title: Phrase, detect: Detector, steps: &'static [Step]) -> Self {
-        Self::new(cause, title, detect, steps).severity(Severity::Warning).role(Role::Remark)
+    const fn warning(cause: Cause, title: Phrase, detector: Detector, steps: &'static [Step]) -> Self {
+        Self::new(cause, title, detector, steps).severity(Severity::Warning).role(Role::Remark)
     }
 
     const fn likely(self, likely: Phrase) -> Self {
@@ -166,8 +166,8 @@ impl Rule {
         Self { is_independent: true, ..self }
     }
 
-    const fn plural(self, plural: Phrase) -> Self {
-        Self { plural: Some(plural), ..self }
+    const fn plural_title(self, plural_title: Phrase) -> Self {
+        Self { plural_title: Some(plural_title), ..self }
     }
 
     const fn severity(self, severity: Severity) -> Self {
@@ -187,7 +187,7 @@ pub(super) struct Detection<'a> {
     pub confidence: Confidence,
     /// The supporting observations, strongest first.
     pub evidence: Vec<&'a Observation>,
-    pub values: Vec<(&'static str, Arg)>,
+    pub template_args: Vec<(&'static str, Arg)>,
     /// When the monitor was last seen. Fills the `{time}` placeholder, in the report's time zone.
     pub last_seen: Option<Instant>,
     /// Sentences that precede the likely cause.
@@ -209,7 +209,7 @@ impl<'a> Detection<'a> {
             peers: Vec::new(),
             confidence,
             evidence,
-            values: Vec::new(),
+            template_args: Vec::new(),
             last_seen: None,
             remarks: Vec::new(),
             severity: None,
@@ -225,7 +225,7 @@ impl<'a> Detection<'a> {
     }
 
     fn with(mut self, name: &'static str, value: impl Into<Arg>) -> Self {
-        self.values.push((name, value.into()));
+        self.template_args.push((name, value.into()));
         self
     }
 
@@ -265,11 +265,11 @@ impl Context<'_, '_> {
     }
 
     /// Whether a finding already shows a message of this kind.
-    fn is_cited(&self, kind: Message) -> bool {
+    fn cites_message(&self, kind: Message) -> bool {
         self.matches.iter().any(|(_, detection)| detection.evidence.iter().any(|it| it.is(kind)))
     }
 
-    fn cites(&self, line: &Observation) -> bool {
+    fn cites_line(&self, line: &Observation) -> bool {
         self.matches.iter().any(|(_, detection)| detection.evidence.iter().any(|it| it.source == line.source))
     }
 
@@ -283,7 +283,7 @@ impl Context<'_, '_> {
 }
 
 pub(super) fn all() -> impl Iterator<Item = &'static Rule> {
-    TABLES.iter().copied().flatten()
+    RULE_TABLES.iter().copied().flatten()
 }
 
 /// Applies every rule. The most severe findings come first.
@@ -295,7 +295,7 @@ pub(super) fn apply<'a>(cluster: &Cluster<'a>) -> Vec<Match<'a>> {
             rule.role != Role::Explanation || rule.is_independent || !context.is_explained(monitor.name)
         };
         let monitors = cluster.monitors.iter().filter(is_eligible);
-        let mut detections: Vec<Detection<'a>> = match rule.detect {
+        let mut detections: Vec<Detection<'a>> = match rule.detector {
             Detector::Messages(kinds) => monitors
                 .filter_map(|monitor| {
                     Detection::for_monitor(monitor, Confidence::Observed, monitor.current_messages(kinds))
@@ -310,21 +310,21 @@ pub(super) fn apply<'a>(cluster: &Cluster<'a>) -> Vec<Match<'a>> {
         }
         let mut merged: Vec<Detection<'a>> = Vec::new();
         for detection in detections {
-            let can_merge = |other: &&mut Detection<'_>| {
-                other.title.or(detection.title).is_none()
-                    && other.remarks == detection.remarks
-                    && (other.confidence, other.likely, other.last_seen)
+            let can_merge = |existing: &&mut Detection<'_>| {
+                existing.title.or(detection.title).is_none()
+                    && existing.remarks == detection.remarks
+                    && (existing.confidence, existing.likely, existing.last_seen)
                         == (detection.confidence, detection.likely, detection.last_seen)
-                    && other.values == detection.values
+                    && existing.template_args == detection.template_args
             };
-            match merged.iter_mut().find(can_merge).filter(|_| rule.plural.is_some()) {
-                Some(other) => {
+            match merged.iter_mut().find(can_merge).filter(|_| rule.plural_title.is_some()) {
+                Some(existing) => {
                     // Keep each monitor's strongest evidence at the front.
                     let mut evidence = detection.evidence.into_iter();
-                    let position = other.monitors.len().min(other.evidence.len());
-                    other.evidence.splice(position..position, evidence.next());
-                    other.evidence.extend(evidence);
-                    other.monitors.extend(detection.monitors);
+                    let insert_index = existing.monitors.len().min(existing.evidence.len());
+                    existing.evidence.splice(insert_index..insert_index, evidence.next());
+                    existing.evidence.extend(evidence);
+                    existing.monitors.extend(detection.monitors);
                 }
                 None => merged.push(detection),
             }

@@ -31,8 +31,8 @@ pub(super) const RULES: &[Rule] = &[
             TEST_LINK,
             DUMP_SCORES,
             OK_TO_STOP,
-            step(Phrase::StepStopOneEnd, &[Stop]).with_scope(Scope::Last),
-            step(Strings::StepStartAfterFix, &[Start, ResumeOperator]).with_scope(Scope::Last),
+            step(Phrase::StepStopOneEnd, &[Stop]).with_scope(Scope::LastMonitor),
+            step(Strings::StepStartAfterFix, &[Start, ResumeOperator]).with_scope(Scope::LastMonitor),
         ],
     )
     .explains(&[Kind::BrokenLink, Kind::LeftOut])
@@ -51,7 +51,7 @@ pub(super) const RULES: &[Rule] = &[
         .likely(Phrase::StaleMonmapLikely),
     Rule::new(Cause::Partition, Phrase::Partition, Detector::Monitor(detect_partition), &[TEST_PORTS, TEST_MTU])
         .explains(&[Kind::CutOff, Kind::Outside])
-        .plural(Phrase::PartitionPlural)
+        .plural_title(Phrase::PartitionPlural)
         .likely(Phrase::PartitionLikely),
     Rule::new(
         Cause::Unreachable,
@@ -60,7 +60,7 @@ pub(super) const RULES: &[Rule] = &[
         &[TEST_PORTS, step(Phrase::StepKeyErrors, READ_LOG.commands)],
     )
     .explains(&[Kind::CutOff, Kind::Outside])
-    .plural(Phrase::UnreachablePlural),
+    .plural_title(Phrase::UnreachablePlural),
     Rule::new(
         Cause::NoLeader,
         Phrase::NoLeader,
@@ -83,15 +83,15 @@ fn detect_broken_link<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
     let mut detections: Vec<Detection<'a>> = Vec::new();
     let is_unexplained = |name: &&str| !context.is_explained(name) && !context.has_found_for(name, &[Cause::Netsplit]);
-    for source in [
+    for candidates in [
         links_from_pings(cluster),
         links_from_timeline(context),
         links_from_probes(cluster),
         links_from_storm(cluster),
         links_from_status(cluster),
     ] {
-        let has_better = !detections.is_empty();
-        for detection in source.into_iter().filter(|it| it.confidence != Possible || !has_better) {
+        let has_earlier_detection = !detections.is_empty();
+        for detection in candidates.into_iter().filter(|it| it.confidence != Possible || !has_earlier_detection) {
             let is_known =
                 detections.iter().any(|known| known.monitors.iter().all(|it| detection.monitors.contains(it)));
             if detection.monitors.iter().all(is_unexplained) && !is_known {
@@ -111,7 +111,7 @@ fn link_detection<'a>(ends: [&'a str; 2], confidence: Confidence, evidence: Vec<
 /// Finds pairs of monitors that report each other as dead, although pings show that both are running.
 fn links_from_pings<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
     let pings = || cluster.observations.iter().filter(|it| matches!(it.fact, Fact::Ping { .. }));
-    let dead = || pings().filter(|it| matches!(it.fact, Fact::Ping { is_alive: false, .. }));
+    let dead_peer_pings = || pings().filter(|it| matches!(it.fact, Fact::Ping { is_alive: false, .. }));
     let is_running = |name: &str| {
         pings().any(|ping| match ping.fact {
             Fact::Ping { is_alive, is_firsthand: true } => {
@@ -122,27 +122,29 @@ fn links_from_pings<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
     };
     let detect = |ping: &'a Observation| {
         let (from, to) = (ping.reporter.as_deref()?, ping.monitors[0].as_str());
-        let is_mutual = dead().any(|reverse| reverse.reporter.as_deref() == Some(to) && reverse.is_about(from));
+        let is_mutual =
+            dead_peer_pings().any(|reverse| reverse.reporter.as_deref() == Some(to) && reverse.is_about(from));
         (from < to && is_mutual && is_running(from) && is_running(to))
             .then(|| link_detection([from, to], Observed, vec![ping]))
     };
-    dead().filter_map(detect).collect()
+    dead_peer_pings().filter_map(detect).collect()
 }
 
 /// Finds probing monitors that get no reply from a running peer, although both are in contact with a third monitor.
 fn links_from_probes<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
-    let outside = || cluster.monitors.iter().filter(|it| it.out_of_quorum_state().is_some());
-    let answers = || outside().filter_map(|it| Some((it.name, it.answer()?)));
+    let out_of_quorum = || cluster.monitors.iter().filter(|it| it.out_of_quorum_state().is_some());
+    let answers = || out_of_quorum().filter_map(|it| Some((it.name, it.answer()?)));
     let has_reached = |answer: &Answer, name: &str| answer.reached.iter().any(|it| it == name);
-    let election = |answer: &Answer| answer.epoch.filter(|_| answer.state == State::Electing);
+    let electing_epoch = |answer: &Answer| answer.epoch.filter(|_| answer.state == State::Electing);
     let mut detections = Vec::new();
     for (name, (observation, status)) in answers().filter(|(_, (_, status))| status.state == State::Probing) {
-        let is_missed = |peer: &str| peer != name && status.monmap.member(peer).is_some() && !has_reached(status, peer);
-        for (peer, (reply, peer_status)) in answers().filter(|(peer, _)| is_missed(peer)) {
+        let is_unreached =
+            |peer: &str| peer != name && status.monmap.member(peer).is_some() && !has_reached(status, peer);
+        for (peer, (reply, peer_status)) in answers().filter(|(peer, _)| is_unreached(peer)) {
             let shares_election = answers().any(|(third, (_, third_status))| {
                 has_reached(status, third)
-                    && election(third_status).is_some()
-                    && election(third_status) == election(peer_status)
+                    && electing_epoch(third_status).is_some()
+                    && electing_epoch(third_status) == electing_epoch(peer_status)
             });
             let shares_peer = status.reached.iter().any(|third| has_reached(peer_status, third));
             if (shares_election || shares_peer) && !has_reached(peer_status, name) {
@@ -156,15 +158,15 @@ fn links_from_probes<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
 fn links_from_timeline<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
     // Under the connectivity strategy, both ends of a broken link can be in the quorum.
-    let mut cited = context.matches.iter().flat_map(|(_, it)| &it.evidence);
-    let has_unnamed_split = cited.any(|it| it.is_netsplit()) && !context.has_found(&[Cause::Netsplit]);
+    let mut cited_evidence = context.matches.iter().flat_map(|(_, it)| &it.evidence);
+    let has_unnamed_split = cited_evidence.any(|it| it.is_netsplit()) && !context.has_found(&[Cause::Netsplit]);
     let detect = |incident: &'a Observation| {
         let [a, b] = &incident.monitors[..] else { return None };
-        let is_together = |obs: &Observation| obs.is_about(a) && obs.is_about(b);
-        let mut later =
+        let includes_both_ends = |obs: &Observation| obs.is_about(a) && obs.is_about(b);
+        let mut later_elections =
             cluster.observations.iter().filter(|it| matches!(it.fact, Fact::Election(_)) && it.is_after(incident));
-        let is_repaired = later.next_back().is_some_and(is_together)
-            || cluster.quorum().is_some_and(|it| is_together(it.observation));
+        let is_repaired = later_elections.next_back().is_some_and(includes_both_ends)
+            || cluster.quorum().is_some_and(|it| includes_both_ends(it.observation));
         // Without an ongoing storm, the link is only a suspect: the monitor at one end may have been stopped since.
         let confidence = if cluster.verdict.storm.is_empty() { Possible } else { Inferred };
         (has_unnamed_split || !is_repaired).then(|| {
@@ -174,7 +176,7 @@ fn links_from_timeline<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     cluster.observations.iter().filter(|it| it.fact == Fact::Incident(Kind::BrokenLink)).filter_map(detect).collect()
 }
 
-fn leader(election: &Observation) -> Option<&str> {
+fn election_winner(election: &Observation) -> Option<&str> {
     match &election.fact {
         Fact::Election(Election { leader, .. }) => leader.as_deref(),
         _ => None,
@@ -186,7 +188,9 @@ fn leader(election: &Observation) -> Option<&str> {
 fn links_from_storm<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
     let victories: Vec<&Observation> =
         cluster.verdict.storm.iter().copied().filter(|it| !it.monitors.is_empty()).collect();
-    let Some((last, leader)) = victories.last().and_then(|last| Some((*last, leader(last)?))) else {
+    let Some((last_victory, leader)) =
+        victories.last().and_then(|last_victory| Some((*last_victory, election_winner(last_victory)?)))
+    else {
         return Vec::new();
     };
     let is_left_out = |monitor: &&Monitor<'a>| {
@@ -199,7 +203,7 @@ fn links_from_storm<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
     let [monitor] = left_out[..] else { return Vec::new() };
     let timeout = latest(monitor.messages(&[Message::LeaseTimeout]).into_iter());
     vec![
-        link_detection([leader, monitor.name], Possible, vec![last])
+        link_detection([leader, monitor.name], Possible, vec![last_victory])
             .with_evidence(timeout)
             .with_evidence(monitor.state().map(|(state_obs, _)| state_obs)),
     ]
@@ -214,18 +218,23 @@ fn spans_election(cluster: &Cluster<'_>) -> bool {
 /// Infers a broken link from status output, in which a short-lived quorum excludes one monitor that is electing.
 fn links_from_status<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
     let is_short = |age: u64| age <= MAX_SHORT_QUORUM_SECS;
-    let unstable =
+    let short_lived_quorum =
         cluster.verdict.last_quorum.as_ref().filter(|it| spans_election(cluster) && it.age_secs.is_some_and(is_short));
-    let detect = |quorum: &crate::diagnosis::quorum::Claim<'a>| {
+    let detect = |quorum: &crate::diagnosis::quorum::QuorumClaim<'a>| {
         let mut left_out = cluster.monitors.iter().filter(|it| !quorum.contains(it.name) && !it.is_stopped());
         let monitor = left_out.next().filter(|_| left_out.next().is_none())?;
         let (answer, _) = monitor.out_of_quorum_state().filter(|(_, state)| *state == State::Electing)?;
         // A monitor that causes the elections is at most one election behind.
         let epochs = monitor.answer().and_then(|(_, status)| status.epoch).zip(quorum.epoch);
-        let keeps_up = epochs.is_none_or(|(own_epoch, quorum_epoch)| quorum_epoch.saturating_sub(own_epoch) <= 1);
-        keeps_up.then_some(link_detection([quorum.leader?, monitor.name], Possible, vec![quorum.observation, answer]))
+        let has_recent_epoch =
+            epochs.is_none_or(|(own_epoch, quorum_epoch)| quorum_epoch.saturating_sub(own_epoch) <= 1);
+        has_recent_epoch.then_some(link_detection(
+            [quorum.leader?, monitor.name],
+            Possible,
+            vec![quorum.observation, answer],
+        ))
     };
-    unstable.and_then(detect).into_iter().collect()
+    short_lived_quorum.and_then(detect).into_iter().collect()
 }
 
 /// Detects a possible MTU mismatch: small probes get through, but the larger election messages do not.
@@ -254,12 +263,16 @@ fn detect_left_election<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
 /// Detects an outdated monmap. Epoch 0 is ignored, because it is the initial monmap of a new store.
 fn detect_stale_monmap<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let (observation, answer) = monitor.answer().filter(|_| monitor.out_of_quorum_state().is_some())?;
-    let (own_epoch, newest) = answer
+    let (own_epoch, newest_epoch) = answer
         .monmap
         .epoch
         .zip(context.cluster.monmap?.epoch)
-        .filter(|(own_epoch, newest)| (1..*newest).contains(own_epoch))?;
-    Some(Detection::for_monitor(monitor, Observed, vec![observation])?.with("own", own_epoch).with("newest", newest))
+        .filter(|(own_epoch, newest_epoch)| (1..*newest_epoch).contains(own_epoch))?;
+    Some(
+        Detection::for_monitor(monitor, Observed, vec![observation])?
+            .with("own", own_epoch)
+            .with("newest", newest_epoch),
+    )
 }
 
 fn detect_cut_off<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>, state: State) -> Option<Detection<'a>> {
@@ -303,7 +316,7 @@ fn detect_no_leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
     let unexplained = cluster.monitors.iter().filter(|it| !context.is_explained(it.name));
     let running: Vec<_> = unexplained.filter_map(|it| Some((it.name, it.out_of_quorum_state()?))).collect();
-    let is_majority = cluster.size().is_some_and(|size| running.len() > size / 2 && running.len() > 1);
+    let is_majority = cluster.monmap_size().is_some_and(|size| running.len() > size / 2 && running.len() > 1);
     let is_disputed = !cluster.verdict.conflicts.is_empty();
     let lacks_quorum = is_disputed || cluster.verdict.state == QuorumState::Lost;
     if !is_majority || !lacks_quorum || context.has_found(&[Cause::Mtu, Cause::BrokenLink]) {

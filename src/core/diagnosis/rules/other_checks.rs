@@ -3,7 +3,7 @@
 
 use super::Confidence::{Inferred, Observed, Possible};
 use super::health::is_failing;
-use super::process::{detect_absent, unnamed_absences};
+use super::process::{count_unnamed_absences, detect_absent};
 use super::steps::{HEALTH_DETAIL, Step, TRIAGE, step};
 use super::{Context, Detection, Detector, Rule, Severity};
 use crate::diagnosis::Cause;
@@ -14,7 +14,7 @@ use crate::input::observation::{Message, Observation};
 use crate::shell::Command::OsdsDown;
 use crate::text::{Phrase, Said, Strings};
 
-const FIND_HOST: &[Step] = &[step(Strings::StepFindHost, &[OsdsDown]), TRIAGE];
+const FIND_HOST_STEPS: &[Step] = &[step(Strings::StepFindHost, &[OsdsDown]), TRIAGE];
 
 pub(super) const FAILED_HOST_RULES: &[Rule] = &[
     Rule::new(
@@ -26,7 +26,7 @@ pub(super) const FAILED_HOST_RULES: &[Rule] = &[
     .likely(Strings::SiteDownLikely)
     .explains(&[Kind::Lost, Kind::Stop]),
     Rule::new(Cause::HostDown, Strings::HostDown, Detector::Cluster(detect_host_down), &[step(Strings::StepHost, &[])])
-        .plural(Strings::HostDownPlural)
+        .plural_title(Strings::HostDownPlural)
         .explains(&[Kind::Lost, Kind::Stop]),
 ];
 
@@ -35,10 +35,10 @@ pub(super) const NON_MONITOR_RULES: &[Rule] =
         .severity(Severity::Note)];
 
 fn failing_checks<'a>(cluster: &Cluster<'a>) -> Vec<(&'a Observation, &'a Check)> {
-    let has_output = cluster.health_lines().next().is_some();
+    let has_health_output = cluster.health_lines().next().is_some();
     let mut checks: Vec<(&Observation, &Check)> = Vec::new();
     // Status output lists every failing check, so the logs add nothing to it.
-    for line in cluster.observations.iter().filter(|line| line.period.is_none() || !has_output) {
+    for line in cluster.observations.iter().filter(|line| line.period.is_none() || !has_health_output) {
         let Some(Detail::Check(check)) = line.detail.as_deref() else { continue };
         let is_known = checks.iter().any(|(known_line, known)| {
             known_line.source.text == line.source.text && (known.topic, &known.host) == (check.topic, &check.host)
@@ -65,7 +65,8 @@ fn detect_site_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let is_one_host =
         checks.iter().filter(|(_, it)| it.topic == Topic::HostDown).filter_map(|(_, it)| it.count).max() == Some(1);
     let monitors = missing_monitors(context);
-    if !is_stretched && (site.is_none() || is_one_host) || monitors.is_empty() && unnamed_absences(context.cluster) == 0
+    if !is_stretched && (site.is_none() || is_one_host)
+        || monitors.is_empty() && count_unnamed_absences(context.cluster) == 0
     {
         return Vec::new();
     }
@@ -86,21 +87,23 @@ fn detect_host_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let mut checks = failing_checks(context.cluster);
     checks.retain(|(_, check)| check.topic == Topic::HostDown);
     let quorum = context.cluster.quorum().map(|quorum| quorum.observation);
-    let counts = checks.iter().filter(|(_, check)| check.host.is_none()).map(|(line, _)| *line);
+    let host_count_lines = checks.iter().filter(|(_, check)| check.host.is_none()).map(|(line, _)| *line);
     let (mut detections, mut unmatched) = (Vec::new(), Vec::new());
     for name in missing_monitors(context) {
         // Most deployment tools name a monitor after its host.
         match checks.iter().find(|(_, check)| check.host.as_deref() == Some(name)) {
             Some((line, _)) => detections.push(
-                Detection::new(vec![name], Inferred, vec![*line]).with_evidence(counts.clone()).with_evidence(quorum),
+                Detection::new(vec![name], Inferred, vec![*line])
+                    .with_evidence(host_count_lines.clone())
+                    .with_evidence(quorum),
             ),
             None => unmatched.push(name),
         }
     }
-    let named_hosts = checks.iter().filter(|(_, check)| check.host.is_some()).count();
-    let hosts = checks.iter().filter_map(|(_, check)| check.count).max().unwrap_or(named_hosts as u64);
-    let unnamed_count = if context.has_found(&[Cause::SiteDown]) { 0 } else { unnamed_absences(context.cluster) };
-    if detections.is_empty() && (1..=hosts).contains(&((unmatched.len() + unnamed_count) as u64)) {
+    let named_host_count = checks.iter().filter(|(_, check)| check.host.is_some()).count();
+    let down_host_count = checks.iter().filter_map(|(_, check)| check.count).max().unwrap_or(named_host_count as u64);
+    let unnamed_count = if context.has_found(&[Cause::SiteDown]) { 0 } else { count_unnamed_absences(context.cluster) };
+    if detections.is_empty() && (1..=down_host_count).contains(&((unmatched.len() + unnamed_count) as u64)) {
         let title = match unmatched.len() {
             0 => Strings::HostDownUnnamed,
             1 => Strings::HostDownSuspected,
@@ -112,7 +115,7 @@ fn detect_host_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
                 .with_title(title)
                 .with_likely(Strings::HostDownLikely)
                 .with_evidence(quorum)
-                .with_steps(FIND_HOST),
+                .with_steps(FIND_HOST_STEPS),
         );
     }
     detections
@@ -121,23 +124,27 @@ fn detect_host_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 fn detect_non_monitor_checks<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
     let mut checks = failing_checks(cluster);
-    let is_own_crash = |check: &Check| {
+    let is_monitor_crash = |check: &Check| {
         check.code.as_deref() == Some("RECENT_CRASH")
             && check.count == Some(1)
-            && context.is_cited(Message::RecentCrash)
+            && context.cites_message(Message::RecentCrash)
     };
-    checks.retain(|(line, check)| !context.cites(line) && !is_own_crash(check));
+    checks.retain(|(line, check)| !context.cites_line(line) && !is_monitor_crash(check));
     let mut topics: Vec<Topic> = checks.iter().map(|(_, check)| check.topic.max(Topic::HostDown)).collect();
     topics.sort();
     topics.dedup();
-    let Some(list) = format_topics(&topics) else { return Vec::new() };
-    let is_unclear = topics.contains(&Topic::Unknown);
-    let lacks_details = is_unclear && checks.iter().all(|(line, check)| check.code.is_none() || line.period.is_some());
+    let Some(topic_list) = format_topics(&topics) else { return Vec::new() };
+    let has_unknown_topic = topics.contains(&Topic::Unknown);
+    let lacks_details =
+        has_unknown_topic && checks.iter().all(|(line, check)| check.code.is_none() || line.period.is_some());
     let has_faults = context.matches.iter().any(|(rule, it)| it.severity(rule) < Severity::Note);
-    let is_complete = cluster.has_quorum() && cluster.health_lines().next().is_some() && !has_faults && !is_unclear;
+    let are_monitors_healthy =
+        cluster.has_quorum() && cluster.health_lines().next().is_some() && !has_faults && !has_unknown_topic;
     let title = match cluster.quorum() {
-        Some(quorum) if is_complete && quorum.size == Some(quorum.members.len()) => Strings::OtherChecksHealthy,
-        None if is_complete && !topics.contains(&Topic::Authentication) => Strings::OtherChecksOnly,
+        Some(quorum) if are_monitors_healthy && quorum.size == Some(quorum.members.len()) => {
+            Strings::OtherChecksHealthy
+        }
+        None if are_monitors_healthy && !topics.contains(&Topic::Authentication) => Strings::OtherChecksOnly,
         _ => Strings::OtherChecks,
     };
     let osds = checks.iter().map(|(_, check)| &check.slow_osds).rfind(|osds| !osds.is_empty());
@@ -146,7 +153,7 @@ fn detect_non_monitor_checks<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>
         let osds: Vec<String> = osds.iter().map(|id| format!("osd.{id}")).collect();
         detection = detection.with_likely(Strings::SlowOsds).with("osds", osds.join(", "));
     }
-    vec![detection.with_title(title).with("topics", list).with_steps(if lacks_details {
+    vec![detection.with_title(title).with("topics", topic_list).with_steps(if lacks_details {
         &[HEALTH_DETAIL]
     } else {
         &[]
@@ -154,7 +161,7 @@ fn detect_non_monitor_checks<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>
 }
 
 fn format_topics(topics: &[Topic]) -> Option<Said> {
-    let name = |topic: &Topic| match topic {
+    let topic_label = |topic: &Topic| match topic {
         Topic::SiteDown(_) | Topic::DegradedStretch | Topic::HostDown => Strings::TopicHosts,
         Topic::Osds => Strings::TopicOsds,
         Topic::Pools => Strings::TopicPools,
@@ -165,6 +172,7 @@ fn format_topics(topics: &[Topic]) -> Option<Said> {
     };
     let (first, rest) = topics.split_first()?;
     let separator = if rest.len() == 1 { Phrase::ListAnd } else { Phrase::ListComma };
-    let join = |rest| Phrase::verbatim("{a}{by}{b}").with("a", name(first)).with("by", separator).with("b", rest);
-    Some(format_topics(rest).map_or(name(first).into(), join))
+    let join =
+        |rest| Phrase::verbatim("{a}{by}{b}").with("a", topic_label(first)).with("by", separator).with("b", rest);
+    Some(format_topics(rest).map_or(topic_label(first).into(), join))
 }

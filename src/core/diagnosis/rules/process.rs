@@ -23,7 +23,7 @@ const START_IF_DOWN: super::Step = step(Phrase::StepStartIfDown, &[Start]);
 pub(super) const DOWN_RULES: &[Rule] = &[
     Rule::new(Cause::Stopped, Phrase::Stopped, Detector::Monitor(detect_stopped), &[CHECK_SERVICE, READ_LOG, START])
         .explains(&[Kind::Shutdown, Kind::Stop, Kind::Lost])
-        .plural(Phrase::StoppedPlural),
+        .plural_title(Phrase::StoppedPlural),
     Rule::new(
         Cause::Hung,
         Phrase::Hung,
@@ -36,7 +36,7 @@ pub(super) const DOWN_RULES: &[Rule] = &[
         ],
     )
     .explains(&[Kind::Lost, Kind::Freeze])
-    .plural(Phrase::HungPlural)
+    .plural_title(Phrase::HungPlural)
     .likely(Phrase::HungLikely),
 ];
 
@@ -60,7 +60,7 @@ pub(super) const FALLBACK_RULES: &[Rule] = &[
         &[TRIAGE, CHECK_SERVICE, READ_LOG, START_IF_DOWN],
     )
     .explains(&[Kind::Lost, Kind::Stop])
-    .plural(Phrase::AbsentPlural),
+    .plural_title(Phrase::AbsentPlural),
     Rule::new(Cause::Unresponsive, Phrase::Unresponsive, Detector::Monitor(detect_unresponsive), &[TRIAGE]),
     Rule::new(
         Cause::AbsentUnnamed,
@@ -80,8 +80,9 @@ pub(super) const FALLBACK_RULES: &[Rule] = &[
 fn detect_stopped<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let evidence = monitor.stop_evidence();
     // Standard error repeats a named monitor's fatal error without the name.
-    let is_repetition = |obs: &&Observation| matches!(obs.fact, Fact::Message(kind, _) if context.is_cited(kind));
-    if monitor.in_quorum == Some(true) || monitor.name.is_empty() && evidence.iter().any(is_repetition) {
+    let is_already_cited =
+        |obs: &&Observation| matches!(obs.fact, Fact::Message(kind, _) if context.cites_message(kind));
+    if monitor.in_quorum == Some(true) || monitor.name.is_empty() && evidence.iter().any(is_already_cited) {
         return None;
     }
     let socket_errors = monitor.messages(&[Message::SocketMissing]);
@@ -122,8 +123,8 @@ fn detect_stopped<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Optio
 }
 
 fn detect_hung<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let silence = monitor.find(|fact| *fact == Fact::NoAnswer).filter(|_| monitor.answer().is_none());
-    Detection::for_monitor(monitor, Possible, silence.into_iter().collect())
+    let no_answer = monitor.find_latest(|fact| *fact == Fact::NoAnswer).filter(|_| monitor.answer().is_none());
+    Detection::for_monitor(monitor, Possible, no_answer.into_iter().collect())
 }
 
 /// Detects monitors that are running without a quorum while the state of their peers is unknown.
@@ -136,7 +137,7 @@ fn detect_isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         return Vec::new();
     }
     // Also report a monitor that is probing when its log ends, however short the log is.
-    let state = |monitor: &Monitor<'a>| {
+    let isolated_state = |monitor: &Monitor<'a>| {
         let probing =
             monitor.logged_state().filter(|(_, state)| *state == State::Probing && monitor.in_quorum.is_none());
         // The monitor may have exited with an unrecognized error.
@@ -147,11 +148,12 @@ fn detect_isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         state.filter(|_| monitor.answer().is_some() || !cluster.has_outdated_log(monitor))
     };
     let unexplained = || cluster.monitors.iter().filter(|it| !context.is_explained(it.name));
-    let running: Vec<&Monitor<'a>> = unexplained().filter(|it| state(it).is_some()).collect();
+    let running: Vec<&Monitor<'a>> = unexplained().filter(|it| isolated_state(it).is_some()).collect();
     let is_reached =
         |name: &str| running.iter().any(|it| it.answer().is_some_and(|(_, it)| it.reached.iter().any(|it| it == name)));
-    let is_silent =
-        |monitor: &&Monitor<'a>| state(monitor).is_none() && monitor.answer().is_none() && !is_reached(monitor.name);
+    let is_silent = |monitor: &&Monitor<'a>| {
+        isolated_state(monitor).is_none() && monitor.answer().is_none() && !is_reached(monitor.name)
+    };
     let silent_peers: Vec<&str> = unexplained()
         .filter(is_silent)
         .map(|it| it.name)
@@ -162,8 +164,8 @@ fn detect_isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     if running.is_empty() || is_all_explained {
         return Vec::new();
     }
-    let evidence = running.iter().filter_map(|it| Some(state(it)?.0)).collect();
-    let is_probing = running.iter().all(|it| state(it).is_some_and(|(_, state)| state == State::Probing));
+    let evidence = running.iter().filter_map(|it| Some(isolated_state(it)?.0)).collect();
+    let is_probing = running.iter().all(|it| isolated_state(it).is_some_and(|(_, state)| state == State::Probing));
     let mut detection = Detection::new(running.iter().map(|it| it.name).collect(), Possible, evidence);
     // Only `mon_status` shows which monitors have answered the probes.
     let has_answer = running.iter().any(|it| it.answer().is_some());
@@ -189,8 +191,8 @@ fn detect_isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 
 pub(super) fn detect_absent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
-    let loss = unreported_loss(context, monitor);
-    if monitor.in_quorum != Some(false) && loss.is_none()
+    let departure = unreported_departure(context, monitor);
+    if monitor.in_quorum != Some(false) && departure.is_none()
         || monitor.out_of_quorum_state().is_some()
         || cluster.is_member(monitor.name) == Some(false)
     {
@@ -204,10 +206,12 @@ pub(super) fn detect_absent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>
     }
     let notices = monitor.messages(&[Message::OutOfQuorum]);
     // Without a monmap, a monitor that the logs named earlier may have been removed since.
-    let is_counted = cluster.quorum().is_none_or(|quorum| quorum.size.is_none_or(|size| size > quorum.members.len()));
-    let detection = Detection::for_monitor(monitor, Possible, quorum.into_iter().chain(notices).chain(loss).collect())
-        .filter(|_| is_counted)?;
-    let last_seen = monitor.logged_state().filter(|(state_obs, _)| state_obs.period.is_some() && loss.is_none());
+    let may_lack_members =
+        cluster.quorum().is_none_or(|quorum| quorum.size.is_none_or(|size| size > quorum.members.len()));
+    let detection =
+        Detection::for_monitor(monitor, Possible, quorum.into_iter().chain(notices).chain(departure).collect())
+            .filter(|_| may_lack_members)?;
+    let last_seen = monitor.logged_state().filter(|(state_obs, _)| state_obs.period.is_some() && departure.is_none());
     Some(match last_seen {
         Some((state_obs, state)) => Detection { last_seen: state_obs.at(), ..detection }
             .with_likely(Phrase::AbsentLastSeen)
@@ -218,42 +222,42 @@ pub(super) fn detect_absent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>
 }
 
 /// Returns the timeline incident in which a monitor left. This is the only evidence if no quorum lists its members.
-fn unreported_loss<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<&'a Observation> {
-    let loss = monitor.find(|fact| matches!(fact, Fact::Incident(Kind::Stop | Kind::Lost)))?;
+fn unreported_departure<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<&'a Observation> {
+    let departure = monitor.find_latest(|fact| matches!(fact, Fact::Incident(Kind::Stop | Kind::Lost)))?;
     let is_reported = context.matches.iter().any(|(_, it)| it.peers.contains(&monitor.name));
     let has_returned = monitor
         .state()
         .map(|(state_obs, _)| state_obs)
         .into_iter()
         .chain(monitor.last_joined)
-        .any(|it| !loss.is_after(it));
+        .any(|it| !departure.is_after(it));
     let is_unknown = monitor.in_quorum.is_none() && context.cluster.verdict.state == QuorumState::Lost;
-    (is_unknown && !is_reported && !has_returned).then_some(loss)
+    (is_unknown && !is_reported && !has_returned).then_some(departure)
 }
 
 fn detect_unresponsive<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let ping = monitor.find(|fact| *fact == Fact::Ping { is_alive: false, is_firsthand: true })?;
+    let ping = monitor.find_latest(|fact| *fact == Fact::Ping { is_alive: false, is_firsthand: true })?;
     let detection = Detection::for_monitor(monitor, Possible, vec![ping]).filter(|_| monitor.in_quorum.is_none())?;
     Some(detection.with("peer", names(&[ping.reporter.as_deref()?])))
 }
 
 /// Returns the number of missing monitors that the input counts but does not name, as in `1/3 mons down`.
-pub(super) fn unnamed_absences(cluster: &Cluster<'_>) -> usize {
-    let named = cluster.monitors.iter().filter(|it| it.in_quorum == Some(false) || it.name.is_empty()).count();
-    cluster.quorum().and_then(|quorum| quorum.size?.checked_sub(quorum.members.len() + named)).unwrap_or_default()
+pub(super) fn count_unnamed_absences(cluster: &Cluster<'_>) -> usize {
+    let named_count = cluster.monitors.iter().filter(|it| it.in_quorum == Some(false) || it.name.is_empty()).count();
+    cluster.quorum().and_then(|quorum| quorum.size?.checked_sub(quorum.members.len() + named_count)).unwrap_or_default()
 }
 
 fn detect_absent_unnamed<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let missing = unnamed_absences(context.cluster);
-    let quorum = context.cluster.quorum().filter(|_| missing > 0 && !context.has_found(&[Cause::HostDown]));
+    let missing_count = count_unnamed_absences(context.cluster);
+    let quorum = context.cluster.quorum().filter(|_| missing_count > 0 && !context.has_found(&[Cause::HostDown]));
     let detection = quorum.map(|quorum| Detection::new(Vec::new(), Possible, vec![quorum.observation]));
-    detection.map(|it| it.with("count", missing as u64)).into_iter().collect()
+    detection.map(|it| it.with("count", missing_count as u64)).into_iter().collect()
 }
 
 /// Detects a stopped monitor that the quorum still lists. The quorum notices a dead member only after ten seconds.
 fn detect_disagreement<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let mut conflicts = context.cluster.verdict.conflicts.iter().filter(|it| it.is_member_failure());
-    if let Some(conflict) = conflicts.find(|it| it.disputed == Some(monitor.name)) {
+    if let Some(conflict) = conflicts.find(|it| it.disputed_monitor == Some(monitor.name)) {
         return Detection::for_monitor(monitor, Possible, conflict.sides.into_iter().rev().collect());
     }
     let quorum = context.cluster.quorum().filter(|quorum| quorum.contains(monitor.name))?;

@@ -2,7 +2,7 @@
 
 use super::Confidence::Observed;
 use super::Role::{Explanation, Remark};
-use super::delays::{MAX_ONGOING_AGE_US, age, describe_age, is_ongoing};
+use super::delays::{MAX_ONGOING_AGE_US, describe_age, is_ongoing, oldest_op_age_secs};
 use super::steps::{CHECK_DISK_ERRORS, CHECK_VERSIONS, READ_HOST_LOGS, READ_LOG, SEARCH_TRACKER, step};
 use super::{Context, Detection, Detector, Match, Rule, Severity, clocks};
 use crate::diagnosis::Cause;
@@ -15,7 +15,7 @@ use crate::shell::Command::{ClusterErrors, MonDump, Scrub};
 use crate::text::{Phrase, Said, Strings};
 
 /// Messages that, like fatal errors, are reported even if the fault is over or its own rule does not apply.
-const FAULTS: &[Message] = &[
+const FAULT_MESSAGES: &[Message] = &[
     Message::AddressMismatch,
     Message::ForeignFsid,
     Message::AuthFailed,
@@ -24,7 +24,7 @@ const FAULTS: &[Message] = &[
     Message::DiskCritical,
 ];
 /// Messages that many faults cause. They are cited as evidence for the finding that explains the monitor.
-const SYMPTOMS: &[Message] = &[
+const SYMPTOM_MESSAGES: &[Message] = &[
     Message::Crashed,
     Message::Exited,
     Message::RestartLoop,
@@ -35,7 +35,7 @@ const SYMPTOMS: &[Message] = &[
 ];
 /// Messages that other rules report even if they are no longer current.
 const ALWAYS_REPORTED: &[Message] = &[Message::Terminated, Message::OutOfMemory, Message::Removed];
-const MAX_UNRECOGNIZED: usize = 6;
+const MAX_UNRECOGNIZED_LINES: usize = 6;
 /// The exit statuses with which systemd reports that it could not set up the process; see `systemd.exec(5)`.
 const SYSTEMD_STATUSES: std::ops::RangeInclusive<u8> = 200..=245;
 
@@ -58,10 +58,10 @@ pub(super) const RULES: &[Rule] = &[
         Detector::Monitor(detect_ignored_peer),
         &[step(Phrase::StepMonmap, &[MonDump])],
     )
-    .plural(Strings::PeerUnknown)
+    .plural_title(Strings::PeerUnknown)
     .likely(Strings::PeerUnknownLikely),
     Rule::warning(Cause::CatchingUp, Strings::CatchingUp, Detector::Monitor(detect_catching_up), &[])
-        .plural(Strings::CatchingUp)
+        .plural_title(Strings::CatchingUp)
         .severity(Severity::Note),
     Rule::warning(
         Cause::OtherErrors,
@@ -69,22 +69,22 @@ pub(super) const RULES: &[Rule] = &[
         Detector::Monitor(detect_other_errors),
         &[READ_LOG, READ_HOST_LOGS],
     )
-    .plural(Phrase::OtherErrors),
+    .plural_title(Phrase::OtherErrors),
     Rule::warning(
         Cause::Unrecognized,
         Phrase::Unrecognized,
         Detector::Monitor(detect_unrecognized),
         &[READ_LOG, SEARCH_TRACKER],
     )
-    .plural(Phrase::Unrecognized),
+    .plural_title(Phrase::Unrecognized),
 ];
 
 /// Detects a scrub mismatch. No later line can clear it: it is not a health check, and `scrub ok` covers only one batch
 /// of keys.
 fn detect_store_mismatch<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
-    let is_named = |monitor: &&Monitor<'a>| !monitor.messages(&[Message::ScrubMismatch]).is_empty();
-    let monitors: Vec<&str> = cluster.monitors.iter().filter(is_named).map(|it| it.name).collect();
+    let has_mismatch = |monitor: &&Monitor<'a>| !monitor.messages(&[Message::ScrubMismatch]).is_empty();
+    let monitors: Vec<&str> = cluster.monitors.iter().filter(has_mismatch).map(|it| it.name).collect();
     let mut evidence: Vec<_> = cluster.observations.iter().filter(|it| it.is(Message::ScrubMismatch)).collect();
     evidence.sort_by_key(|it| (it.source.file, !it.monitors.is_empty(), it.source.line));
     let title = match monitors.len() {
@@ -97,9 +97,11 @@ fn detect_store_mismatch<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 }
 
 fn detect_other_errors<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let is_reported =
-        |kind: &Message| SYMPTOMS.contains(kind) || ALWAYS_REPORTED.contains(kind) || context.is_cited(*kind);
-    let kinds: Vec<Message> = FATAL_MESSAGES.iter().chain(FAULTS).copied().filter(|kind| !is_reported(kind)).collect();
+    let is_reported = |kind: &Message| {
+        SYMPTOM_MESSAGES.contains(kind) || ALWAYS_REPORTED.contains(kind) || context.cites_message(*kind)
+    };
+    let kinds: Vec<Message> =
+        FATAL_MESSAGES.iter().chain(FAULT_MESSAGES).copied().filter(|kind| !is_reported(kind)).collect();
     let mut evidence = monitor.messages(&kinds);
     evidence.retain(|it| !(it.is(Message::ForeignFsid) && context.has_found(&[Cause::WrongFsid])));
     let is_ongoing = |kind| evidence.iter().any(|it| it.is(kind) && context.cluster.is_recent(it, MAX_ONGOING_AGE_US));
@@ -113,10 +115,11 @@ fn detect_other_errors<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> 
 
 fn detect_unrecognized<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let mut evidence = monitor.messages(&[Message::Unrecognized]);
-    evidence.retain(|line| !context.cites(line));
+    evidence.retain(|line| !context.cites_line(line));
     evidence.sort_by_key(|line| std::cmp::Reverse(line.at()));
-    let omitted = evidence.drain(evidence.len().min(MAX_UNRECOGNIZED)..).count() as u64;
-    let remarks = (omitted > 0).then(|| Strings::OmittedErrors.with("count", omitted)).into_iter().collect();
+    let omitted_count = evidence.drain(evidence.len().min(MAX_UNRECOGNIZED_LINES)..).count() as u64;
+    let remarks =
+        (omitted_count > 0).then(|| Strings::OmittedErrors.with("count", omitted_count)).into_iter().collect();
     Some(Detection { remarks, ..Detection::for_monitor(monitor, Observed, evidence)? })
 }
 
@@ -137,15 +140,15 @@ fn detect_ignored_peer<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> 
 
 /// Detects a monitor that is catching up, unless it has since joined the quorum.
 fn detect_catching_up<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let has_settled = monitor.in_quorum == Some(true) && context.cluster.has_quorum();
-    detect_recent(context, monitor, &[Message::CatchingUp]).filter(|_| !has_settled)
+    let has_joined = monitor.in_quorum == Some(true) && context.cluster.has_quorum();
+    detect_recent(context, monitor, &[Message::CatchingUp]).filter(|_| !has_joined)
 }
 
 /// Adds each uncited symptom to the evidence of the finding that explains it, with remarks on details such as wait
 /// times and exit statuses.
 pub(super) fn cite_symptoms<'a>(cluster: &Cluster<'a>, matches: &mut [Match<'a>]) {
     for monitor in &cluster.monitors {
-        let mut symptoms = monitor.current_messages(SYMPTOMS);
+        let mut symptoms = monitor.current_messages(SYMPTOM_MESSAGES);
         let remarks = describe_symptoms(monitor, &symptoms);
         // Quorum members also have slow operations during clock skew or repeated elections.
         let slow_ops = monitor.messages(&[Message::SlowOps]).into_iter().filter(|_| monitor.in_quorum == Some(true));
@@ -157,10 +160,12 @@ pub(super) fn cite_symptoms<'a>(cluster: &Cluster<'a>, matches: &mut [Match<'a>]
                 .any(|it| (&it.fact, &it.monitors) == (&line.fact, &line.monitors))
         };
         symptoms.retain(|line| !is_cited(line));
-        let explanation =
+        let explanation_index =
             matches.iter().position(|(rule, it)| rule.role == Explanation && it.monitors.contains(&monitor.name));
-        let delays_all = |cause| clocks::CAUSES.contains(&cause) || cause == Cause::BrokenLink;
-        let Some(index) = explanation.or_else(|| matches.iter().position(|(rule, _)| delays_all(rule.cause))) else {
+        let delays_all_monitors = |cause| clocks::CAUSES.contains(&cause) || cause == Cause::BrokenLink;
+        let Some(index) =
+            explanation_index.or_else(|| matches.iter().position(|(rule, _)| delays_all_monitors(rule.cause)))
+        else {
             continue;
         };
         matches[index].1.evidence.extend(symptoms);
@@ -169,18 +174,23 @@ pub(super) fn cite_symptoms<'a>(cluster: &Cluster<'a>, matches: &mut [Match<'a>]
 }
 
 fn describe_symptoms(monitor: &Monitor<'_>, symptoms: &[&Observation]) -> Vec<Said> {
-    let own_ops =
-        || symptoms.iter().filter(|line| line.slow_ops().is_some_and(|ops| !ops.is_shared) && !monitor.is_stopped());
-    let wait_remark =
-        own_ops().filter_map(|line| age(line)).max().map(|it| Strings::HasWaited.with("span", describe_age(it)));
-    let is_new = own_ops().filter_map(|line| line.slow_ops()).any(|ops| ops.has_initial_monmap);
+    let own_ops = || {
+        symptoms
+            .iter()
+            .filter(|line| line.slow_ops().is_some_and(|ops| !ops.includes_other_daemons) && !monitor.is_stopped())
+    };
+    let wait_remark = own_ops()
+        .filter_map(|line| oldest_op_age_secs(line))
+        .max()
+        .map(|it| Strings::HasWaited.with("span", describe_age(it)));
+    let has_initial_monmap = own_ops().filter_map(|line| line.slow_ops()).any(|ops| ops.has_initial_monmap);
     let status = symptoms.iter().find_map(|line| match line.detail.as_deref()? {
         Detail::Exit(status) => status.filter(|status| SYSTEMD_STATUSES.contains(status)),
         _ => None,
     });
     let remarks = [
         wait_remark,
-        is_new.then(|| Strings::HasInitialMonmap.into()),
+        has_initial_monmap.then(|| Strings::HasInitialMonmap.into()),
         status.map(|it| Strings::SystemdFailed.with("status", u64::from(it))),
     ];
     remarks.into_iter().flatten().map(|remark| remark.with("mon", name(monitor.name))).collect()

@@ -174,9 +174,9 @@ fn detect_non_member<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Op
     let is_ordinary_exit = |obs: &&Observation| {
         matches!(obs.fact, Fact::Process { .. } | Fact::Message(StoreMissing | Exited | RestartLoop | Terminated, _))
     };
-    let applies = cluster.has_quorum() && cluster.is_member(monitor.name) == Some(false);
+    let is_non_member = cluster.has_quorum() && cluster.is_member(monitor.name) == Some(false);
     let detection = Detection::for_monitor(monitor, Observed, evidence)
-        .filter(|it| applies && it.evidence.iter().all(is_ordinary_exit));
+        .filter(|it| is_non_member && it.evidence.iter().all(is_ordinary_exit));
     Some(detection?.with_evidence(cluster.quorum().map(|quorum| quorum.observation)))
 }
 
@@ -188,8 +188,8 @@ fn detect_address_missing<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opt
 }
 
 fn detect_too_old<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let required = context.cluster.monmap.and_then(|monmap| monmap.min_release);
-    let release = monitor.find(|fact| matches!(fact, Fact::Release(release) if Some(*release) < required));
+    let min_release = context.cluster.monmap.and_then(|monmap| monmap.min_release);
+    let release = monitor.find_latest(|fact| matches!(fact, Fact::Release(release) if Some(*release) < min_release));
     let mut evidence = monitor.current_messages(&[TooOld]);
     evidence.extend(release.filter(|_| monitor.in_quorum != Some(true)));
     Detection::for_monitor(monitor, Observed, evidence)

@@ -10,7 +10,7 @@ pub(in crate::diagnosis) struct Step {
     pub text: Phrase,
     pub commands: &'static [Command],
     pub scope: Scope,
-    pub condition: Condition,
+    pub condition: StepCondition,
 }
 
 /// The monitors whose names and addresses are substituted into a step's commands.
@@ -18,12 +18,12 @@ pub(in crate::diagnosis) struct Step {
 pub(in crate::diagnosis) enum Scope {
     Monitors,
     /// Only the last of the finding's monitors.
-    Last,
+    LastMonitor,
     Peers,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(in crate::diagnosis) enum Condition {
+pub(in crate::diagnosis) enum StepCondition {
     Always,
     /// Shown only if status output shows a quorum without the affected monitor, whose store could otherwise be the last
     /// good copy.
@@ -36,7 +36,7 @@ pub(in crate::diagnosis) enum Condition {
 }
 
 pub(super) const fn step(text: Phrase, commands: &'static [Command]) -> Step {
-    Step { text, commands, scope: Scope::Monitors, condition: Condition::Always }
+    Step { text, commands, scope: Scope::Monitors, condition: StepCondition::Always }
 }
 
 impl Step {
@@ -44,17 +44,17 @@ impl Step {
         Self { scope, ..self }
     }
 
-    pub(super) const fn only_if(self, condition: Condition) -> Self {
+    pub(super) const fn only_if(self, condition: StepCondition) -> Self {
         Self { condition, ..self }
     }
 
     pub(super) const fn unless_known(self) -> Self {
-        self.only_if(Condition::UnlessKnown)
+        self.only_if(StepCondition::UnlessKnown)
     }
 
     /// Returns the step's instruction, preceded by any prerequisites of the installation method. `mon` names the target
     /// monitors, `host` says where they run, and `first_monitor` names the finding's first monitor.
-    pub(in crate::diagnosis) fn describe(&self, method: Method, host: Said, mon: Said, first: Said) -> Said {
+    pub(in crate::diagnosis) fn describe(&self, method: Method, host: Said, mon: Said, first_monitor: Said) -> Said {
         let replaces_monitor = self.commands.iter().any(|command| command.replaces_monitor(method));
         let host = match method {
             Method::Cephadm if replaces_monitor => Strings::StepAdminHost.into(),
@@ -67,38 +67,38 @@ impl Step {
             ([JoinWithLocation], Method::Rook | Method::MicroCeph) => Strings::StepLocationOtherTool,
             _ => self.text,
         };
-        let text = text.with("host", host).with("mon", mon).with("first", first);
-        let remarks = self.remarks(method).into_iter().rev();
-        remarks.fold(text, |text, remark| Phrase::ReportSentences.with("first", remark).with("second", text))
+        let text = text.with("host", host).with("mon", mon).with("first", first_monitor);
+        let prerequisites = self.prerequisites(method).into_iter().rev();
+        prerequisites.fold(text, |text, remark| Phrase::ReportSentences.with("first", remark).with("second", text))
     }
 
-    fn remarks(&self, method: Method) -> Vec<Phrase> {
-        let has_any = |wanted: &[Command]| self.commands.iter().any(|command| wanted.contains(command));
+    fn prerequisites(&self, method: Method) -> Vec<Phrase> {
+        let has_any_command = |wanted: &[Command]| self.commands.iter().any(|command| wanted.contains(command));
         let replaces_monitor = self.commands.iter().any(|command| command.replaces_monitor(method));
-        let needs_key = self.commands.iter().any(|command| command.needs_admin_key(method));
-        let remarks: &[(bool, Phrase)] = match method {
+        let needs_admin_key = self.commands.iter().any(|command| command.needs_admin_key(method));
+        let prerequisites: &[(bool, Phrase)] = match method {
             Method::Packages => &[
-                (has_any(&[Rebuild, RestoreKey, QuorumKeyChecksum]), Strings::StepNeedsKeyring),
+                (has_any_command(&[Rebuild, RestoreKey, QuorumKeyChecksum]), Strings::StepNeedsKeyring),
                 (self.text == Phrase::StepAddAgain, Strings::StepStretchAdd),
             ],
             Method::Cephadm => &[
-                (needs_key && !replaces_monitor, Strings::StepNeedsAdminHost),
+                (needs_admin_key && !replaces_monitor, Strings::StepNeedsAdminHost),
                 (replaces_monitor, Phrase::StepThenCephadm),
                 (replaces_monitor, Strings::StepStretchReplace),
             ],
             Method::Rook => &[
-                (needs_key, Strings::StepNeedsToolbox),
-                (has_any(&[ListStore, DiskSpace]), Strings::StepRookPath),
-                (has_any(&[Stop]), Strings::StepRookStop),
-                (has_any(&[ResumeOperator]), Strings::StepRookResume),
+                (needs_admin_key, Strings::StepNeedsToolbox),
+                (has_any_command(&[ListStore, DiskSpace]), Strings::StepRookPath),
+                (has_any_command(&[Stop]), Strings::StepRookStop),
+                (has_any_command(&[ResumeOperator]), Strings::StepRookResume),
                 (replaces_monitor, Phrase::StepThenRook),
             ],
             Method::Proxmox => {
                 &[(replaces_monitor, Strings::StepProxmoxMonHost), (replaces_monitor, Strings::StepStretchReplace)]
             }
-            Method::MicroCeph => &[(has_any(&[Rebuild, RestoreKey]), Phrase::StepNoCommand)],
+            Method::MicroCeph => &[(has_any_command(&[Rebuild, RestoreKey]), Phrase::StepNoCommand)],
         };
-        remarks.iter().filter(|(applies, _)| *applies).map(|(_, remark)| *remark).collect()
+        prerequisites.iter().filter(|(applies, _)| *applies).map(|(_, remark)| *remark).collect()
     }
 }
 
@@ -116,7 +116,7 @@ pub(super) const QUERY_STATUS: Step = step(Phrase::StepAsk, &[MonStatus]).unless
 pub(super) const QUERY_PEERS: Step = step(Phrase::StepAskPeers, &[MonStatus]).with_scope(Scope::Peers).unless_known();
 pub(super) const START: Step = step(Phrase::StepStart, &[Start]);
 pub(super) const CHECK_DISK_SPACE: Step =
-    step(Phrase::StepDiskSpace, &[DiskSpace]).only_if(Condition::ShortenedIfKnown(Strings::StepFreeSpace));
+    step(Phrase::StepDiskSpace, &[DiskSpace]).only_if(StepCondition::ShortenedIfKnown(Strings::StepFreeSpace));
 pub(super) const CHECK_LOAD: Step = step(Phrase::StepLoad, &[DiskLatency, Memory]);
 pub(super) const CHECK_MEMORY: Step = step(Phrase::StepMemory, &[Memory, KernelLog]);
 pub(super) const CHECK_STORE: Step = step(Phrase::StepStore, &[ListStore, KernelLog]);
@@ -124,18 +124,18 @@ pub(super) const CHECK_CLOCK: Step = step(Phrase::StepClock, &[TimeSyncStatus, T
 pub(super) const TEST_PORTS: Step = step(Phrase::StepPorts, &[TestPorts]);
 pub(super) const TEST_MTU: Step = step(Phrase::StepMtu, &[TestMtu]);
 pub(super) const DUMP_SCORES: Step =
-    step(Phrase::StepScores, &[ConnectionScores]).with_scope(Scope::Last).unless_known();
-pub(super) const TEST_LINK: Step = step(Phrase::StepLink, &[TestPorts]).with_scope(Scope::Last);
-pub(super) const OK_TO_STOP: Step = step(Phrase::StepOkToStop, &[OkToStop]).with_scope(Scope::Last);
-pub(super) const REBUILD: Step = step(Phrase::StepRebuild, &[Rebuild]).only_if(Condition::WithQuorum);
+    step(Phrase::StepScores, &[ConnectionScores]).with_scope(Scope::LastMonitor).unless_known();
+pub(super) const TEST_LINK: Step = step(Phrase::StepLink, &[TestPorts]).with_scope(Scope::LastMonitor);
+pub(super) const OK_TO_STOP: Step = step(Phrase::StepOkToStop, &[OkToStop]).with_scope(Scope::LastMonitor);
+pub(super) const REBUILD: Step = step(Phrase::StepRebuild, &[Rebuild]).only_if(StepCondition::WithQuorum);
 pub(super) const CONFIRM_QUORUM: Step =
-    step(Phrase::StepConfirmQuorum, &[ClusterStatus]).only_if(Condition::WithQuorum);
-pub(super) const KEEP_STORE: Step = step(Phrase::StepKeepStore, &[ClusterStatus]).only_if(Condition::WithoutQuorum);
+    step(Phrase::StepConfirmQuorum, &[ClusterStatus]).only_if(StepCondition::WithQuorum);
+pub(super) const KEEP_STORE: Step = step(Phrase::StepKeepStore, &[ClusterStatus]).only_if(StepCondition::WithoutQuorum);
 
 /// The steps of a rolling restart of a healthy cluster.
 pub(in crate::diagnosis) const RESTART_PLAN: &[Step] = &[
-    step(Phrase::StepPlanCheck, &[HealthDetail, MonDump, OkToStop]).with_scope(Scope::Last),
-    step(Phrase::StepPlanRestart, &[Restart]).with_scope(Scope::Last),
+    step(Phrase::StepPlanCheck, &[HealthDetail, MonDump, OkToStop]).with_scope(Scope::LastMonitor),
+    step(Phrase::StepPlanRestart, &[Restart]).with_scope(Scope::LastMonitor),
 ];
 
 /// The steps that collect the input for a diagnosis.
@@ -146,7 +146,7 @@ pub(in crate::diagnosis) const COLLECTION_STEPS: &[Step] = &[
 ];
 
 /// The first step for an incident in the timeline of the logs.
-pub(in crate::diagnosis) const fn for_incident(kind: Kind) -> Option<Step> {
+pub(in crate::diagnosis) const fn step_for_incident(kind: Kind) -> Option<Step> {
     Some(match kind {
         Kind::CrashLoop | Kind::Crash => READ_LOG,
         Kind::Stop | Kind::Lost | Kind::ComesAndGoes | Kind::Freeze => {

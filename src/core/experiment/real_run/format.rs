@@ -41,23 +41,23 @@ impl fmt::Display for RealRun {
 impl RealRun {
     /// Parses only the Ceph version from a recording's header.
     pub(crate) fn parse_version(text: &str) -> Option<String> {
-        parse_header(&entries(text).next()?).map(|run| run.version)
+        parse_header(&split_entries(text).next()?).map(|run| run.version)
     }
 
     /// Parses the recording of a cluster that has `monitor_count` monitors.
-    pub fn parse(text: &str, monitors: usize) -> Result<Self, Said> {
-        let mut entries = entries(text);
+    pub fn parse(text: &str, monitor_count: usize) -> Result<Self, Said> {
+        let mut entries = split_entries(text);
         let mut run = entries.next().and_then(|words| parse_header(&words)).ok_or(Strings::RealUnknownFormat)?;
         for (number, words) in (1_u64..).zip(entries) {
             let valid_times = run.events.last().map_or(Time::ZERO, |(at, ..)| *at)..=run.end;
-            let event = parse_event(&words, monitors).filter(|(at, ..)| valid_times.contains(at));
+            let event = parse_event(&words, monitor_count).filter(|(at, ..)| valid_times.contains(at));
             run.events.push(event.ok_or_else(|| Strings::RealInvalidEvent.with("n", number))?);
         }
         Ok(run)
     }
 }
 
-fn entries(text: &str) -> impl Iterator<Item = Vec<&str>> {
+fn split_entries(text: &str) -> impl Iterator<Item = Vec<&str>> {
     text.split(';').map(|entry| entry.split_whitespace().collect())
 }
 
@@ -66,18 +66,18 @@ fn parse_time(millis: &str) -> Option<Time> {
 }
 
 fn parse_header(words: &[&str]) -> Option<RealRun> {
-    let [FORMAT_VERSION, version, scenario, end] = *words else { return None };
+    let [FORMAT_VERSION, version, hash_hex, end] = *words else { return None };
     Some(RealRun {
         version: (version.len() <= MAX_VERSION_BYTES).then(|| version.to_owned())?,
-        scenario_hash: u32::from_str_radix(scenario, 16).ok()?,
+        scenario_hash: u32::from_str_radix(hash_hex, 16).ok()?,
         end: parse_time(end).filter(|end| *end > Time::ZERO)?,
         events: Vec::new(),
     })
 }
 
-fn parse_event(words: &[&str], monitors: usize) -> Option<(Time, MonId, RealEvent)> {
+fn parse_event(words: &[&str], monitor_count: usize) -> Option<(Time, MonId, RealEvent)> {
     let [at, subject, keyword, values @ ..] = words else { return None };
-    let parse_mon = |id: &&str| id.parse().ok().map(MonId).filter(|parse_mon| parse_mon.index() < monitors);
+    let parse_mon = |id: &&str| id.parse().ok().map(MonId).filter(|mon| mon.index() < monitor_count);
     let parse_mons = |ids: &[&str]| ids.iter().map(parse_mon).collect::<Option<Vec<MonId>>>();
     let event = match (*keyword, values) {
         (_, []) => SIMPLE_EVENTS.into_iter().find(|(name, _)| name == keyword)?.1,

@@ -66,39 +66,41 @@ impl RealRun {
     }
 
     /// Returns the start and end of each period in which `predicate` is true. The last period may have no end.
-    pub fn periods(&self, holds: impl Fn(Time, &RealState) -> bool) -> Vec<(Time, Option<Time>)> {
+    pub fn periods(&self, predicate: impl Fn(Time, &RealState) -> bool) -> Vec<(Time, Option<Time>)> {
         let mut periods = Vec::new();
-        let mut check = |at: Time, state: &RealState| match (periods.last_mut(), holds(at, state)) {
+        let mut update_periods = |at: Time, state: &RealState| match (periods.last_mut(), predicate(at, state)) {
             (Some((_, end @ None)), false) => *end = Some(at),
             (None | Some((_, Some(_))), true) => periods.push((at, None)),
             _ => {}
         };
-        check(Time::ZERO, &RealState::default());
-        self.replay(self.end, |at, _, state| check(at, state));
+        update_periods(Time::ZERO, &RealState::default());
+        self.replay(self.end, |at, _, state| update_periods(at, state));
         periods
     }
 
     /// Computes the same metrics as [`Outcome::of`], also excluding startup. Startup ends with the last quorum before a
     /// fault is applied or a member is lost.
     pub fn outcome(&self, now: Time) -> Outcome {
-        let (mut startup, mut is_final) = (None::<(Time, u32, Vec<MonId>)>, false);
+        let (mut startup, mut is_startup_over) = (None::<(Time, u32, Vec<MonId>)>, false);
         let state = self.replay(now, |at, event, state| {
-            is_final |= startup.is_some() && !matches!(event, RealEvent::Role { .. } | RealEvent::Victory { .. });
+            is_startup_over |=
+                startup.is_some() && !matches!(event, RealEvent::Role { .. } | RealEvent::Victory { .. });
             let Some(quorum) = state.serving_leader().map(|leader| state.quorum_of(leader)) else { return };
-            is_final |= startup.iter().flat_map(|(.., first)| first).any(|mon| !quorum.contains(mon));
-            if !is_final {
-                startup = Some((at, state.victories, quorum.to_vec()));
+            is_startup_over |= startup.iter().flat_map(|(.., members)| members).any(|mon| !quorum.contains(mon));
+            if !is_startup_over {
+                startup = Some((at, state.victory_count, quorum.to_vec()));
             }
         });
-        let (start, victories) = startup.map_or((Time::ZERO, state.victories), |(at, count, _)| (at, count));
+        let (startup_end, startup_victories) =
+            startup.map_or((Time::ZERO, state.victory_count), |(at, count, _)| (at, count));
         let outages = self.periods(|_, state| state.serving_leader().is_none());
-        let outages = outages.iter().filter(|(from, _)| (start..=now).contains(from));
-        let lengths = outages.map(|(from, to)| to.unwrap_or(now).min(now).since(*from));
+        let outages = outages.iter().filter(|(from, _)| (startup_end..=now).contains(from));
+        let outage_durations = outages.map(|(from, to)| to.unwrap_or(now).min(now).since(*from));
         Outcome {
             leader: state.serving_leader(),
-            elections: state.victories - victories,
-            blocked: lengths.clone().fold(Span::ZERO, |sum, length| sum + length),
-            longest_blocked: lengths.max().unwrap_or_default(),
+            elections: state.victory_count - startup_victories,
+            blocked: outage_durations.clone().fold(Span::ZERO, |sum, length| sum + length),
+            longest_blocked: outage_durations.max().unwrap_or_default(),
         }
     }
 }

@@ -15,21 +15,21 @@ pub struct RealMonitor {
     pub has_exited_quorum: bool,
 }
 
-const DOWN: RealMonitor =
+const STOPPED_MONITOR: RealMonitor =
     RealMonitor { state: State::Down, epoch: 0, leader: None, is_paused: false, has_exited_quorum: false };
 
 #[derive(Clone, Debug, Default)]
 pub struct RealState {
     monitors: BTreeMap<MonId, RealMonitor>,
     /// The quorum of each monitor's last victory.
-    quorums: BTreeMap<MonId, Vec<MonId>>,
+    quorum_by_leader: BTreeMap<MonId, Vec<MonId>>,
     /// The votes for each candidate and epoch. A candidate keeps a vote even if the voter then defers to another.
     votes: BTreeMap<(MonId, u32), Vec<MonId>>,
     /// Both directions of each link that is cut.
     pub cuts: BTreeSet<(MonId, MonId)>,
     /// The monitors that have been in a quorum.
-    pub joined: BTreeSet<MonId>,
-    pub victories: u32,
+    pub ever_in_quorum: BTreeSet<MonId>,
+    pub victory_count: u32,
 }
 
 impl RealState {
@@ -38,15 +38,15 @@ impl RealState {
             let voters = self.votes.entry((candidate, epoch)).or_default();
             voters.extend((!voters.contains(&mon)).then_some(mon));
         }
-        let monitor = self.monitors.entry(mon).or_insert(DOWN);
+        let monitor = self.monitors.entry(mon).or_insert(STOPPED_MONITOR);
         match *event {
             RealEvent::Role { state, epoch, leader } => *monitor = RealMonitor { state, epoch, leader, ..*monitor },
             RealEvent::Victory { ref quorum, .. } => {
-                self.quorums.insert(mon, quorum.clone());
-                self.joined.extend(quorum);
-                self.victories += 1;
+                self.quorum_by_leader.insert(mon, quorum.clone());
+                self.ever_in_quorum.extend(quorum);
+                self.victory_count += 1;
             }
-            RealEvent::Start | RealEvent::Stop => *monitor = DOWN,
+            RealEvent::Start | RealEvent::Stop => *monitor = STOPPED_MONITOR,
             RealEvent::Pause | RealEvent::Resume => monitor.is_paused = *event == RealEvent::Pause,
             RealEvent::QuorumExit => monitor.has_exited_quorum = true,
             RealEvent::QuorumEnter => monitor.has_exited_quorum = false,
@@ -56,7 +56,7 @@ impl RealState {
     }
 
     pub fn monitor(&self, mon: MonId) -> RealMonitor {
-        self.monitors.get(&mon).copied().unwrap_or(DOWN)
+        self.monitors.get(&mon).copied().unwrap_or(STOPPED_MONITOR)
     }
 
     pub fn is_running(&self, mon: MonId) -> bool {
@@ -68,7 +68,7 @@ impl RealState {
     }
 
     pub fn quorum_of(&self, leader: MonId) -> &[MonId] {
-        self.quorums.get(&leader).map_or(&[], Vec::as_slice)
+        self.quorum_by_leader.get(&leader).map_or(&[], Vec::as_slice)
     }
 
     /// The monitors in the state `leader`.

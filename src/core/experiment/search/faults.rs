@@ -32,36 +32,36 @@ named! {
 const CLOCK_OFFSETS_MS: [i32; 6] = [100, 1_000, 3_000, 6_000, 12_000, 60_000];
 
 #[derive(Clone, Debug)]
-pub(super) struct Generator {
+pub(super) struct FaultGenerator {
     /// The requested fault kinds that are applicable to this cluster.
     kinds: Vec<FaultKind>,
     monitors: Vec<MonId>,
-    has_cuts: bool,
+    has_initial_cuts: bool,
     max_faults: u32,
     start: Time,
     until: Time,
     /// Upper bounds for the random delay between two faults. One bound is picked for each fault.
-    gaps: [Span; 5],
+    max_gaps: [Span; 5],
 }
 
-impl Generator {
+impl FaultGenerator {
     pub fn new(world: &World, scenario: &Scenario, spec: &SearchSpec) -> Result<Self, Said> {
         let members = world.newest_map().into_iter().flat_map(|map| world.members(map));
         let monitors: Vec<MonId> = members.map(|(_, mon)| mon).collect();
         let is_cut = |from: MonId, to: MonId| world.wire().link(from, to).cut_by.is_some();
-        let has_cuts = monitors.iter().any(|from| monitors.iter().any(|to| is_cut(*from, *to)));
-        let is_possible = |kind: &FaultKind| {
+        let has_initial_cuts = monitors.iter().any(|from| monitors.iter().any(|to| is_cut(*from, *to)));
+        let is_kind_applicable = |kind: &FaultKind| {
             monitors.len() > 1 || !matches!(kind, FaultKind::Cut | FaultKind::Partition | FaultKind::Heal)
         };
         // Use the order of `FaultKind::ALL`, so that the order in `spec.faults` does not affect the result.
         let kinds: Vec<FaultKind> =
-            FaultKind::ALL.into_iter().filter(|kind| spec.faults.contains(kind)).filter(is_possible).collect();
-        if !kinds.iter().any(|kind| *kind != FaultKind::Heal || has_cuts) {
+            FaultKind::ALL.into_iter().filter(|kind| spec.faults.contains(kind)).filter(is_kind_applicable).collect();
+        if !kinds.iter().any(|kind| *kind != FaultKind::Heal || has_initial_cuts) {
             return Err(Phrase::FindNoFaults.into());
         }
         let options = &scenario.options;
         let lease_timeout = options.mon_lease.times_milli(options.mon_lease_ack_timeout_factor);
-        let gaps = [
+        let max_gaps = [
             // In order, these bounds let the next fault occur during an election's message exchange, before its
             // timeout, during a failover, just after a failover, or at any time.
             scenario.network.latency.1.times_milli(10_000),
@@ -70,7 +70,15 @@ impl Generator {
             (lease_timeout + options.mon_election_timeout).times_milli(2_000),
             Span(spec.until.0),
         ];
-        Ok(Self { kinds, monitors, has_cuts, max_faults: spec.max_faults, start: world.now(), until: spec.until, gaps })
+        Ok(Self {
+            kinds,
+            monitors,
+            has_initial_cuts,
+            max_faults: spec.max_faults,
+            start: world.now(),
+            until: spec.until,
+            max_gaps,
+        })
     }
 
     pub fn kinds(&self) -> &[FaultKind] {
@@ -84,7 +92,7 @@ impl Generator {
         let mut at = Time::from_ms(self.start.0 / 1_000 + 1);
         let mut faults: Vec<Scripted> = Vec::new();
         for _ in 0..count {
-            let max_gap = pick(rng, &self.gaps).min(self.until.since(at));
+            let max_gap = pick(rng, &self.max_gaps).min(self.until.since(at));
             at += Span::from_ms(rng.below(max_gap.0 / 1_000 + 1));
             let action = self.random_action(rng, &faults);
             faults.push(Scripted { at, action, by: By::Author });
@@ -92,30 +100,28 @@ impl Generator {
         faults
     }
 
-    fn random_action(&self, rng: &mut Chance, earlier: &[Scripted]) -> Action {
+    fn random_action(&self, rng: &mut Chance, earlier_faults: &[Scripted]) -> Action {
         let is_link_fault = |fault: &Scripted| matches!(fault.action, Action::Cut { .. } | Action::Partition { .. });
-        let can_heal = self.has_cuts || earlier.iter().any(is_link_fault);
+        let can_heal = self.has_initial_cuts || earlier_faults.iter().any(is_link_fault);
         let kinds: Vec<FaultKind> =
             self.kinds.iter().copied().filter(|kind| *kind != FaultKind::Heal || can_heal).collect();
         // Half of the faults target a monitor that an earlier fault has affected, for example to restart it.
-        let affected: Vec<MonId> = earlier.iter().filter_map(|fault| fault.action.about().0).collect();
+        let affected: Vec<MonId> = earlier_faults.iter().filter_map(|fault| fault.action.about().0).collect();
         let is_follow_up = !affected.is_empty() && rng.below(2) == 0;
         let mon = pick(rng, if is_follow_up { &affected } else { &self.monitors });
-        let toggle = |on: Action, off: Action| {
-            let last = earlier.iter().rfind(|fault| fault.action == on || fault.action == off);
-            if last.is_some_and(|fault| fault.action == on) { off } else { on }
+        let toggle = |start_fault: Action, end_fault: Action| {
+            let last = earlier_faults.iter().rfind(|fault| fault.action == start_fault || fault.action == end_fault);
+            if last.is_some_and(|fault| fault.action == start_fault) { end_fault } else { start_fault }
         };
-        let others: Vec<MonId> = self.monitors.iter().copied().filter(|other| *other != mon).collect();
+        let peers: Vec<MonId> = self.monitors.iter().copied().filter(|other| *other != mon).collect();
         match pick(rng, &kinds) {
             FaultKind::Kill => Action::Kill(vec![mon]),
             FaultKind::Restart => Action::Restart(vec![mon]),
             FaultKind::Pause => toggle(Action::Pause(vec![mon]), Action::Resume(vec![mon])),
             FaultKind::QuorumExit => toggle(Action::QuorumExit(mon), Action::QuorumEnter(mon)),
-            FaultKind::Cut => {
-                Action::Cut { from: mon, to: pick(rng, &others), both: rng.below(2) == 0, how: How::Drop }
-            }
+            FaultKind::Cut => Action::Cut { from: mon, to: pick(rng, &peers), both: rng.below(2) == 0, how: How::Drop },
             FaultKind::Partition => {
-                let separated_mon = pick(rng, &others);
+                let separated_mon = pick(rng, &peers);
                 let is_on_same_side = |other: &MonId| *other == mon || *other != separated_mon && rng.below(2) == 0;
                 let (same_side, other_side) = self.monitors.iter().copied().partition(is_on_same_side);
                 Action::Partition { groups: vec![same_side, other_side], how: How::Drop }

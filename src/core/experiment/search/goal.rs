@@ -14,7 +14,7 @@ pub(super) struct Goal {
     conditions: Vec<Condition>,
     is_negated: bool,
     /// The goal is checked from this time on.
-    from: Time,
+    check_from: Time,
     until: Time,
     /// Whether the goal can become true or false between two events.
     depends_on_time: bool,
@@ -22,27 +22,27 @@ pub(super) struct Goal {
 
 impl Goal {
     pub fn parse(spec: &SearchSpec, scenario: &Scenario) -> Result<Self, Said> {
-        let (never, conditions) =
+        let (has_never, conditions) =
             read_goal(&spec.goal, scenario).map_err(|reason| Phrase::FindBadGoal.with("reason", reason))?;
-        let is_negated = never != spec.violate;
-        let periods = conditions.iter().filter_map(event_filter);
-        let period_end = periods.map(|period| period.to).max().unwrap_or_default();
+        let is_negated = has_never != spec.violate;
+        let event_filters = conditions.iter().filter_map(event_filter);
+        let period_end = event_filters.map(|period| period.to).max().unwrap_or_default();
         if period_end > spec.until {
             return Err(Phrase::FindPeriodTooLate.into());
         }
         // A bound such as `unwritable <= 60s` holds early in every run, so check such a goal only at the end.
-        let from = if !is_negated && needs_full_period(&conditions) { spec.until } else { period_end };
+        let check_from = if !is_negated && needs_full_period(&conditions) { spec.until } else { period_end };
         let depends_on_time = conditions.iter().any(|condition| {
             matches!(condition, Condition::Outage(_) | Condition::Unwritable(_) | Condition::Lease(..))
         });
-        Ok(Self { conditions, is_negated, from, until: spec.until, depends_on_time })
+        Ok(Self { conditions, is_negated, check_from, until: spec.until, depends_on_time })
     }
 
     /// Enables the event counters and invariant checks that the goal's conditions need.
     pub fn prepare(&self, world: &mut World) {
         self.conditions.iter().filter_map(event_filter).for_each(|period| world.count(period));
         if self.conditions.iter().any(|condition| matches!(condition, Condition::Violation(_))) {
-            world.set_checked(world.can_be_checked());
+            world.set_checked(world.supports_invariant_checks());
         }
     }
 
@@ -52,9 +52,9 @@ impl Goal {
 
     /// Runs until the goal holds, and returns that time. Like an expectation, the goal is checked only after all
     /// simultaneous events have run.
-    pub fn first_hit(&self, run: &mut Simulation) -> Option<Time> {
+    pub fn run_until_reached(&self, run: &mut Simulation) -> Option<Time> {
         let trace = Trace::off();
-        run.advance_to(self.from);
+        run.advance_to(self.check_from);
         while !run.has_reached_limit() {
             let (now, next) = (run.now(), run.next_at().filter(|next| *next <= self.until));
             if self.holds(now, &run.world, &trace) {
@@ -82,14 +82,14 @@ impl Goal {
 /// Parses conditions as in an `expect` line, and returns whether they are negated. `unwritable >= 60s` becomes
 /// `never unwritable <= 60s`, which works only for a single condition, because `never` applies to the whole line.
 fn read_goal(text: &str, scenario: &Scenario) -> Result<(bool, Vec<Condition>), Said> {
-    let read = |text: &str| read_conditions(text, scenario).map_err(|error| error.said.clone());
+    let parse_conditions = |text: &str| read_conditions(text, scenario).map_err(|error| error.said.clone());
     let mut bounds = text.char_indices().filter_map(|(offset, _)| Some((offset, as_upper_bound(&text[offset..])?)));
-    let Some((start, bound)) = bounds.next() else { return read(text) };
+    let Some((start, bound)) = bounds.next() else { return parse_conditions(text) };
     if bounds.next().is_some() {
         return Err(Strings::FindLowerBoundAlone.into());
     }
-    match read(&format!("{}{bound}", &text[..start]))? {
-        (never, conditions) if conditions.len() == 1 => Ok((!never, conditions)),
+    match parse_conditions(&format!("{}{bound}", &text[..start]))? {
+        (has_never, conditions) if conditions.len() == 1 => Ok((!has_never, conditions)),
         _ => Err(Strings::FindLowerBoundAlone.into()),
     }
 }

@@ -19,7 +19,7 @@ use crate::scenario::{Condition, Scenario, Scripted};
 use crate::sim::Trace;
 use crate::sim::random::Chance;
 use crate::text::{Lang, Phrase, Said};
-use faults::Generator;
+use faults::FaultGenerator;
 use goal::Goal;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -93,11 +93,11 @@ pub struct Search {
     spec: SearchSpec,
     goal: Goal,
     /// The scenario with only the actions up to the first full quorum.
-    base: Scenario,
+    base_scenario: Scenario,
     ignored_actions: usize,
     /// The simulation at its first full quorum. Each run starts from a copy.
-    start: Simulation,
-    generator: Generator,
+    initial_state: Simulation,
+    generator: FaultGenerator,
 }
 
 impl Search {
@@ -111,16 +111,23 @@ impl Search {
             return Err(Phrase::FindMaxFaults.with("most", u64::from(MAX_FAULTS)));
         }
         let goal = Goal::parse(spec, scenario)?;
-        let mut base = scenario.plain();
-        let script = base.timeline();
-        let formed_at = first_full_quorum(&base, spec.until).ok_or(Phrase::FindNoQuorum)?;
+        let mut base_scenario = scenario.plain();
+        let script = base_scenario.timeline();
+        let formed_at = first_full_quorum_time(&base_scenario, spec.until).ok_or(Phrase::FindNoQuorum)?;
         let setup_len = script.partition_point(|scripted| scripted.at <= formed_at);
-        (base.script, base.every) = (script[..setup_len].to_vec(), Vec::new());
-        let mut start = Simulation::from_scenario(&base);
-        goal.prepare(&mut start.world);
-        start.advance_to(formed_at);
-        let generator = Generator::new(&start.world, &base, spec)?;
-        Ok(Self { spec: spec.clone(), goal, base, ignored_actions: script.len() - setup_len, start, generator })
+        (base_scenario.script, base_scenario.every) = (script[..setup_len].to_vec(), Vec::new());
+        let mut initial_state = Simulation::from_scenario(&base_scenario);
+        goal.prepare(&mut initial_state.world);
+        initial_state.advance_to(formed_at);
+        let generator = FaultGenerator::new(&initial_state.world, &base_scenario, spec)?;
+        Ok(Self {
+            spec: spec.clone(),
+            goal,
+            base_scenario,
+            ignored_actions: script.len() - setup_len,
+            initial_state,
+            generator,
+        })
     }
 
     pub const fn spec(&self) -> &SearchSpec {
@@ -135,11 +142,11 @@ impl Search {
     /// Tries these runs in order, and stops at the first one in which the goal holds.
     pub fn scan(&self, runs: Range<u32>) -> Scan {
         let mut scan = Scan::default();
-        for run in runs {
-            let mut simulation = self.start.clone().with_script(self.generate_faults(run));
+        for run_index in runs {
+            let mut simulation = self.initial_state.clone().with_script(self.generate_faults(run_index));
             scan.runs += 1;
-            if self.goal.first_hit(&mut simulation).is_some() {
-                return Scan { hit: Some(run), ..scan };
+            if self.goal.run_until_reached(&mut simulation).is_some() {
+                return Scan { hit: Some(run_index), ..scan };
             }
             scan.incomplete += u32::from(simulation.has_reached_limit());
         }
@@ -148,13 +155,13 @@ impl Search {
 
     /// Simplifies a run that [`Self::scan`] has found. Returns `None` for any other run.
     pub fn shrink(&self, run: u32, lang: Lang) -> Option<Found> {
-        let play = |faults: &[Scripted]| self.start.clone().with_script(faults.to_vec());
-        let reaches_goal = |faults: &[Scripted]| self.goal.first_hit(&mut play(faults)).is_some();
+        let with_faults = |faults: &[Scripted]| self.initial_state.clone().with_script(faults.to_vec());
+        let reaches_goal = |faults: &[Scripted]| self.goal.run_until_reached(&mut with_faults(faults)).is_some();
         let faults = Some(self.generate_faults(run)).filter(|faults| reaches_goal(faults))?;
-        let faults = shrink::shrink(faults, self.start.now(), &reaches_goal);
-        let hit = self.goal.first_hit(&mut play(&faults))?;
-        let at = shrink::round_up(hit, &|at| self.goal.holds_at(&mut play(&faults), at));
-        let mut scenario = self.base.clone();
+        let faults = shrink::shrink(faults, self.initial_state.now(), &reaches_goal);
+        let reached_at = self.goal.run_until_reached(&mut with_faults(&faults))?;
+        let at = shrink::round_up(reached_at, &|at| self.goal.holds_at(&mut with_faults(&faults), at));
+        let mut scenario = self.base_scenario.clone();
         scenario.script.extend(faults.iter().cloned());
         scenario.expects.push(self.goal.expectation(at));
         scenario.title = Phrase::FindTitle.with("goal", self.goal_text(shorten)).text(lang);
@@ -178,17 +185,17 @@ impl Search {
     }
 
     fn goal_text(&self, format: fn(&str) -> String) -> String {
-        let line = self.base.expect_line(&self.goal.expectation(Time::ZERO));
+        let line = self.base_scenario.expect_line(&self.goal.expectation(Time::ZERO));
         format(line.splitn(4, ' ').last().unwrap_or_default())
     }
 
-    fn generate_faults(&self, run: u32) -> Vec<Scripted> {
-        self.generator.generate(&mut Chance::for_run(self.spec.seed, run))
+    fn generate_faults(&self, run_index: u32) -> Vec<Scripted> {
+        self.generator.generate(&mut Chance::for_run(self.spec.seed, run_index))
     }
 }
 
 /// Returns the time of the first quorum of all running monitors, or else of the first quorum of any size.
-fn first_full_quorum(scenario: &Scenario, until: Time) -> Option<Time> {
+fn first_full_quorum_time(scenario: &Scenario, until: Time) -> Option<Time> {
     /// A late message from the initial election can undo a quorum within this time.
     const ELECTION_RACE_WINDOW: Span = Span::from_secs(1);
     let (script, mut run) = (scenario.timeline(), Simulation::from_scenario(scenario));
@@ -198,9 +205,9 @@ fn first_full_quorum(scenario: &Scenario, until: Time) -> Option<Time> {
         if world.startup().and(world.serving()).is_none() {
             (formed_at, deadline) = (None, until);
         } else if formed_at.is_none() && !holds(&Condition::LeftOut, now, world, &Trace::off()) {
-            let next_action =
+            let before_next_action =
                 script.iter().find(|scripted| scripted.at > now).map_or(until, |entry| Time(entry.at.0 - 1));
-            (formed_at, deadline) = (Some(now), (now + ELECTION_RACE_WINDOW).min(next_action).min(until));
+            (formed_at, deadline) = (Some(now), (now + ELECTION_RACE_WINDOW).min(before_next_action).min(until));
         }
     }
     formed_at.or_else(|| run.world.startup().map(|startup| startup.end))

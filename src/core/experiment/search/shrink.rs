@@ -15,7 +15,7 @@ pub(super) fn shrink(
 ) -> Vec<Scripted> {
     remove_faults(&mut faults, reaches_goal);
     loop {
-        (0..faults.len()).for_each(|index| round_fault(&mut faults, index, start, reaches_goal));
+        (0..faults.len()).for_each(|index| round_fault_time(&mut faults, index, start, reaches_goal));
         // Rounding the times can make another fault unnecessary.
         if !remove_faults(&mut faults, reaches_goal) {
             return faults;
@@ -25,30 +25,31 @@ pub(super) fn shrink(
 
 /// Removes faults one at a time while the goal is still reached. Returns whether any was removed.
 fn remove_faults(faults: &mut Vec<Scripted>, reaches_goal: &dyn Fn(&[Scripted]) -> bool) -> bool {
-    let count = faults.len();
-    let without = |faults: &[Scripted], index: usize| [&faults[..index], &faults[index + 1..]].concat();
+    let original_count = faults.len();
+    let without_fault = |faults: &[Scripted], index: usize| [&faults[..index], &faults[index + 1..]].concat();
     while let Some(candidate) =
-        (0..faults.len()).map(|index| without(faults, index)).find(|candidate| reaches_goal(candidate))
+        (0..faults.len()).map(|index| without_fault(faults, index)).find(|candidate| reaches_goal(candidate))
     {
         *faults = candidate;
     }
-    faults.len() < count
+    faults.len() < original_count
 }
 
 /// Rounds a fault's time as coarsely as possible while still reaching the goal. Later faults may shift with it.
-fn round_fault(faults: &mut Vec<Scripted>, index: usize, start: Time, reaches_goal: &dyn Fn(&[Scripted]) -> bool) {
-    let at = faults[index].at.0;
+fn round_fault_time(faults: &mut Vec<Scripted>, index: usize, start: Time, reaches_goal: &dyn Fn(&[Scripted]) -> bool) {
+    let fault_us = faults[index].at.0;
     let previous = index.checked_sub(1).map_or(start, |previous| faults[previous].at).0;
     // For each unit, try the earliest time first, so that the resulting scenario is short.
-    let times = ROUNDING_UNITS_US
-        .iter()
-        .flat_map(|unit| [(previous + 1).next_multiple_of(*unit), at - at % unit, at.next_multiple_of(*unit)]);
-    let moved = |to: u64, end: usize| {
-        let mut moved = faults.clone();
-        moved[index..end].iter_mut().for_each(|fault| fault.at = Time(fault.at.0 - at + to));
-        moved
+    let candidate_times_us = ROUNDING_UNITS_US.iter().flat_map(|unit| {
+        [(previous + 1).next_multiple_of(*unit), fault_us - fault_us % unit, fault_us.next_multiple_of(*unit)]
+    });
+    let shift_faults = |to: u64, end: usize| {
+        let mut shifted = faults.clone();
+        shifted[index..end].iter_mut().for_each(|fault| fault.at = Time(fault.at.0 - fault_us + to));
+        shifted
     };
-    let mut candidates = times.flat_map(|to| [moved(to, faults.len()), moved(to, index + 1)]);
+    let mut candidates =
+        candidate_times_us.flat_map(|to| [shift_faults(to, faults.len()), shift_faults(to, index + 1)]);
     let is_valid = |faults: &[Scripted]| faults[0].at > start && faults.is_sorted_by_key(|fault| fault.at);
     if let Some(rounded) = candidates.find(|faults| is_valid(faults) && reaches_goal(faults)) {
         *faults = rounded;
@@ -56,7 +57,7 @@ fn round_fault(faults: &mut Vec<Scripted>, index: usize, start: Time, reaches_go
 }
 
 /// Rounds `reached_at` up, by at most one second, to the coarsest unit at which the goal still holds.
-pub(super) fn round_up(hit: Time, holds_at: &dyn Fn(Time) -> bool) -> Time {
+pub(super) fn round_up(reached_at: Time, holds_at: &dyn Fn(Time) -> bool) -> Time {
     let units = ROUNDING_UNITS_US.iter().filter(|unit| **unit <= 1_000_000);
-    units.map(|unit| Time(hit.0.next_multiple_of(*unit))).find(|at| holds_at(*at)).unwrap_or(hit)
+    units.map(|unit| Time(reached_at.0.next_multiple_of(*unit))).find(|at| holds_at(*at)).unwrap_or(reached_at)
 }

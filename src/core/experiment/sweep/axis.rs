@@ -8,7 +8,7 @@ use crate::scenario::{Change, DocError, Edition, Place, Scenario, read_change};
 use crate::text::{Phrase, Said};
 
 /// The settings that a sweep can vary in addition to Ceph options.
-const SETTINGS: [&str; 5] = ["monitors", "strategy", "edition", "latency", "loss"];
+const SCENARIO_SETTINGS: [&str; 5] = ["monitors", "strategy", "edition", "latency", "loss"];
 
 /// Value separators, including the commas that Chinese input methods produce.
 const SEPARATORS: [char; 3] = [',', '，', '、'];
@@ -23,7 +23,8 @@ impl Axis {
     pub fn parse(text: &str, scenario: &Scenario) -> Result<Self, Said> {
         let (name, values) = text.split_once('=').ok_or_else(|| Phrase::SweepVaryForm.with("text", shorten(text)))?;
         let name = name.trim();
-        let known_names: Vec<&str> = SETTINGS.into_iter().chain(OPTIONS.iter().map(|option| option.name)).collect();
+        let known_names: Vec<&str> =
+            SCENARIO_SETTINGS.into_iter().chain(OPTIONS.iter().map(|option| option.name)).collect();
         if !known_names.contains(&name) {
             return Err(DocError::unknown(Place::NOWHERE, Phrase::SweepSetting, name, &known_names).said.clone());
         }
@@ -36,12 +37,12 @@ impl Axis {
         }
         let mut axis = Self { name: name.to_owned(), values: Vec::new() };
         for value in values.split(SEPARATORS).map(str::trim) {
-            let invalid = |reason: Said| {
+            let value_error = |reason: Said| {
                 Phrase::SweepBadValue.with("name", name).with("value", shorten(value)).with("reason", reason)
             };
-            let change = parse_value(name, value, scenario).map_err(invalid)?;
+            let change = parse_value(name, value, scenario).map_err(value_error)?;
             if axis.values.iter().any(|(_, earlier)| *earlier == change) {
-                return Err(invalid(Phrase::SweepValueTwice.into()));
+                return Err(value_error(Phrase::SweepValueTwice.into()));
             }
             axis.values.push((value.to_owned(), change));
         }
@@ -68,9 +69,9 @@ fn parse_value(name: &str, value: &str, scenario: &Scenario) -> Result<Change, S
         return Err(Phrase::SweepValueForm.into());
     }
     let percentage = value.strip_suffix('%').filter(|_| name == "loss");
-    let share = percentage.and_then(|text| Number::parse(text)?.scaled(10_000));
-    let value = share.map_or_else(|| value.to_owned(), |share| Number::millionths(share).to_string());
-    let prefix = if SETTINGS.contains(&name) { "" } else { "option " };
+    let loss_ppm = percentage.and_then(|text| Number::parse(text)?.scaled(10_000));
+    let value = loss_ppm.map_or_else(|| value.to_owned(), |loss_ppm| Number::millionths(loss_ppm).to_string());
+    let prefix = if SCENARIO_SETTINGS.contains(&name) { "" } else { "option " };
     read_change(&format!("{prefix}{name} {value}"), scenario).map_err(|error| error.said.clone())
 }
 

@@ -19,16 +19,16 @@ pub fn result_warnings(sweep: &Sweep, tallies: &[Tally]) -> Vec<Said> {
     let (runs, early_faults) = (total(|tally| tally.runs), total(|tally| tally.early_faults));
     let mut warnings = Vec::new();
     if tallies.iter().any(|tally| lower_bounds(&tally.unwritable_ms).contains(&true)) {
-        let cut_off = total(|tally| tally.unwritable_ms.cut_off());
-        warnings.push(Strings::SweepCutOff.with("n", cut_off).with("runs", runs));
+        let cut_off_count = total(|tally| tally.unwritable_ms.cut_off_count());
+        warnings.push(Strings::SweepCutOff.with("n", cut_off_count).with("runs", runs));
     }
     if early_faults > 0 {
         warnings.push(Strings::SweepEarlyFault.with("n", early_faults).with("runs", runs));
     }
     let names = sweep.variants.iter().take(1).flat_map(|variant| &variant.values).map(|(name, _)| name);
-    for (axis, name) in names.enumerate() {
-        let is_explained = sweep.warnings.iter().any(|warning| warning.value("option") == Some(&Arg::from(name)));
-        if !is_explained && makes_no_difference(axis, &sweep.variants, tallies) {
+    for (axis_index, name) in names.enumerate() {
+        let has_warning = sweep.warnings.iter().any(|warning| warning.value("option") == Some(&Arg::from(name)));
+        if !has_warning && axis_has_no_effect(axis_index, &sweep.variants, tallies) {
             warnings.push(Strings::SweepNoDifference.with("option", name));
         }
     }
@@ -37,9 +37,9 @@ pub fn result_warnings(sweep: &Sweep, tallies: &[Tally]) -> Vec<Said> {
 
 /// Whether the setting at `axis_index` has no effect: some variants differ only in it, and all such pairs have
 /// identical results.
-fn makes_no_difference(axis: usize, variants: &[Variant], tallies: &[Tally]) -> bool {
+fn axis_has_no_effect(axis_index: usize, variants: &[Variant], tallies: &[Tally]) -> bool {
     let differs_only_on_axis = |left: &Variant, right: &Variant| {
-        left.values.iter().zip(&right.values).enumerate().all(|(index, (a, b))| (a != b) == (index == axis))
+        left.values.iter().zip(&right.values).enumerate().all(|(index, (a, b))| (a != b) == (index == axis_index))
     };
     let rows = || variants.iter().zip(tallies);
     let pairs = rows().flat_map(|left| rows().map(move |right| (left, right)));

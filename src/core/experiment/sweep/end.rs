@@ -5,37 +5,43 @@ use crate::mon::{Span, Time};
 use crate::scenario::{Action, Scenario};
 
 /// The recovery time that [`Scenario::default_end`] allows, which is enough for Ceph's default timers.
-const DEFAULT_MARGIN: Span = Span::from_secs(30);
+const DEFAULT_RECOVERY: Span = Span::from_secs(30);
 
 /// Extends the scenario's default end until the slowest variant has time for a failover. All variants get the same end,
 /// so that their numbers of elections can be compared.
 pub(super) fn default_end<'a>(scenario: &Scenario, variants: impl Iterator<Item = &'a Scenario>) -> Time {
-    let slowest = variants.map(failover_time).max().unwrap_or_default();
-    let extension = Span(slowest.0.next_multiple_of(DEFAULT_MARGIN.0).saturating_sub(DEFAULT_MARGIN.0));
+    let longest_failover = variants.map(failover_time).max().unwrap_or_default();
+    let extension = Span(longest_failover.0.next_multiple_of(DEFAULT_RECOVERY.0).saturating_sub(DEFAULT_RECOVERY.0));
     let end = scenario.default_end();
     (end + extension).min(MAX_UNTIL).max(end)
 }
 
 /// Returns the interval at which the leader renews its lease, which also bounds the random delay of a run's actions.
-pub(super) fn lease_renewal(scenario: &Scenario) -> Span {
+pub(super) fn lease_renew_interval(scenario: &Scenario) -> Span {
     scenario.options.mon_lease.times_milli(scenario.options.mon_lease_renew_interval_factor)
 }
 
 /// An estimate of the longest time from a scripted fault to the next quorum, if that takes two elections.
 fn failover_time(scenario: &Scenario) -> Span {
     /// The number of message delays in two elections, including probing and Paxos recovery.
-    const MESSAGE_DELAYS: u64 = 16;
+    const MESSAGE_HOPS: u64 = 16;
     let options = &scenario.options;
     let actions = || scenario.script.iter().map(|scripted| &scripted.action);
     let lease_factor = options.mon_lease_ack_timeout_factor.max(options.mon_accept_timeout_factor);
-    let detection = options.mon_lease.times_milli(lease_factor).max(options.mon_elector_ping_timeout);
+    let detection_time = options.mon_lease.times_milli(lease_factor).max(options.mon_elector_ping_timeout);
     // The election timeout of a monitor that has voted is one second longer than the candidate's.
-    let election = options.mon_election_timeout + Span::from_secs(1);
+    let election_time = options.mon_election_timeout + Span::from_secs(1);
     let latencies =
         actions().filter_map(|action| if let Action::Latency { range, .. } = action { Some(range.1) } else { None });
-    let messages = Span(latencies.fold(scenario.network.latency.1, Span::max).0 * MESSAGE_DELAYS);
+    let network_time = Span(latencies.fold(scenario.network.latency.1, Span::max).0 * MESSAGE_HOPS);
     let may_sync = scenario.monitors.iter().any(|mon| mon.last_committed.is_some())
         || actions().any(|action| matches!(action, Action::Commit { .. } | Action::Wipe(_) | Action::Add(_)));
-    let sync = if may_sync { options.mon_sync_timeout } else { Span::ZERO };
-    lease_renewal(scenario) + detection + options.mon_probe_timeout + sync + election + election + messages
+    let sync_time = if may_sync { options.mon_sync_timeout } else { Span::ZERO };
+    lease_renew_interval(scenario)
+        + detection_time
+        + options.mon_probe_timeout
+        + sync_time
+        + election_time
+        + election_time
+        + network_time
 }

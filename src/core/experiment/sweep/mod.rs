@@ -49,15 +49,15 @@ impl Variant {
         self.values.iter().map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join(" ")
     }
 
-    fn seed(&self, run: u32) -> u64 {
-        self.scenario.seed.wrapping_add(run.into())
+    fn seed(&self, run_index: u32) -> u64 {
+        self.scenario.seed.wrapping_add(run_index.into())
     }
 
     /// Returns a function that delays an action by a random fraction of the lease renewal interval, fixed for each run.
     /// Setup actions at time zero are not delayed.
-    fn shift(&self, run: u32) -> impl Fn(&mut Time) + use<> {
-        let renewal = end::lease_renewal(&self.scenario);
-        let millionths = Chance::for_run(self.scenario.seed, run).below(1_000_000);
+    fn action_delayer(&self, run_index: u32) -> impl Fn(&mut Time) + use<> {
+        let renewal = end::lease_renew_interval(&self.scenario);
+        let millionths = Chance::for_run(self.scenario.seed, run_index).below(1_000_000);
         let offset = Span::from_ms(renewal.0 / 1_000 * millionths / 1_000_000);
         move |at| {
             if *at > Time::ZERO {
@@ -67,18 +67,18 @@ impl Variant {
     }
 
     /// Whether this run's random delay moves an action past `until`.
-    fn postpones_action(&self, run: u32, until: Time) -> bool {
+    fn postpones_action(&self, run_index: u32, until: Time) -> bool {
         let last_due = self.scenario.script.iter().rfind(|scripted| scripted.at <= until);
         last_due.map(|scripted| scripted.at).is_some_and(|mut at| {
-            self.shift(run)(&mut at);
+            self.action_delayer(run_index)(&mut at);
             at > until
         })
     }
 
     fn ends_early(&self, runs: u32, until: Time) -> bool {
         self.scenario.script.last().is_some_and(|last| {
-            let is_close = last.at > Time::ZERO && last.at + end::lease_renewal(&self.scenario) > until;
-            last.at > until || is_close && (0..runs).any(|run| self.postpones_action(run, until))
+            let may_be_postponed = last.at > Time::ZERO && last.at + end::lease_renew_interval(&self.scenario) > until;
+            last.at > until || may_be_postponed && (0..runs).any(|run| self.postpones_action(run, until))
         })
     }
 }
@@ -106,23 +106,25 @@ impl Sweep {
         if let [first, second] = &axes[..] {
             first.check_compatible(second)?;
         }
-        let count: usize = axes.iter().map(|axis| axis.values.len()).product();
-        if count > MAX_VARIANTS {
-            return Err(Phrase::SweepTooManyVariants.with("count", count as u64).with("most", MAX_VARIANTS as u64));
+        let variant_count: usize = axes.iter().map(|axis| axis.values.len()).product();
+        if variant_count > MAX_VARIANTS {
+            return Err(Phrase::SweepTooManyVariants
+                .with("count", variant_count as u64)
+                .with("most", MAX_VARIANTS as u64));
         }
 
         let all_changes: Vec<Change> = axes.iter().flat_map(|axis| &axis.values).map(|entry| entry.1.clone()).collect();
         let mut base = scenario.plain().prepared_for(&all_changes)?;
         // Expand repeated actions, so that each occurrence is shifted separately.
         (base.script, base.every) = (base.timeline(), Vec::new());
-        let variant = |(values, changes): (Vec<(String, String)>, Vec<Change>)| {
+        let build_variant = |(values, changes): (Vec<(String, String)>, Vec<Change>)| {
             let scenario = base.variant(&changes)?;
             Ok(Variant { values, cluster: scenario.cluster(), scenario })
         };
-        let variants = axis::combinations(&axes).into_iter().map(variant).collect::<Result<Vec<_>, Said>>()?;
+        let variants = axis::combinations(&axes).into_iter().map(build_variant).collect::<Result<Vec<_>, Said>>()?;
         let scenarios: Vec<&Scenario> = variants.iter().map(|variant| &variant.scenario).collect();
         let until = spec.until.unwrap_or_else(|| end::default_end(scenario, scenarios.iter().copied()));
-        limits::check(u64::from(spec.runs) * count as u64, until)?;
+        limits::check(u64::from(spec.runs) * variant_count as u64, until)?;
 
         let warnings = warnings::check_changes(&base, &all_changes, &scenarios);
         let is_covered = |change: &Change| matches!(change, Change::Until(_)) || all_changes.contains(change);
@@ -157,14 +159,14 @@ impl Sweep {
         let variant = &self.variants[variant];
         let (mut cluster, mut tally) = (variant.cluster.clone(), Tally::default());
         for run in runs {
-            let (mut script, shift) = (variant.scenario.script.clone(), variant.shift(run));
-            script.iter_mut().for_each(|scripted| shift(&mut scripted.at));
+            let (mut script, delay) = (variant.scenario.script.clone(), variant.action_delayer(run));
+            script.iter_mut().for_each(|scripted| delay(&mut scripted.at));
             cluster.seed = variant.seed(run);
             let faults =
                 script.iter().filter(|entry| entry.at > Time::ZERO && !matches!(entry.action, Action::Boot(_)));
-            let first_fault = faults.map(|entry| entry.at).next().filter(|at| *at <= self.until);
+            let first_fault_at = faults.map(|entry| entry.at).next().filter(|at| *at <= self.until);
             let mut simulation = Simulation::new(&cluster, script);
-            if let Some(at) = first_fault {
+            if let Some(at) = first_fault_at {
                 simulation.advance_to(Time(at.0 - 1));
                 tally.early_faults += u32::from(simulation.world.is_starting());
             }
@@ -181,9 +183,9 @@ impl Sweep {
     /// The scenario that replays one run of a variant.
     pub fn scenario(&self, variant: usize, run: u32) -> Scenario {
         let variant = &self.variants[variant];
-        let (mut scenario, shift) = (variant.scenario.clone(), variant.shift(run));
+        let (mut scenario, delay) = (variant.scenario.clone(), variant.action_delayer(run));
         scenario.seed = variant.seed(run);
-        scenario.script.iter_mut().for_each(|scripted| shift(&mut scripted.at));
+        scenario.script.iter_mut().for_each(|scripted| delay(&mut scripted.at));
         scenario
     }
 }

@@ -23,11 +23,11 @@ pub struct Tally {
 
 impl Tally {
     /// Adds one run's outcome. `is_cut_off` means that the run ended too soon to measure its longest outage.
-    pub(super) fn add(&mut self, run: u32, outcome: Outcome, is_cut_off: bool) {
-        let entry = Entry { count: 1, cut_off: 0, first_run: run };
+    pub(super) fn add(&mut self, run_index: u32, outcome: Outcome, is_cut_off: bool) {
+        let entry = Occurrences { count: 1, cut_off: 0, first_run: run_index };
         self.runs += 1;
         self.unwritable_ms
-            .add((outcome.longest_blocked.0 + 500) / 1_000, Entry { cut_off: is_cut_off.into(), ..entry });
+            .add((outcome.longest_blocked.0 + 500) / 1_000, Occurrences { cut_off: is_cut_off.into(), ..entry });
         self.elections.add(outcome.elections.into(), entry);
         if let Some(leader) = outcome.leader {
             *self.leaders.entry(leader.0).or_default() += 1;
@@ -54,7 +54,7 @@ impl Tally {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-struct Entry {
+struct Occurrences {
     count: u32,
     /// The number of runs that ended too soon, so that the value is only a lower bound.
     cut_off: u32,
@@ -63,7 +63,7 @@ struct Entry {
 
 /// How often each value of a measurement occurred.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Distribution(BTreeMap<u64, Entry>);
+pub struct Distribution(BTreeMap<u64, Occurrences>);
 
 /// Percentiles by the nearest-rank method, so each is the value of an actual run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -85,14 +85,14 @@ pub struct Bin {
 }
 
 impl Distribution {
-    fn add(&mut self, value: u64, added: Entry) {
-        let entry = self.0.entry(value).or_insert(Entry { count: 0, cut_off: 0, ..added });
+    fn add(&mut self, value: u64, added: Occurrences) {
+        let entry = self.0.entry(value).or_insert(Occurrences { count: 0, cut_off: 0, ..added });
         entry.count += added.count;
         entry.cut_off += added.cut_off;
         entry.first_run = entry.first_run.min(added.first_run);
     }
 
-    pub(super) fn cut_off(&self) -> u32 {
+    pub(super) fn cut_off_count(&self) -> u32 {
         self.0.values().map(|entry| entry.cut_off).sum()
     }
 
@@ -138,8 +138,9 @@ pub fn lower_bounds(distribution: &Distribution) -> [bool; 4] {
 
 /// The minimum, median, 95th percentile and maximum as text, with `≥` before a lower bound. `None` without runs.
 pub fn marked_quantiles(distribution: &Distribution, format: impl Fn(u64) -> String) -> Option<[String; 4]> {
-    let mark = |(value, is_lower_bound)| format!("{}{}", if is_lower_bound { "≥" } else { "" }, format(value));
-    Some(distribution.percentiles()?.map(mark))
+    let format_with_mark =
+        |(value, is_lower_bound)| format!("{}{}", if is_lower_bound { "≥" } else { "" }, format(value));
+    Some(distribution.percentiles()?.map(format_with_mark))
 }
 
 /// The number of runs whose value is in this range, and is only a lower bound.

@@ -4,6 +4,6 @@ mod monmap;
 mod quorum;
 mod scenario;
 
-pub(crate) use monmap::{choose_monmap, is_own_cluster, is_unrelated};
-pub(crate) use quorum::{Claim, StatusClaims};
+pub(crate) use monmap::{choose_monmap, is_stray_solo_monmap, is_unrelated};
+pub(crate) use quorum::{QuorumClaim, StatusClaims};
 pub(super) use scenario::derive_scenario;

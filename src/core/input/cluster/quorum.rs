@@ -1,11 +1,11 @@
 //! Chooses among the quorums that status output reports.
 
-use super::is_own_cluster;
+use super::is_stray_solo_monmap;
 use crate::input::observation::{Election, Fact, Monmap, Observation, Quorum};
 
 /// A quorum that was reported at some time.
 #[derive(Clone)]
-pub(crate) struct Claim<'a> {
+pub(crate) struct QuorumClaim<'a> {
     pub observation: &'a Observation,
     /// The quorum's members. Empty if the output only proves that a quorum exists.
     pub members: &'a [String],
@@ -15,7 +15,7 @@ pub(crate) struct Claim<'a> {
     pub age_secs: Option<u64>,
 }
 
-impl<'a> Claim<'a> {
+impl<'a> QuorumClaim<'a> {
     pub fn from_observation(observation: &'a Observation) -> Option<Self> {
         let (leader, size, epoch, age_secs) = match &observation.fact {
             Fact::Quorum(quorum) => (&quorum.leader, quorum.size, quorum.epoch, quorum.age_secs),
@@ -36,7 +36,7 @@ impl<'a> Claim<'a> {
     /// Whether a member's `mon_status` shows that it has since left this quorum.
     pub fn is_ended_by(&self, status: &Observation) -> bool {
         let Fact::Answer(answer) = &status.fact else { return false };
-        let is_newer = answer.epoch.zip(self.epoch).map(|(answer, claim)| answer >= claim);
+        let is_newer = answer.epoch.zip(self.epoch).map(|(status_epoch, quorum_epoch)| status_epoch >= quorum_epoch);
         !answer.state.in_quorum() && is_newer.unwrap_or(self.is_logged() || !self.observation.is_after(status))
     }
 
@@ -57,19 +57,19 @@ pub(crate) struct StatusClaims<'a> {
 }
 
 impl<'a> StatusClaims<'a> {
-    pub fn iter(self) -> impl Iterator<Item = Claim<'a>> {
+    pub fn iter(self) -> impl Iterator<Item = QuorumClaim<'a>> {
         let fsid = self.monmap.and_then(|monmap| monmap.fsid.as_ref());
         let is_foreign = move |monmap: &Monmap| {
-            monmap.fsid.as_ref().zip(fsid).is_some_and(|(own, ours)| own != ours)
-                || is_own_cluster(monmap, self.observations)
+            monmap.fsid.as_ref().zip(fsid).is_some_and(|(a, b)| a != b)
+                || is_stray_solo_monmap(monmap, self.observations)
         };
         self.observations
             .iter()
             .filter(move |it| it.period.is_none() && !it.monmap().is_some_and(is_foreign))
-            .filter_map(Claim::from_observation)
+            .filter_map(QuorumClaim::from_observation)
     }
 
-    pub fn newest(self) -> Option<Claim<'a>> {
+    pub fn newest(self) -> Option<QuorumClaim<'a>> {
         self.iter().max_by_key(|claim| {
             let source = &claim.observation.source;
             (!claim.members.is_empty(), !claim.is_from_health(), claim.epoch, source.file, source.line)
@@ -77,7 +77,7 @@ impl<'a> StatusClaims<'a> {
     }
 
     /// Fills in the claim's missing leader, size and age from other outputs that report the same quorum.
-    pub fn complete(self, mut claim: Claim<'a>) -> Claim<'a> {
+    pub fn fill_in_details(self, mut claim: QuorumClaim<'a>) -> QuorumClaim<'a> {
         for other in self.iter() {
             if other.has_same_members(&claim) && (other.epoch.is_none() || other.epoch == claim.epoch) {
                 claim.leader = claim.leader.or(other.leader);

@@ -14,18 +14,18 @@ pub(super) struct Archive {
     depth: u8,
     /// The part of the next header that has arrived.
     header: Vec<u8>,
-    body: Body,
+    body: EntryBody,
     /// The number of unread bytes in the current entry.
-    remaining: u64,
+    remaining_bytes: u64,
     /// The number of unread padding bytes after the current entry.
-    padding: u64,
+    padding_bytes: u64,
     /// The next entry's path, if a GNU or pax extension header has overridden it.
     next_path: Option<Vec<u8>>,
     next_size: Option<u64>,
     is_damaged: bool,
 }
 
-enum Body {
+enum EntryBody {
     Skipped,
     File(Decoder),
     LongName(Vec<u8>),
@@ -46,9 +46,9 @@ impl Archive {
             name,
             depth,
             header: Vec::new(),
-            body: Body::Skipped,
-            remaining: 0,
-            padding: 0,
+            body: EntryBody::Skipped,
+            remaining_bytes: 0,
+            padding_bytes: 0,
             next_path: None,
             next_size: None,
             is_damaged: false,
@@ -57,34 +57,35 @@ impl Archive {
 
     pub(super) fn feed(&mut self, mut chunk: &[u8], sink: &mut impl Sink) {
         while !chunk.is_empty() && !self.is_damaged {
-            if self.remaining > 0 {
-                let data = take(&mut chunk, self.remaining);
-                self.remaining -= data.len() as u64;
+            if self.remaining_bytes > 0 {
+                let data = take_prefix(&mut chunk, self.remaining_bytes);
+                self.remaining_bytes -= data.len() as u64;
                 match &mut self.body {
-                    Body::Skipped => {}
-                    Body::File(decoder) => decoder.feed(data, sink),
-                    Body::LongName(bytes) | Body::Pax(bytes) => bytes.extend(data),
+                    EntryBody::Skipped => {}
+                    EntryBody::File(decoder) => decoder.feed(data, sink),
+                    EntryBody::LongName(bytes) | EntryBody::Pax(bytes) => bytes.extend(data),
                 }
-            } else if self.padding > 0 {
-                self.padding -= take(&mut chunk, self.padding).len() as u64;
+            } else if self.padding_bytes > 0 {
+                self.padding_bytes -= take_prefix(&mut chunk, self.padding_bytes).len() as u64;
             } else {
-                self.header.extend(take(&mut chunk, (BLOCK_BYTES - self.header.len()) as u64));
+                self.header.extend(take_prefix(&mut chunk, (BLOCK_BYTES - self.header.len()) as u64));
                 if self.header.len() == BLOCK_BYTES {
                     self.is_damaged = self.begin_entry().is_none();
                     self.header.clear();
                 }
             }
-            if self.remaining == 0 {
+            if self.remaining_bytes == 0 {
                 self.end_entry(None, sink);
             }
         }
     }
 
     /// Closes the current entry. Returns `container_problem` if set, or else any damage or truncation of this archive.
-    pub(super) fn finish(mut self, outer: Option<Problem>, sink: &mut impl Sink) -> Option<Problem> {
-        let is_truncated = self.remaining > 0 || self.header.iter().any(|byte| *byte != 0);
-        let own = self.is_damaged.then_some(Problem::Damaged).or(is_truncated.then_some(Problem::Truncated));
-        let problem = outer.or(own);
+    pub(super) fn finish(mut self, container_problem: Option<Problem>, sink: &mut impl Sink) -> Option<Problem> {
+        let is_truncated = self.remaining_bytes > 0 || self.header.iter().any(|byte| *byte != 0);
+        let archive_problem =
+            self.is_damaged.then_some(Problem::Damaged).or(is_truncated.then_some(Problem::Truncated));
+        let problem = container_problem.or(archive_problem);
         self.end_entry(problem.clone(), sink);
         problem
     }
@@ -98,27 +99,31 @@ impl Archive {
         let header = is_tar(&self.header).then(|| Header::from_byte_slice(&self.header))?;
         let mut size = header.entry_size().ok()?;
         self.body = match header.entry_type() {
-            EntryType::GNULongName if size <= MAX_EXTENSION_BYTES => Body::LongName(Vec::new()),
-            EntryType::XHeader if size <= MAX_EXTENSION_BYTES => Body::Pax(Vec::new()),
-            EntryType::GNULongLink => Body::Skipped,
+            EntryType::GNULongName if size <= MAX_EXTENSION_BYTES => EntryBody::LongName(Vec::new()),
+            EntryType::XHeader if size <= MAX_EXTENSION_BYTES => EntryBody::Pax(Vec::new()),
+            EntryType::GNULongLink => EntryBody::Skipped,
             kind => {
                 size = self.next_size.take().unwrap_or(size);
                 let path = self.next_path.take().unwrap_or_else(|| header.path_bytes().into_owned());
                 let is_file = matches!(kind, EntryType::Regular | EntryType::Continuous | EntryType::GNUSparse);
-                if is_file { Body::File(Decoder::nested(self.entry_name(&path), self.depth)) } else { Body::Skipped }
+                if is_file {
+                    EntryBody::File(Decoder::nested(self.entry_name(&path), self.depth))
+                } else {
+                    EntryBody::Skipped
+                }
             }
         };
-        self.remaining = size;
-        self.padding = size.wrapping_neg() % BLOCK_BYTES as u64;
+        self.remaining_bytes = size;
+        self.padding_bytes = size.wrapping_neg() % BLOCK_BYTES as u64;
         Some(())
     }
 
     fn end_entry(&mut self, problem: Option<Problem>, sink: &mut impl Sink) {
-        match std::mem::replace(&mut self.body, Body::Skipped) {
-            Body::Skipped => {}
-            Body::File(decoder) => decoder.close(problem, sink),
-            Body::LongName(name) => self.next_path = name.split(|byte| *byte == 0).next().map(<[u8]>::to_vec),
-            Body::Pax(attributes) => {
+        match std::mem::replace(&mut self.body, EntryBody::Skipped) {
+            EntryBody::Skipped => {}
+            EntryBody::File(decoder) => decoder.close(problem, sink),
+            EntryBody::LongName(name) => self.next_path = name.split(|byte| *byte == 0).next().map(<[u8]>::to_vec),
+            EntryBody::Pax(attributes) => {
                 for attribute in PaxExtensions::new(&attributes).map_while(Result::ok) {
                     match attribute.key_bytes() {
                         b"path" => self.next_path = Some(attribute.value_bytes().to_vec()),
@@ -139,7 +144,7 @@ impl Archive {
 }
 
 /// Removes up to `limit` bytes from the start of `chunk`.
-fn take<'a>(chunk: &mut &'a [u8], limit: u64) -> &'a [u8] {
+fn take_prefix<'a>(chunk: &mut &'a [u8], limit: u64) -> &'a [u8] {
     let (taken, rest) = chunk.split_at(chunk.len().min(usize::try_from(limit).unwrap_or(usize::MAX)));
     *chunk = rest;
     taken

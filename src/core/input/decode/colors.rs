@@ -25,12 +25,12 @@ pub(super) fn strip(mut bytes: &[u8]) -> Vec<u8> {
 fn sequence_length(bytes: &[u8]) -> Option<usize> {
     match bytes {
         [ESCAPE, b'[', rest @ ..] => {
-            let parameters = rest.iter().take_while(|byte| matches!(byte, b'0'..=b'?')).count();
-            Some(2 + parameters + usize::from(matches!(rest.get(parameters), Some(b'@'..=b'~'))))
+            let parameter_len = rest.iter().take_while(|byte| matches!(byte, b'0'..=b'?')).count();
+            Some(2 + parameter_len + usize::from(matches!(rest.get(parameter_len), Some(b'@'..=b'~'))))
         }
         [b'[', rest @ ..] => {
-            let parameters = rest.iter().take_while(|byte| matches!(byte, b'0'..=b'9' | b';')).count();
-            (parameters > 0 && rest.get(parameters) == Some(&b'm')).then_some(parameters + 2)
+            let parameter_len = rest.iter().take_while(|byte| matches!(byte, b'0'..=b'9' | b';')).count();
+            (parameter_len > 0 && rest.get(parameter_len) == Some(&b'm')).then_some(parameter_len + 2)
         }
         _ => Some(1),
     }

@@ -12,7 +12,7 @@ pub const FILE_MAX: usize = 64 << 20;
 
 /// Returns the text with `\n` line breaks. The text files of an archive are concatenated.
 pub(crate) fn decode(bytes: &[u8]) -> Result<String, DocError> {
-    let mut text = Text::default();
+    let mut text = TextSink::default();
     let mut decoder = Decoder::new("", &mut text);
     for chunk in bytes.chunks(64 << 10) {
         // The limit applies before and after decompression.
@@ -33,12 +33,12 @@ pub(crate) fn decode(bytes: &[u8]) -> Result<String, DocError> {
 }
 
 #[derive(Default)]
-struct Text {
+struct TextSink {
     bytes: Vec<u8>,
     problem: Option<Problem>,
 }
 
-impl Sink for Text {
+impl Sink for TextSink {
     fn begin(&mut self, _name: &str) {
         if self.bytes.last().is_some_and(|byte| *byte != b'\n') {
             self.line(b"");
@@ -77,9 +77,9 @@ pub(in crate::input) fn to_utf8(bytes: &[u8]) -> String {
     }
     // Sample from near the first non-ASCII byte, because ASCII is the same in all candidate encodings.
     const SAMPLE_BYTES: usize = 1 << 16;
-    let first = bytes.iter().position(|byte| !byte.is_ascii()).unwrap_or_default().saturating_sub(16);
+    let sample_start = bytes.iter().position(|byte| !byte.is_ascii()).unwrap_or_default().saturating_sub(16);
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
-    detector.feed(&bytes[first..bytes.len().min(first + SAMPLE_BYTES)], true);
+    detector.feed(&bytes[sample_start..bytes.len().min(sample_start + SAMPLE_BYTES)], true);
     let encoding = detector.guess(None, Utf8Detection::Deny);
     encoding.decode_without_bom_handling(bytes).0.into_owned()
 }

@@ -41,7 +41,7 @@ pub(super) fn detect(head: &[u8], is_complete: bool) -> Format {
     if is_complete && is_monmap(head) {
         return Format::Unsupported(refusal(Phrase::GivenMonmap));
     }
-    if let Some(message) = known_binary(head) {
+    if let Some(message) = describe_binary_format(head) {
         return Format::Unsupported(message);
     }
     if let Some(encoding) = utf16_without_bom(head) {
@@ -49,8 +49,8 @@ pub(super) fn detect(head: &[u8], is_complete: bool) -> Format {
     }
     // Count consecutive zeros as one byte: a power cut or logrotate's `copytruncate` can leave many in a text log.
     let bytes = || head.chunk_by(|byte, next| *byte == 0 && *next == 0).map(|run| run[0]);
-    let is_leading_hole = !is_complete && head.first() == Some(&0) && bytes().count() < 8;
-    if !is_leading_hole && bytes().filter(|byte| is_control(*byte)).count() > bytes().count() / 8 {
+    let is_zero_filled_start = !is_complete && head.first() == Some(&0) && bytes().count() < 8;
+    if !is_zero_filled_start && bytes().filter(|byte| is_binary_control(*byte)).count() > bytes().count() / 8 {
         return Format::Unsupported(refusal(Phrase::GivenBinary));
     }
     Format::Text(None)
@@ -63,14 +63,14 @@ pub(super) fn refusal(description: Phrase) -> Said {
 
 /// Whether `byte` is a control character that suggests binary data. Whitespace, escape, bell and backspace also occur
 /// in text.
-const fn is_control(byte: u8) -> bool {
+const fn is_binary_control(byte: u8) -> bool {
     byte < b' ' && !matches!(byte, b'\t'..=b'\r' | 0x1b | 0x07 | 0x08)
 }
 
-fn known_binary(head: &[u8]) -> Option<Said> {
-    let found = infer::get(head)?;
+fn describe_binary_format(head: &[u8]) -> Option<Said> {
+    let file_type = infer::get(head)?;
     let contains = |word: &[u8]| memmem::find(head, word).is_some();
-    let message = match (found.matcher_type(), found.mime_type()) {
+    let message = match (file_type.matcher_type(), file_type.mime_type()) {
         (_, "application/pdf") => return Some(refusal(Phrase::GivenPdf)),
         (_, "application/rtf") => return Some(refusal(Phrase::GivenDocument)),
         (MatcherType::Text, _) => return None,
@@ -87,7 +87,7 @@ fn known_binary(head: &[u8]) -> Option<Said> {
         _ => refusal(Phrase::GivenBinary),
     };
     // Also require a control character, because some signatures are just two letters that could start a text.
-    head.iter().any(|byte| is_control(*byte)).then_some(message)
+    head.iter().any(|byte| is_binary_control(*byte)).then_some(message)
 }
 
 /// Whether `bytes` is a binary monmap from `ceph mon getmap`. Its header has the encoding version, the oldest
@@ -101,9 +101,12 @@ fn is_monmap(bytes: &[u8]) -> bool {
 /// Detects UTF-16 without a byte order mark: every other byte of ASCII text is then zero.
 fn utf16_without_bom(head: &[u8]) -> Option<&'static Encoding> {
     let (pairs, _) = head.as_chunks::<2>();
-    let is_mostly_ascii = |high: usize| {
-        let is_ascii = |pair: &&[u8; 2]| pair[high] == 0 && !is_control(pair[1 - high]);
+    let is_mostly_ascii = |high_byte_index: usize| {
+        let is_ascii = |pair: &&[u8; 2]| pair[high_byte_index] == 0 && !is_binary_control(pair[1 - high_byte_index]);
         2 * pairs.iter().filter(is_ascii).count() > pairs.len()
     };
-    [(1, UTF_16LE), (0, UTF_16BE)].into_iter().find(|(high, _)| is_mostly_ascii(*high)).map(|(_, encoding)| encoding)
+    [(1, UTF_16LE), (0, UTF_16BE)]
+        .into_iter()
+        .find(|(high_byte_index, _)| is_mostly_ascii(*high_byte_index))
+        .map(|(_, encoding)| encoding)
 }

@@ -31,7 +31,7 @@ impl Gzip {
                 drain(member, output);
             } else {
                 // The member is complete, or invalid.
-                self.is_damaged = !verify(member, output);
+                self.is_damaged = !finish_member(member, output);
                 self.member = None;
             }
         }
@@ -47,12 +47,12 @@ impl Gzip {
         if !matches!(member.write(&[0]), Ok(0)) {
             return Some(Problem::Truncated);
         }
-        (!verify(&mut member, output)).then_some(Problem::Damaged)
+        (!finish_member(&mut member, output)).then_some(Problem::Damaged)
     }
 }
 
 /// Passes on the remaining output, and returns whether the member is complete and matches its checksum.
-fn verify(member: &mut GzDecoder<Vec<u8>>, output: &mut dyn FnMut(&[u8])) -> bool {
+fn finish_member(member: &mut GzDecoder<Vec<u8>>, output: &mut dyn FnMut(&[u8])) -> bool {
     let is_valid = member.flush().and_then(|()| member.try_finish()).is_ok();
     drain(member, output);
     is_valid

@@ -28,29 +28,29 @@ pub(super) fn convert(line: &[u8], sink: &mut impl Sink) -> bool {
 #[cold]
 fn convert_records(line: &[u8], sink: &mut impl Sink) -> bool {
     let text = match line {
-        [b'{', ..] => journal_record(line),
-        [b'[', b'{', ..] => cluster_records(line),
+        [b'{', ..] => convert_journal_record(line),
+        [b'[', b'{', ..] => convert_cluster_records(line),
         _ => None,
     };
     // Mask secret keys again after decoding, because JSON can encode them as escapes or as an array of bytes.
     for line in text.iter().flat_map(|text| text.lines()) {
-        let line = super::lines::mask(line.as_bytes(), sink);
+        let line = super::lines::mask_keys(line.as_bytes(), sink);
         sink.line(&line);
     }
     text.is_some()
 }
 
 /// Converts a `journalctl -o json` record to the format of `journalctl -o short-iso-precise --utc`.
-fn journal_record(line: &[u8]) -> Option<String> {
+fn convert_journal_record(line: &[u8]) -> Option<String> {
     memmem::find(line, b"\"__REALTIME_TIMESTAMP\"")?;
     let record: Value = serde_json::from_slice(line).ok()?;
-    let field = |names: &[&str]| names.iter().find_map(|name| field_text(record.get(name)?));
-    let micros = field(&["_SOURCE_REALTIME_TIMESTAMP", "__REALTIME_TIMESTAMP"])?.parse().ok()?;
+    let first_field = |names: &[&str]| names.iter().find_map(|name| field_text(record.get(name)?));
+    let micros = first_field(&["_SOURCE_REALTIME_TIMESTAMP", "__REALTIME_TIMESTAMP"])?.parse().ok()?;
     let time = format!("{:.6}", Timestamp::from_microsecond(micros).ok()?).replace('Z', "+00:00");
-    let host = field(&["_HOSTNAME"]).unwrap_or_else(|| "localhost".to_owned());
-    let program = field(&["SYSLOG_IDENTIFIER", "_COMM"]).unwrap_or_else(|| "unknown".to_owned());
-    let pid = field(&["_PID", "SYSLOG_PID"]).map(|pid| format!("[{pid}]")).unwrap_or_default();
-    let message = super::strip_colors(&field(&["MESSAGE"]).unwrap_or_default());
+    let host = first_field(&["_HOSTNAME"]).unwrap_or_else(|| "localhost".to_owned());
+    let program = first_field(&["SYSLOG_IDENTIFIER", "_COMM"]).unwrap_or_else(|| "unknown".to_owned());
+    let pid = first_field(&["_PID", "SYSLOG_PID"]).map(|pid| format!("[{pid}]")).unwrap_or_default();
+    let message = super::strip_colors(&first_field(&["MESSAGE"]).unwrap_or_default());
     Some(format!("{time} {host} {program}{pid}: {}", message.trim_end().replace('\n', "\n    ")))
 }
 
@@ -67,7 +67,7 @@ fn field_text(value: &Value) -> Option<String> {
     }
 }
 
-fn cluster_records(line: &[u8]) -> Option<String> {
+fn convert_cluster_records(line: &[u8]) -> Option<String> {
     let records: Vec<ClusterRecord> = serde_json::from_slice(line).ok()?;
     let format = |ClusterRecord { stamp, name, rank, seq, channel, priority, message }| {
         format!("{stamp} {name} ({rank}) {seq} : {channel} {priority} {message}")

@@ -20,15 +20,15 @@ const LABELS: [(&str, &str, &[u8]); 5] = [
 /// The length of a key's header. The secret follows it.
 const HEADER_CHARS: usize = 16;
 /// Maximum number of characters to scan for one key. Every real key is shorter.
-const MAX_CHARS: usize = 128;
+const MAX_KEY_CHARS: usize = 128;
 
 pub(in crate::input) fn contains_key(text: &[u8]) -> bool {
-    find(text, 0).is_some()
+    find_key(text, 0).is_some()
 }
 
 pub(in crate::input) fn mask(text: &[u8]) -> Cow<'_, [u8]> {
     let (mut masked, mut end) = (Vec::new(), 0);
-    while let Some(key) = find(text, end) {
+    while let Some(key) = find_key(text, end) {
         masked.extend(&text[end..key.start.max(end)]);
         masked.extend(MASK);
         end = key.end;
@@ -36,7 +36,7 @@ pub(in crate::input) fn mask(text: &[u8]) -> Cow<'_, [u8]> {
     if end == 0 { text.into() } else { [&masked, &text[end..]].concat().into() }
 }
 
-fn find(text: &[u8], from: usize) -> Option<Range<usize>> {
+fn find_key(text: &[u8], from: usize) -> Option<Range<usize>> {
     memchr3_iter(b'A', b'y', b'=', &text[from..]).map(|offset| from + offset).find_map(|offset| match text[offset] {
         b'A' => match_prefix(text, offset).or_else(|| match_length_field(text, offset)),
         b'y' => match_label(text, offset + 1),
@@ -46,17 +46,18 @@ fn find(text: &[u8], from: usize) -> Option<Range<usize>> {
 
 fn match_prefix(text: &[u8], start: usize) -> Option<Range<usize>> {
     let (before, rest) = text.split_at(start);
-    let is_exact = matches!(rest, [_, b'Q' | b'g', b'A'..=b'D', ..]);
-    if !is_exact && !rest.starts_with(b"AQ") || before.last().is_some_and(u8::is_ascii_alphanumeric) {
+    let has_exact_prefix = matches!(rest, [_, b'Q' | b'g', b'A'..=b'D', ..]);
+    if !has_exact_prefix && !rest.starts_with(b"AQ") || before.last().is_some_and(u8::is_ascii_alphanumeric) {
         return None;
     }
-    let length = rest.iter().take(MAX_CHARS).take_while(|byte| is_base64(**byte)).count();
-    let letters = rest[..length].iter().take_while(|byte| byte.is_ascii_alphanumeric()).count();
+    let length = rest.iter().take(MAX_KEY_CHARS).take_while(|byte| is_base64(**byte)).count();
+    let alphanumeric_len = rest[..length].iter().take_while(|byte| byte.is_ascii_alphanumeric()).count();
     let mut words = before[start.saturating_sub(16)..].split(|byte| !byte.is_ascii_alphabetic());
     let is_labeled = words.any(|word| word.eq_ignore_ascii_case(b"key") || word.eq_ignore_ascii_case(b"secret"));
     // Host names and paths can begin like a key, so mask a short match only after "key" or "secret". A match that short
     // cannot include the secret.
-    let is_long = if is_exact { length } else { letters } >= HEADER_CHARS || length >= 2 * HEADER_CHARS;
+    let is_long =
+        if has_exact_prefix { length } else { alphanumeric_len } >= HEADER_CHARS || length >= 2 * HEADER_CHARS;
     (is_long || is_labeled && length > 3).then(|| start..end_of_key(text, start))
 }
 
@@ -66,17 +67,18 @@ fn match_length_field(text: &[u8], offset: usize) -> Option<Range<usize>> {
     if !text[offset..].starts_with(b"AA") || !b"BRhxCSiy".contains(text[..offset].last()?) {
         return None;
     }
-    let secret = text[offset + 2..].iter().take_while(|byte| is_base64(**byte)).take(HEADER_CHARS).count();
-    let header = text[..offset].iter().rev().take(HEADER_CHARS - 2).take_while(|byte| is_base64(**byte)).count();
-    (secret > 0 && header + secret >= HEADER_CHARS - 1).then(|| offset - header..end_of_key(text, offset))
+    let secret_len = text[offset + 2..].iter().take_while(|byte| is_base64(**byte)).take(HEADER_CHARS).count();
+    let header_len = text[..offset].iter().rev().take(HEADER_CHARS - 2).take_while(|byte| is_base64(**byte)).count();
+    (secret_len > 0 && header_len + secret_len >= HEADER_CHARS - 1)
+        .then(|| offset - header_len..end_of_key(text, offset))
 }
 
 /// Returns the end of the key, including padding, URL-safe base64, and characters escaped for JSON or a URL.
 fn end_of_key(text: &[u8], from: usize) -> usize {
-    let is_part = |offset: &usize| {
+    let is_key_char_at = |offset: &usize| {
         is_base64(text[*offset]) || matches!(text[*offset..], [b'%' | b'-' | b'_', ..] | [b'\\', b'/' | b'u', ..])
     };
-    let end = from + (from..text.len()).take(MAX_CHARS).take_while(is_part).count();
+    let end = from + (from..text.len()).take(MAX_KEY_CHARS).take_while(is_key_char_at).count();
     end + text[end..].iter().take_while(|byte| **byte == b'=').count()
 }
 
@@ -97,9 +99,10 @@ fn match_padding(text: &[u8], offset: usize) -> Option<Range<usize>> {
     if text.get(end).is_some_and(|next| !next.is_ascii_whitespace() && !b":;,.'\")]<\\".contains(next)) {
         return None;
     }
-    let length = text[..offset].iter().rev().take(MAX_CHARS).take_while(|byte| is_base64(**byte)).count();
-    let indent = text[..offset - length].iter().rev().take(MAX_CHARS).find(|byte| !b"> \t".contains(byte));
-    let starts_line = indent.is_none_or(|byte| b"\r\n".contains(byte));
+    let length = text[..offset].iter().rev().take(MAX_KEY_CHARS).take_while(|byte| is_base64(**byte)).count();
+    let byte_before_indent =
+        text[..offset - length].iter().rev().take(MAX_KEY_CHARS).find(|byte| !b"> \t".contains(byte));
+    let starts_line = byte_before_indent.is_none_or(|byte| b"\r\n".contains(byte));
     let has_capital = text[offset - length..offset].iter().any(u8::is_ascii_uppercase);
     let is_key = match end - offset {
         2 => length >= MIN_CHARS || starts_line && length > 0,

@@ -9,21 +9,21 @@ use super::colors::{self, ESCAPE};
 use super::encoding::FILE_MAX;
 use super::{Sink, json_records, keys};
 
-pub(super) struct Lines {
-    utf16: Option<encoding_rs::Decoder>,
+pub(super) struct LineSplitter {
+    utf16_decoder: Option<encoding_rs::Decoder>,
     /// The start of a line whose end has not arrived.
-    partial: Vec<u8>,
+    partial_line: Vec<u8>,
     /// Carriage returns since the last line ended. Before a line feed, any number of them is one line break.
     carriage_returns: usize,
     /// The number of bytes read if all were zero, or `None` after the first nonzero byte.
     leading_zeros: Option<usize>,
 }
 
-impl Lines {
+impl LineSplitter {
     pub(super) fn new(utf16: Option<&'static Encoding>) -> Self {
         Self {
-            utf16: utf16.map(Encoding::new_decoder),
-            partial: Vec::new(),
+            utf16_decoder: utf16.map(Encoding::new_decoder),
+            partial_line: Vec::new(),
             carriage_returns: 0,
             leading_zeros: Some(0),
         }
@@ -47,15 +47,15 @@ impl Lines {
     pub(super) fn finish(mut self, sink: &mut impl Sink) {
         let text = self.transcode(&[], true);
         self.split(&text, sink);
-        let line = clean(&self.partial);
-        let line = mask(&line, sink);
+        let line = clean(&self.partial_line);
+        let line = mask_keys(&line, sink);
         if !line.is_empty() && !json_records::convert(&line, sink) {
             sink.unterminated_line(&line);
         }
     }
 
     fn transcode<'a>(&mut self, bytes: &'a [u8], is_last: bool) -> Cow<'a, [u8]> {
-        let Some(decoder) = &mut self.utf16 else { return bytes.into() };
+        let Some(decoder) = &mut self.utf16_decoder else { return bytes.into() };
         let mut text = String::with_capacity(decoder.max_utf8_buffer_length(bytes.len()).unwrap_or_default());
         // The capacity suffices for all of the input.
         let _ = decoder.decode_to_string(bytes, &mut text, is_last);
@@ -63,7 +63,7 @@ impl Lines {
     }
 
     fn split(&mut self, mut text: &[u8], sink: &mut impl Sink) {
-        let is_plain = is_plain(text);
+        let is_plain = is_clean_ascii(text);
         while let Some(first) = text.first() {
             if self.carriage_returns > 0 {
                 match first {
@@ -84,12 +84,12 @@ impl Lines {
                 text = &rest[rest.iter().take_while(|byte| **byte == 0).count()..];
                 continue;
             }
-            if is_plain && self.partial.is_empty() {
+            if is_plain && self.partial_line.is_empty() {
                 emit(line, sink);
             } else {
                 self.append(line);
-                emit(&mask(&clean(&self.partial), sink), sink);
-                self.partial.clear();
+                emit(&mask_keys(&clean(&self.partial_line), sink), sink);
+                self.partial_line.clear();
             }
             self.carriage_returns = usize::from(rest[0] == b'\r');
             text = &rest[1..];
@@ -98,7 +98,7 @@ impl Lines {
 
     /// Appends to the unfinished line, up to one byte more than `FILE_MAX`, so that a sink can detect an overlong line.
     fn append(&mut self, bytes: &[u8]) {
-        self.partial.extend(&bytes[..bytes.len().min(FILE_MAX + 1 - self.partial.len())]);
+        self.partial_line.extend(&bytes[..bytes.len().min(FILE_MAX + 1 - self.partial_line.len())]);
     }
 }
 
@@ -108,11 +108,11 @@ fn emit(line: &[u8], sink: &mut impl Sink) {
     }
 }
 
-fn is_plain(text: &[u8]) -> bool {
+fn is_clean_ascii(text: &[u8]) -> bool {
     text.is_ascii() && memchr(ESCAPE, text).is_none() && !keys::contains_key(text)
 }
 
-pub(super) fn mask<'a>(line: &'a [u8], sink: &mut impl Sink) -> Cow<'a, [u8]> {
+pub(super) fn mask_keys<'a>(line: &'a [u8], sink: &mut impl Sink) -> Cow<'a, [u8]> {
     let masked = keys::mask(line);
     if matches!(masked, Cow::Owned(_)) {
         sink.key_masked();

@@ -18,7 +18,7 @@ use archive::Archive;
 pub(super) use colors::strip_colors;
 use format::Format;
 use gzip::Gzip;
-use lines::Lines;
+use lines::LineSplitter;
 
 use crate::text::{Phrase, Said, Strings};
 
@@ -55,13 +55,13 @@ pub(super) enum Problem {
 pub(super) struct Decoder {
     name: String,
     depth: u8,
-    stage: Stage,
+    state: DecoderState,
 }
 
-enum Stage {
+enum DecoderState {
     /// Collecting enough bytes to detect the format.
     Detecting(Vec<u8>),
-    Text(Lines),
+    Text(LineSplitter),
     Gzip(Box<Gzip>, Box<Decoder>),
     Archive(Box<Archive>),
     Unsupported(Said),
@@ -75,15 +75,15 @@ impl Decoder {
     }
 
     fn nested(name: String, depth: u8) -> Self {
-        Self { name, depth, stage: Stage::Detecting(Vec::new()) }
+        Self { name, depth, state: DecoderState::Detecting(Vec::new()) }
     }
 
     pub(super) fn feed(&mut self, chunk: &[u8], sink: &mut impl Sink) {
         if self.is_refused() {
             return;
         }
-        match &mut self.stage {
-            Stage::Detecting(head) => {
+        match &mut self.state {
+            DecoderState::Detecting(head) => {
                 let (start, rest) = chunk.split_at(chunk.len().min(format::HEAD_BYTES - head.len()));
                 head.extend(start);
                 if !rest.is_empty() {
@@ -91,20 +91,20 @@ impl Decoder {
                     self.feed(rest, sink);
                 }
             }
-            Stage::Text(lines) => lines.feed(chunk, sink),
-            Stage::Gzip(gzip, inner) => gzip.feed(chunk, &mut |data| inner.feed(data, sink)),
-            Stage::Archive(archive) => archive.feed(chunk, sink),
-            Stage::Unsupported(_) => {}
+            DecoderState::Text(lines) => lines.feed(chunk, sink),
+            DecoderState::Gzip(gzip, inner) => gzip.feed(chunk, &mut |data| inner.feed(data, sink)),
+            DecoderState::Archive(archive) => archive.feed(chunk, sink),
+            DecoderState::Unsupported(_) => {}
         }
     }
 
     /// Whether the rest of the input would be ignored.
     pub(super) fn is_refused(&self) -> bool {
-        match &self.stage {
-            Stage::Text(lines) => lines.leading_zeros() > Some(encoding::FILE_MAX),
-            Stage::Gzip(_, inner) => inner.is_refused(),
-            Stage::Unsupported(_) => true,
-            Stage::Detecting(_) | Stage::Archive(_) => false,
+        match &self.state {
+            DecoderState::Text(lines) => lines.leading_zeros() > Some(encoding::FILE_MAX),
+            DecoderState::Gzip(_, inner) => inner.is_refused(),
+            DecoderState::Unsupported(_) => true,
+            DecoderState::Detecting(_) | DecoderState::Archive(_) => false,
         }
     }
 
@@ -113,44 +113,47 @@ impl Decoder {
     }
 
     fn detect(&mut self, is_complete: bool, sink: &mut impl Sink) {
-        let Stage::Detecting(head) = &mut self.stage else { return };
+        let DecoderState::Detecting(head) = &mut self.state else { return };
         let head = std::mem::take(head);
-        self.stage = match format::detect(&head, is_complete) {
+        self.state = match format::detect(&head, is_complete) {
             Format::Gzip | Format::Tar if self.depth >= MAX_NESTING => {
-                Stage::Unsupported(format::refusal(Phrase::GivenPacked))
+                DecoderState::Unsupported(format::refusal(Phrase::GivenPacked))
             }
-            Format::Gzip => Stage::Gzip(Box::default(), Box::new(Self::nested(self.name.clone(), self.depth + 1))),
-            Format::Tar => Stage::Archive(Box::new(Archive::new(self.name.clone(), self.depth + 1))),
+            Format::Gzip => {
+                DecoderState::Gzip(Box::default(), Box::new(Self::nested(self.name.clone(), self.depth + 1)))
+            }
+            Format::Tar => DecoderState::Archive(Box::new(Archive::new(self.name.clone(), self.depth + 1))),
             Format::Text(utf16) => {
                 sink.begin(&self.name);
-                Stage::Text(Lines::new(utf16))
+                DecoderState::Text(LineSplitter::new(utf16))
             }
-            Format::Unsupported(message) => Stage::Unsupported(message),
+            Format::Unsupported(message) => DecoderState::Unsupported(message),
         };
         self.feed(&head, sink);
     }
 
     /// Flushes the remaining input and ends the file. `container_problem` is any error in the enclosing archive or gzip
     /// stream.
-    fn close(mut self, outer: Option<Problem>, sink: &mut impl Sink) {
+    fn close(mut self, container_problem: Option<Problem>, sink: &mut impl Sink) {
         self.detect(true, sink);
-        let problem = match self.stage {
-            Stage::Detecting(_) => None,
-            Stage::Text(lines) if lines.leading_zeros() > Some(0) => {
-                return sink.end(outer.or(Some(Problem::Unsupported(format::refusal(Strings::DecodeZeros)))));
+        let problem = match self.state {
+            DecoderState::Detecting(_) => None,
+            DecoderState::Text(lines) if lines.leading_zeros() > Some(0) => {
+                return sink
+                    .end(container_problem.or(Some(Problem::Unsupported(format::refusal(Strings::DecodeZeros)))));
             }
-            Stage::Text(lines) => {
+            DecoderState::Text(lines) => {
                 lines.finish(sink);
-                return sink.end(outer);
+                return sink.end(container_problem);
             }
-            Stage::Gzip(gzip, mut inner) => {
+            DecoderState::Gzip(gzip, mut inner) => {
                 let problem = gzip.finish(&mut |data| inner.feed(data, sink));
                 // A refused file is not read to its end, so do not report it as truncated.
                 let problem = problem.filter(|problem| *problem != Problem::Truncated || !inner.is_refused());
-                return inner.close(outer.or(problem), sink);
+                return inner.close(container_problem.or(problem), sink);
             }
-            Stage::Archive(archive) => archive.finish(outer, sink),
-            Stage::Unsupported(message) => outer.or(Some(Problem::Unsupported(message))),
+            DecoderState::Archive(archive) => archive.finish(container_problem, sink),
+            DecoderState::Unsupported(message) => container_problem.or(Some(Problem::Unsupported(message))),
         };
         if problem.is_some() {
             sink.begin(&self.name);

@@ -32,10 +32,10 @@ impl Sink for Transcript {
     }
 }
 
-fn decode_in_chunks(bytes: &[u8], size: usize) -> String {
+fn decode_in_chunks(bytes: &[u8], chunk_size: usize) -> String {
     let mut sink = Transcript::default();
     let mut decoder = Decoder::new("f", &mut sink);
-    bytes.chunks(size).for_each(|chunk| decoder.feed(chunk, &mut sink));
+    bytes.chunks(chunk_size).for_each(|chunk| decoder.feed(chunk, &mut sink));
     decoder.finish(&mut sink);
     sink.0
 }
@@ -43,8 +43,8 @@ fn decode_in_chunks(bytes: &[u8], size: usize) -> String {
 /// Decodes `bytes`, and checks that the chunk size makes no difference.
 fn transcript(bytes: &[u8]) -> String {
     let unchunked = decode_in_chunks(bytes, usize::MAX);
-    for size in [1, 7, 512, 9_973] {
-        assert!(decode_in_chunks(bytes, size) == unchunked, "chunks of {size}");
+    for chunk_size in [1, 7, 512, 9_973] {
+        assert!(decode_in_chunks(bytes, chunk_size) == unchunked, "chunks of {chunk_size}");
     }
     unchunked
 }
@@ -97,9 +97,9 @@ fn empty_files_have_no_lines_and_no_problem() {
 }
 
 #[test]
-fn a_log_may_start_with_a_hole() {
-    for hole in [600, 20_000] {
-        assert_eq!(transcript(&[&vec![0; hole][..], b"the first line\n"].concat()), "<f>the first line|;");
+fn leading_zero_bytes_are_skipped() {
+    for zero_count in [600, 20_000] {
+        assert_eq!(transcript(&[&vec![0; zero_count][..], b"the first line\n"].concat()), "<f>the first line|;");
     }
 }
 
@@ -119,24 +119,24 @@ fn gzip_members_and_padding_are_read() {
 
 #[test]
 fn gzip_damage_is_reported() {
-    let (text, short) = (long_text(), gzip(b"one\ntwo\n"));
-    for length in 2..short.len() {
-        assert!(transcript(&short[..length]).ends_with("Truncated;"), "{length}");
+    let (text, short_gzip) = (long_text(), gzip(b"one\ntwo\n"));
+    for length in 2..short_gzip.len() {
+        assert!(transcript(&short_gzip[..length]).ends_with("Truncated;"), "{length}");
     }
     let mut bytes = gzip(text.as_bytes());
     let half = transcript(&bytes[..bytes.len() / 2]);
     assert!(half.ends_with("Truncated;") && half.len() > text.len() / 3);
-    let checksum = bytes.len() - 8;
-    bytes[checksum] ^= 1;
+    let checksum_offset = bytes.len() - 8;
+    bytes[checksum_offset] ^= 1;
     assert!(transcript(&bytes).ends_with("|Damaged;") && decode(&bytes).is_err());
-    assert!(transcript(&[bytes, short].concat()).ends_with("|Damaged;"));
+    assert!(transcript(&[bytes, short_gzip].concat()).ends_with("|Damaged;"));
 }
 
 #[test]
 fn archives_yield_their_files() {
-    let long = format!("{}/b.log.gz", "d".repeat(150));
-    let bytes = tar(&[("log/", b""), ("log/a.log", b"one\ntwo"), ("empty", b""), (&long, &gzip(b"three\n"))]);
-    let expected = format!("<f/log/a.log>one|two|;<f/empty>;<f/{long}>three|;");
+    let long_path = format!("{}/b.log.gz", "d".repeat(150));
+    let bytes = tar(&[("log/", b""), ("log/a.log", b"one\ntwo"), ("empty", b""), (&long_path, &gzip(b"three\n"))]);
+    let expected = format!("<f/log/a.log>one|two|;<f/empty>;<f/{long_path}>three|;");
     assert_eq!(transcript(&bytes), expected);
     assert_eq!(transcript(&gzip(&bytes)), expected);
     assert_eq!(transcript(&bytes[..1_024 + 5]), "<f/log/a.log>one|t|Truncated;<f>Truncated;");
@@ -176,14 +176,14 @@ fn other_archives_name_the_command_that_unpacks_them() {
 
 #[test]
 fn json_log_records_become_lines() {
-    let time = r#"{"__REALTIME_TIMESTAMP":"1795404296454680","_HOSTNAME":"h","#;
+    let record_start = r#"{"__REALTIME_TIMESTAMP":"1795404296454680","_HOSTNAME":"h","#;
     for (json, line) in [
         (
-            format!(r#"{time}"SYSLOG_IDENTIFIER":"ceph-mon","_PID":"7","MESSAGE":"one\n"}}"#),
+            format!(r#"{record_start}"SYSLOG_IDENTIFIER":"ceph-mon","_PID":"7","MESSAGE":"one\n"}}"#),
             "2026-11-23T03:24:56.454680+00:00 h ceph-mon[7]: one",
         ),
         (
-            format!(r#"{time}"SYSLOG_IDENTIFIER":"kernel","MESSAGE":[27,91,109,111,107]}}"#),
+            format!(r#"{record_start}"SYSLOG_IDENTIFIER":"kernel","MESSAGE":[27,91,109,111,107]}}"#),
             "2026-11-23T03:24:56.454680+00:00 h kernel: ok",
         ),
         (

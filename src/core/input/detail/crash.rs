@@ -1,6 +1,6 @@
 //! Parses the lines of a crash report.
 
-use super::{after, sanitize};
+use super::{sanitize, text_after};
 
 /// Each signal's name in Ceph's crash reports and in systemd's messages.
 const SIGNALS: [(&str, &str); 5] = [
@@ -33,37 +33,42 @@ pub(crate) enum Crash {
 
 impl Crash {
     pub(super) fn parse(line: &str) -> Option<Self> {
-        if let Some(rest) = after(line, "FAILED ceph_assert(").or_else(|| after(line, "FAILED assert(")) {
-            return Some(Self::Assertion(sanitize(argument(rest)?)));
+        if let Some(rest) = text_after(line, "FAILED ceph_assert(").or_else(|| text_after(line, "FAILED assert(")) {
+            return Some(Self::Assertion(sanitize(call_argument(rest)?)));
         }
-        if let Some(rest) = after(line, "ceph_abort_msg(") {
-            return Some(Self::Abort(sanitize(argument(rest)?.trim_matches(['"', '\\']))));
+        if let Some(rest) = text_after(line, "ceph_abort_msg(") {
+            return Some(Self::Abort(sanitize(call_argument(rest)?.trim_matches(['"', '\\']))));
         }
-        if let Some(rest) = after(line, "an instance of '") {
+        if let Some(rest) = text_after(line, "an instance of '") {
             return Some(Self::Exception(sanitize(rest.split_once('\'')?.0)));
         }
-        let from_log = after(line, "Caught signal (");
-        let from_unit = after(line, "signal=").or_else(|| after(after(line, "status=")?, "/"));
+        let logged_signal = text_after(line, "Caught signal (");
+        let systemd_signal = text_after(line, "signal=").or_else(|| text_after(text_after(line, "status=")?, "/"));
         // A shell or a Go program reports how its child process ended.
-        let from_parent = line.split_once("(core dumped)").map(|(before, _)| before.trim_end().to_ascii_lowercase());
-        let is_named = |(long, short): &&(&str, &str)| {
-            from_log.is_some_and(|it| it.starts_with(long))
-                || from_unit.is_some_and(|it| it.starts_with(&short[3..]))
-                || from_parent.as_ref().is_some_and(|it| it.ends_with(&long.to_ascii_lowercase()))
+        let core_dump_prefix =
+            line.split_once("(core dumped)").map(|(before, _)| before.trim_end().to_ascii_lowercase());
+        let is_signal_mentioned = |(description, signal_name): &&(&str, &str)| {
+            logged_signal.is_some_and(|it| it.starts_with(description))
+                || systemd_signal.is_some_and(|it| it.starts_with(&signal_name[3..]))
+                || core_dump_prefix.as_ref().is_some_and(|it| it.ends_with(&description.to_ascii_lowercase()))
         };
-        SIGNALS.iter().find(is_named).map(|(_, short)| Self::Signal(short)).or_else(|| Self::parse_context(line))
+        SIGNALS
+            .iter()
+            .find(is_signal_mentioned)
+            .map(|(_, signal_name)| Self::Signal(signal_name))
+            .or_else(|| Self::parse_context(line))
     }
 
     /// Parses an exception message or a stack frame, which adds detail to a crash that another line reports.
     pub(super) fn parse_context(line: &str) -> Option<Self> {
-        if let Some(text) = after(line, "what():") {
+        if let Some(text) = text_after(line, "what():") {
             return Some(Self::ExceptionMessage(sanitize(text)));
         }
-        let (depth, signature) = match after(line, ": In function '") {
+        let (depth, signature) = match text_after(line, ": In function '") {
             Some(signature) => (0, signature),
             // `3: (MonMap::add(mon_info_t const&)+0x78) [0x7f41ba2a5ed8]`
             None => {
-                let signature = after(line, ": (")?;
+                let signature = text_after(line, ": (")?;
                 (line[..line.len() - signature.len() - 3].rsplit(' ').next()?.parse().ok()?, signature)
             }
         };
@@ -90,7 +95,7 @@ impl Crash {
 }
 
 /// The text before the parenthesis that closes a call. `None` if the line is cut off.
-fn argument(text: &str) -> Option<&str> {
+fn call_argument(text: &str) -> Option<&str> {
     let mut depth = 1;
     let end = text.find(|c| {
         depth += i32::from(c == '(') - i32::from(c == ')');

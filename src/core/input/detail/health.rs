@@ -1,6 +1,6 @@
 //! Classifies the health checks that are not about monitors. `ceph status` prints no codes, so keywords are matched.
 
-use super::{after, leading_number};
+use super::{leading_number, text_after};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Topic {
@@ -62,13 +62,14 @@ impl Check {
         let words: Vec<&str> = text.split(|c: char| !c.is_ascii_alphanumeric()).collect();
         let has_word = |word: &&str| words.iter().any(|it| it == word || it.strip_suffix('s') == Some(word));
         // `1 host (3 osds) down`
-        let bucket = words.get(1).filter(|_| text.contains(" osds) down"));
-        let site = SITE_TYPES.into_iter().find(|site| bucket.is_some_and(|bucket| bucket.starts_with(site)));
-        let slow = after(&text, " slow ops, ").into_iter().flat_map(|daemons| daemons.split("osd.").skip(1));
-        let slow_osds: Vec<u32> = slow.filter_map(leading_number).collect();
+        let bucket_type = words.get(1).filter(|_| text.contains(" osds) down"));
+        let site = SITE_TYPES.into_iter().find(|site| bucket_type.is_some_and(|bucket| bucket.starts_with(site)));
+        let osd_mentions =
+            text_after(&text, " slow ops, ").into_iter().flat_map(|daemons| daemons.split("osd.").skip(1));
+        let slow_osds: Vec<u32> = osd_mentions.filter_map(leading_number).collect();
         let topic = match site {
             Some(site) => Topic::SiteDown(site),
-            _ if bucket.is_some_and(|it| it.starts_with("host")) || text.contains("fail cephadm check") => {
+            _ if bucket_type.is_some_and(|it| it.starts_with("host")) || text.contains("fail cephadm check") => {
                 Topic::HostDown
             }
             _ if text.contains("missing stretch mode buckets") => Topic::DegradedStretch,
@@ -92,7 +93,7 @@ impl Check {
 
     /// Parses a log line such as `Health check failed: 1 osds down (OSD_DOWN)`.
     pub fn from_log(line: &str) -> Option<Self> {
-        let (summary, code) = after(after(line, "Health check ")?, ": ")?.rsplit_once(" (")?;
+        let (summary, code) = text_after(text_after(line, "Health check ")?, ": ")?.rsplit_once(" (")?;
         Self::new(Some(code.split_once(')').map(|(code, _)| code).filter(|code| Self::is_code(code))?), summary)
     }
 
@@ -104,7 +105,7 @@ impl Check {
             |reason: &str| ["connect", "communicate", "reach"].iter().any(|word| reason.contains(word));
         let is_down = line.ends_with("Offline")
             || rest.contains("osds) is down")
-            || after(rest, "failed check").is_some_and(is_unreachable);
+            || text_after(rest, "failed check").is_some_and(is_unreachable);
         let host = Some(host.split('.').next()?.to_owned());
         is_down.then(|| Self { code: None, topic: Topic::HostDown, count: None, slow_osds: Vec::new(), host })
     }

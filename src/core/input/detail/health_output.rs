@@ -5,7 +5,7 @@ use crate::input::excerpt::excerpt;
 use crate::input::observation::{Fact, Message, Observation, Source};
 
 /// Section headings that end the list of checks in `ceph status`.
-const SECTIONS: [&str; 8] = ["services:", "data:", "mon:", "mgr:", "osd:", "monmap ", "osdmap ", "pgmap "];
+const SECTION_HEADINGS: [&str; 8] = ["services:", "data:", "mon:", "mgr:", "osd:", "monmap ", "osdmap ", "pgmap "];
 /// Maximum number of health checks to keep. This bounds memory use on damaged input.
 const MAX_CHECKS: usize = 500;
 
@@ -19,11 +19,11 @@ enum Section {
 }
 
 pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
-    let mut found: Vec<(Source, Check)> = Vec::new();
+    let mut all_checks: Vec<(Source, Check)> = Vec::new();
     let mut section = Section::Outside;
-    let mut previous = "";
+    let mut previous_line = "";
     let mut lines = text.lines().zip(1..);
-    while let Some((line, number)) = lines.next() {
+    while let Some((line, line_number)) = lines.next() {
         let is_indented = line.trim_start_matches('>').starts_with("        ");
         let line = line.trim_start_matches(|c: char| c == '>' || c.is_whitespace()).trim_end();
         let mut checks: Vec<(&str, Check)> = Vec::new();
@@ -31,7 +31,7 @@ pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
         if status.is_some() || line.contains("\"checks\"") {
             // New health output replaces the earlier checks. Keep the names of failed hosts unless it is `HEALTH_OK`,
             // because it may give only their number.
-            found.retain(|(_, check)| check.host.is_some() && !line.contains("HEALTH_OK"));
+            all_checks.retain(|(_, check)| check.host.is_some() && !line.contains("HEALTH_OK"));
         }
         if let Some(rest) = status {
             section = if line.starts_with("health") { Section::Summaries } else { Section::Details };
@@ -42,7 +42,7 @@ pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
             section = Section::Details;
             checks.extend(Check::new(Some(code), text).map(|check| (text, check)));
         } else if line.contains("\"message\"") {
-            checks.extend(json_messages(line, previous));
+            checks.extend(parse_json_checks(line, previous_line));
         } else if ends_list(line) {
             section = Section::Outside;
         } else if section == Section::Summaries && !line.starts_with("(muted") {
@@ -53,19 +53,19 @@ pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
         } else {
             checks.extend(parse_failed_host(line));
         }
-        previous = line;
+        previous_line = line;
         for (text, check) in checks {
-            let source = Source { file, line: number, text: excerpt(text), summary: "health check" };
-            found.retain(|(known, _)| known.text != source.text);
-            found.push((source, check));
-            found.truncate(MAX_CHECKS);
+            let source = Source { file, line: line_number, text: excerpt(text), summary: "health check" };
+            all_checks.retain(|(known, _)| known.text != source.text);
+            all_checks.push((source, check));
+            all_checks.truncate(MAX_CHECKS);
         }
     }
-    let observation = |(source, check)| Observation {
+    let to_observation = |(source, check)| Observation {
         detail: Some(Box::new(Detail::Check(check))),
         ..Observation::new(Fact::Message(Message::ClusterCheck, None), Vec::new(), source)
     };
-    found.into_iter().map(observation).collect()
+    all_checks.into_iter().map(to_observation).collect()
 }
 
 fn parse_summary(text: &str) -> Option<(&str, Check)> {
@@ -83,14 +83,16 @@ fn parse_failed_host(text: &str) -> Option<(&str, Check)> {
 /// Whether the line ends the list of checks: a blank line, a section heading, or a prompt or JSON after truncated
 /// output.
 fn ends_list(line: &str) -> bool {
-    line.is_empty() || line.contains(['$', '#', '{', '"']) || SECTIONS.iter().any(|start| line.starts_with(start))
+    line.is_empty()
+        || line.contains(['$', '#', '{', '"'])
+        || SECTION_HEADINGS.iter().any(|start| line.starts_with(start))
 }
 
 /// Parses the checks in a line of JSON, where each summary and each detail is an object with a `message` field.
-fn json_messages<'a>(line: &'a str, previous: &'a str) -> impl Iterator<Item = (&'a str, Check)> {
+fn parse_json_checks<'a>(line: &'a str, previous_line: &'a str) -> impl Iterator<Item = (&'a str, Check)> {
     line.match_indices("\"message\"").filter_map(move |(start, key)| {
         let message = line[start + key.len()..].split_once('"')?.1.split_once('"')?.0;
-        let before = if start == 0 { previous } else { &line[..start] };
+        let before = if start == 0 { previous_line } else { &line[..start] };
         if before.trim_end_matches([':', ' ', '{']).ends_with("\"summary\"") {
             parse_known_summary(message)
         } else {

@@ -42,7 +42,7 @@ impl Detail {
             Fact::Message(Exited, _) => Self::Exit(Some(failure_status(line)?)),
             Fact::Process { is_running: false } if line.contains("Result: exit-code") => Self::Exit(None),
             Fact::Message(Netsplit, _) if !line.contains(" mon.") => {
-                let (first, rest) = after(line, " between ")?.split_once(" and ")?;
+                let (first, rest) = text_after(line, " between ")?.split_once(" and ")?;
                 Self::Sites([first, rest.split([' ', '"']).next()?].map(sanitize))
             }
             _ => return None,
@@ -51,7 +51,7 @@ impl Detail {
     }
 
     /// Returns the deduplication key: messages with different keys are not repetitions.
-    pub fn key(&self) -> String {
+    pub fn dedup_key(&self) -> String {
         match self {
             Self::Crash(crash @ (Crash::Frame { .. } | Crash::Signal(_))) => crash.text().to_owned(),
             Self::System(error) => error.reason.to_owned(),
@@ -82,15 +82,15 @@ pub(super) fn observe_output(text: &str, file: usize) -> Vec<Observation> {
 }
 
 /// An error line that is recognized by its format, such as a stack frame, rather than as a known message.
-pub(super) struct GeneralForm {
+pub(super) struct GenericError {
     pub message: Message,
     /// Whether only a monitor can have written the line.
     pub is_from_monitor: bool,
 }
 
 /// Classifies a line that matches no known message. `is_error` is true at log level -1.
-pub(super) fn classify(line: &str, is_error: bool) -> Option<GeneralForm> {
-    let form = |message, is_from_monitor| Some(GeneralForm { message, is_from_monitor });
+pub(super) fn classify(line: &str, is_error: bool) -> Option<GenericError> {
+    let classified_as = |message, is_from_monitor| Some(GenericError { message, is_from_monitor });
     // Ceph logs some failures at an ordinary level: `unable to write to 'PATH': (13) Permission denied`.
     let is_error = is_error || line.contains("': (");
     // Reject routine lines early, because they make up most of a log.
@@ -99,30 +99,30 @@ pub(super) fn classify(line: &str, is_error: bool) -> Option<GeneralForm> {
     }
     if line.starts_with("Main PID: ") {
         return match Crash::parse(line) {
-            Some(_) => form(Message::Crashed, false),
-            None => failure_status(line).and(form(Message::Exited, false)),
+            Some(_) => classified_as(Message::Crashed, false),
+            None => failure_status(line).and(classified_as(Message::Exited, false)),
         };
     }
     if line.contains("(core dumped)") && line.contains("ceph-mon") && Crash::parse(line).is_some() {
-        return form(Message::Crashed, true);
+        return classified_as(Message::Crashed, true);
     }
     let error = (is_error || line.contains('/')).then(|| SystemError::parse(line)).flatten();
     if let Some(message) = error.as_ref().and_then(SystemError::store_fault) {
-        return form(message, true);
+        return classified_as(message, true);
     }
     match Crash::parse_context(line) {
-        Some(crash) => form(Message::CrashDetail, crash.is_in_monitor_code()),
-        None => error.filter(|_| is_error).and(form(Message::SystemError, false)),
+        Some(crash) => classified_as(Message::CrashDetail, crash.is_in_monitor_code()),
+        None => error.filter(|_| is_error).and(classified_as(Message::SystemError, false)),
     }
 }
 
 /// Parses the status in `code=exited, status=1/FAILURE`. Returns `None` for 0 and for 143, a container's normal exit on
 /// SIGTERM.
 fn failure_status(line: &str) -> Option<u8> {
-    leading_number(after(line, "code=exited, status=")?).filter(|status| ![0, 143].contains(status))
+    leading_number(text_after(line, "code=exited, status=")?).filter(|status| ![0, 143].contains(status))
 }
 
-fn after<'a>(line: &'a str, marker: &str) -> Option<&'a str> {
+fn text_after<'a>(line: &'a str, marker: &str) -> Option<&'a str> {
     // `contains` rejects a line much faster than `split_once` does.
     line.contains(marker).then(|| line.split_once(marker))?.map(|(_, rest)| rest)
 }

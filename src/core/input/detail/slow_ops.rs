@@ -1,6 +1,6 @@
 //! The count, age and type of slow operations.
 
-use super::{after, leading_number};
+use super::{leading_number, text_after};
 use crate::input::logs::Instant;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -9,11 +9,11 @@ pub(crate) struct SlowOps {
     /// How long the oldest operation has been blocked, according to the health check.
     pub age_secs: Option<u64>,
     /// When the oldest operation was created, according to the monitor's log.
-    pub since: Option<Instant>,
+    pub oldest_created_at: Option<Instant>,
     /// The message type of the oldest operation, such as `osd_failure`.
     pub operation: Option<String>,
     /// Whether the count and the age cover other daemons too.
-    pub is_shared: bool,
+    pub includes_other_daemons: bool,
     /// Whether the monitor logged monmap epoch 0, which a new store has until it reaches the cluster.
     pub has_initial_monmap: bool,
 }
@@ -21,21 +21,24 @@ pub(crate) struct SlowOps {
 impl SlowOps {
     /// Whether the line has the start of the health check, but not the end of its list of daemons.
     pub fn is_cut_off(line: &str) -> bool {
-        after(line, " slow ops, oldest one").is_some_and(|rest| !rest.contains(" has") && !rest.contains(" have"))
+        text_after(line, " slow ops, oldest one").is_some_and(|rest| !rest.contains(" has") && !rest.contains(" have"))
     }
 
     pub(super) fn parse(line: &str) -> Option<Self> {
         let (before, rest) = line.split_once(" slow ops")?;
-        let oldest = after(rest, "oldest is ").and_then(|oldest| oldest.split_once('('));
+        let oldest = text_after(rest, "oldest is ").and_then(|oldest| oldest.split_once('('));
         let is_identifier = |name: &&str| name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
         // Only an ISO timestamp is used below, because comparing it with the line's timestamp requires a time zone.
-        let created = oldest.filter(|(name, _)| *name == "log").and_then(|(_, it)| after(it, " at ")?.split_once(')'));
+        let created =
+            oldest.filter(|(name, _)| *name == "log").and_then(|(_, it)| text_after(it, " at ")?.split_once(')'));
         Some(Self {
             count: before.rsplit(|c: char| !c.is_ascii_digit()).next()?.parse().ok()?,
-            age_secs: after(rest, "blocked for ").and_then(leading_number),
-            since: created.filter(|(time, _)| time.contains('T')).and_then(|(time, _)| Instant::parse(time, 0)),
+            age_secs: text_after(rest, "blocked for ").and_then(leading_number),
+            oldest_created_at: created
+                .filter(|(time, _)| time.contains('T'))
+                .and_then(|(time, _)| Instant::parse(time, 0)),
             operation: oldest.map(|(name, _)| name).filter(is_identifier).map(super::sanitize),
-            is_shared: rest.split(';').next()?.contains("daemons ["),
+            includes_other_daemons: rest.split(';').next()?.contains("daemons ["),
             has_initial_monmap: before.contains(") e0 "),
         })
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::after;
+use super::text_after;
 use crate::input::excerpt::excerpt;
 use crate::input::logs::parse::origin::monitor_in_heading;
 use crate::input::observation::{Fact, Message, Observation, Source, StepResult};
@@ -11,30 +11,33 @@ use crate::input::observation::{Fact, Message, Observation, Source, StepResult};
 const MIN_CRITICAL_PERCENT: u32 = 95;
 
 pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
-    let result = |kind, monitors, line| {
+    let step_observation = |kind, monitors, line| {
         Observation::new(Fact::StepResult(kind), monitors, Source { file, line, ..Source::default() })
     };
-    let (mut found, mut clean_line) = (Vec::new(), None);
-    for ((line, number), next) in text.lines().zip(1..).zip(text.lines().skip(1).chain([""])) {
-        found.extend(journal_monitor(line).map(|name| result(StepResult::Journal, vec![name.to_owned()], number)));
-        if let Some(states) = after(line, " pgs: ") {
-            clean_line = are_all_clean(states, next).then_some(number);
+    let (mut observations, mut clean_pgs_line) = (Vec::new(), None);
+    for ((line, number), next_line) in text.lines().zip(1..).zip(text.lines().skip(1).chain([""])) {
+        observations.extend(
+            journal_monitor(line).map(|name| step_observation(StepResult::Journal, vec![name.to_owned()], number)),
+        );
+        if let Some(states) = text_after(line, " pgs: ") {
+            clean_pgs_line = are_all_clean(states, next_line).then_some(number);
         }
     }
-    found.extend(clean_line.map(|line| result(StepResult::CleanPlacementGroups, Vec::new(), line)));
-    for (name, (used, source)) in disk_usage(text, file) {
-        found.push(result(StepResult::DiskSpace, vec![name.clone()], source.line));
+    observations
+        .extend(clean_pgs_line.map(|line| step_observation(StepResult::CleanPlacementGroups, Vec::new(), line)));
+    for (name, (used_percent, source)) in disk_usage(text, file) {
+        observations.push(step_observation(StepResult::DiskSpace, vec![name.clone()], source.line));
         // Infer the critical disk warning here, because Ceph cannot report it without a quorum.
-        if used >= MIN_CRITICAL_PERCENT {
-            found.push(Observation::new(Fact::Message(Message::DiskCritical, None), vec![name], source));
+        if used_percent >= MIN_CRITICAL_PERCENT {
+            observations.push(Observation::new(Fact::Message(Message::DiskCritical, None), vec![name], source));
         }
     }
-    found
+    observations
 }
 
 /// The monitor whose unfiltered journal a command prints.
 fn journal_monitor(line: &str) -> Option<&str> {
-    after(line, "journalctl ").filter(|arguments| !arguments.contains(['|', '>']))?;
+    text_after(line, "journalctl ").filter(|arguments| !arguments.contains(['|', '>']))?;
     monitor_in_heading(line)
 }
 
@@ -51,14 +54,17 @@ fn are_all_clean(states: &str, next_line: &str) -> bool {
 /// The percentage in use, from the last `df` of each monitor's data directory.
 fn disk_usage(text: &str, file: usize) -> BTreeMap<String, (u32, Source)> {
     let rows = text.lines().zip(text.lines().skip(1)).zip(text.lines().zip(1..).skip(2));
-    let observe = |((command, header), (row, line)): ((&str, &str), (&str, u64))| {
-        let path = after(command, "df ").filter(|_| header.contains(" Avail"))?.split_whitespace().next_back()?;
-        let name =
-            ["/mon/ceph-", "/mon.", "/rook/mon-"].iter().find_map(|parent| after(path, parent))?.split('/').next()?;
-        let used: u32 = row.split_whitespace().find_map(|word| word.strip_suffix('%')?.parse().ok())?;
+    let parse_df = |((command, header), (row, line)): ((&str, &str), (&str, u64))| {
+        let path = text_after(command, "df ").filter(|_| header.contains(" Avail"))?.split_whitespace().next_back()?;
+        let name = ["/mon/ceph-", "/mon.", "/rook/mon-"]
+            .iter()
+            .find_map(|parent| text_after(path, parent))?
+            .split('/')
+            .next()?;
+        let used_percent: u32 = row.split_whitespace().find_map(|word| word.strip_suffix('%')?.parse().ok())?;
         let is_name = !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
         let source = Source { file, line, text: excerpt(row), summary: "df" };
-        is_name.then(|| (name.to_owned(), (used, source)))
+        is_name.then(|| (name.to_owned(), (used_percent, source)))
     };
-    rows.filter_map(observe).collect()
+    rows.filter_map(parse_df).collect()
 }

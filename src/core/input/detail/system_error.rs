@@ -61,9 +61,9 @@ impl SystemError {
         let (reason, class) = ERRORS.into_iter().find(|(reason, _)| line.contains(reason))?;
         let before = &line[..line.find(reason)?];
         let lowercase = before.to_ascii_lowercase();
-        let start = FAILURE_WORDS.iter().filter_map(|words| lowercase.rfind(words)).max();
-        let operation = start.and_then(|start| before[start..].split([':', '/', '(']).next());
-        let mut words = line[start.unwrap_or_default()..].split(PATH_DELIMITERS);
+        let operation_start = FAILURE_WORDS.iter().filter_map(|words| lowercase.rfind(words)).max();
+        let operation = operation_start.and_then(|start| before[start..].split([':', '/', '(']).next());
+        let mut words = line[operation_start.unwrap_or_default()..].split(PATH_DELIMITERS);
         let path = words.find(|word| word.starts_with('/')).map(|path| sanitize(path.trim_end_matches(':')));
         Some(Self {
             operation: operation.map(|it| sanitize(it.trim_end_matches(PATH_DELIMITERS))),
@@ -77,9 +77,9 @@ impl SystemError {
     pub(super) fn store_fault(&self) -> Option<Message> {
         let path = self.path.as_ref()?;
         // Ignore errors from `ls` and `du`, which may only mean that the user is not root.
-        let is_listing =
+        let is_listing_error =
             |it: &&String| ["cannot access", "cannot open directory", "cannot read directory"].contains(&it.as_str());
-        self.operation.as_ref().filter(|it| !is_listing(it))?;
+        self.operation.as_ref().filter(|it| !is_listing_error(it))?;
         let message = match self.class {
             ErrorClass::Permission => Message::StoreForbidden,
             ErrorClass::Space => Message::DiskFull,

@@ -27,35 +27,35 @@ pub fn is_log(bytes: &[u8]) -> bool {
     let mut decoder = Decoder::new("", &mut sample);
     decoder.feed(&bytes[..bytes.len().min(SAMPLE_BYTES)], &mut sample);
     decoder.finish(&mut sample);
-    let Sample { logs, lines, entries, has_dump, has_status } = sample;
+    let Sample { logs, line_count, entry_count, has_dump, has_status } = sample;
     // Allow many lines without timestamps, because email clients wrap each entry into two or three lines.
-    let min_entries = if has_status { lines / 2 } else { lines / 4 };
+    let min_entries = if has_status { line_count / 2 } else { line_count / 4 };
     let min_entries =
-        if logs.event_count() == 0 { (lines * 9 / 10).max(MIN_ENTRIES_WITHOUT_EVENTS) } else { min_entries };
-    !has_dump && entries >= min_entries
+        if logs.event_count() == 0 { (line_count * 9 / 10).max(MIN_ENTRIES_WITHOUT_EVENTS) } else { min_entries };
+    !has_dump && entry_count >= min_entries
 }
 
 #[derive(Default)]
 struct Sample {
     logs: LogReader,
     /// The number of nonblank lines.
-    lines: u64,
+    line_count: u64,
     /// The number of lines with a timestamp.
-    entries: u64,
+    entry_count: u64,
     has_dump: bool,
     has_status: bool,
 }
 
 impl Sink for Sample {
     fn begin(&mut self, _name: &str) {
-        self.logs.begin("");
+        self.logs.begin_file("");
     }
 
     fn line(&mut self, line: &[u8]) {
         let unquoted = header::strip_quoting(line);
-        self.lines += u64::from(!unquoted.is_empty());
+        self.line_count += u64::from(!unquoted.is_empty());
         if self.logs.line(line).is_some() {
-            self.entries += 1;
+            self.entry_count += 1;
         } else {
             self.has_dump |= DUMP_MARKERS.iter().any(|marker| memmem::find(unquoted, marker).is_some());
             self.has_status |= memmem::find(unquoted, STATUS_MARKER).is_some();
@@ -64,6 +64,6 @@ impl Sink for Sample {
 
     /// Ignores the problem, because the sample usually ends in the middle of a compressed file.
     fn end(&mut self, _problem: Option<Problem>) {
-        self.logs.end(None);
+        self.logs.end_file(None);
     }
 }

@@ -58,8 +58,8 @@ pub(in crate::input) struct LogReader {
     store: EventStore,
     files: Vec<File>,
     /// Indices of the files that have their newest line first.
-    reversed: Vec<usize>,
-    unsupported: Vec<(usize, Said)>,
+    reversed_files: Vec<usize>,
+    unsupported_files: Vec<(usize, Said)>,
     parser: Option<FileParser>,
 }
 
@@ -69,8 +69,8 @@ impl LogReader {
     }
 
     /// Starts the next file. Its name may identify the monitor that wrote it.
-    pub fn begin(&mut self, name: &str) {
-        self.end(None);
+    pub fn begin_file(&mut self, name: &str) {
+        self.end_file(None);
         self.parser = Some(FileParser::new(self.files.len(), name, self.assumed, &mut self.store));
         self.files.push(File { name: name.to_owned(), ..File::default() });
     }
@@ -80,14 +80,14 @@ impl LogReader {
         self.parser.as_mut()?.line(line, &mut self.store)
     }
 
-    pub fn end(&mut self, problem: Option<&Problem>) -> ParsedFile {
+    pub fn end_file(&mut self, problem: Option<&Problem>) -> ParsedFile {
         let Some(parser) = self.parser.take() else { return ParsedFile::default() };
         let index = self.files.len() - 1;
         let file = &mut self.files[index];
         let parsed = parser.finish(file, &mut self.store);
-        self.reversed.extend(parsed.is_reversed.then_some(index));
+        self.reversed_files.extend(parsed.is_reversed.then_some(index));
         if let Some(Problem::Unsupported(message)) = problem {
-            self.unsupported.push((index, message.clone()));
+            self.unsupported_files.push((index, message.clone()));
         }
         file.trouble = match problem {
             Some(Problem::Truncated) => Some(Trouble::Cut),
@@ -102,12 +102,12 @@ impl LogReader {
     }
 
     pub fn finish(mut self) -> Run {
-        self.end(None);
+        self.end_file(None);
         let EventStore { events, timebase, .. } = &mut self.store;
         timebase.finish(self.assumed);
         let file_of = |segment: u32| timebase.segments[segment as usize].file;
         for events in events.chunk_by_mut(|event, next| file_of(event.segment) == file_of(next.segment)) {
-            if self.reversed.contains(&file_of(events[0].segment)) {
+            if self.reversed_files.contains(&file_of(events[0].segment)) {
                 events.reverse();
             }
         }
@@ -115,7 +115,7 @@ impl LogReader {
             self.files[segment.file].lacks_year |= segment.lacks_year;
             self.files[segment.file].lacks_zone |= segment.lacks_zone;
         }
-        Run::new(self.store, self.files, self.unsupported, self.assumed.zone)
+        Run::new(self.store, self.files, self.unsupported_files, self.assumed.zone)
     }
 }
 
@@ -123,50 +123,51 @@ impl LogReader {
 mod tests {
     use super::*;
 
-    fn at(text: &str) -> Instant {
+    fn parse_time(text: &str) -> Instant {
         Instant::parse(text, 0).expect("a time")
     }
 
     /// Reads one file for each list of timestamps. Returns the run and the corrected time of each line.
-    fn read(window: Window, files: &[&[&str]]) -> (Run, Vec<Instant>) {
+    fn read_timestamps(window: Window, files: &[&[&str]]) -> (Run, Vec<Instant>) {
         let mut reader = LogReader::new(Assumed { year: 2026, zone: 0 }, window);
-        let mut provisional = Vec::new();
+        let mut provisional_times = Vec::new();
         for (file, timestamps) in files.iter().enumerate() {
-            reader.begin("");
+            reader.begin_file("");
             for (line, timestamp) in (1..).zip(*timestamps) {
                 let text = format!("{timestamp} mon.a [INF] mon.a is new leader, mons a in quorum (ranks 0)");
-                provisional.push((file, line, reader.line(text.as_bytes()).expect("a log line").at));
+                provisional_times.push((file, line, reader.line(text.as_bytes()).expect("a log line").at));
             }
         }
         let run = reader.finish();
-        let times = provisional.into_iter().map(|(file, line, at)| run.corrected_time(file, line, at)).collect();
+        let times = provisional_times.into_iter().map(|(file, line, at)| run.corrected_time(file, line, at)).collect();
         (run, times)
     }
 
     #[test]
     fn later_lines_correct_the_year() {
-        let (_, times) = read(Window::default(), &[&["Dec 31 23:59:00"], &["Jan 01 00:01:00"]]);
-        assert_eq!(times, [at("2025-12-31 23:59"), at("2026-01-01 00:01")]);
-        let (_, times) = read(Window::default(), &[&["Mar 01 10:00:00"], &["2019-03-01T10:05:00Z"]]);
-        assert_eq!(times[0], at("2019-03-01 10:00"));
+        let (_, times) = read_timestamps(Window::default(), &[&["Dec 31 23:59:00"], &["Jan 01 00:01:00"]]);
+        assert_eq!(times, [parse_time("2025-12-31 23:59"), parse_time("2026-01-01 00:01")]);
+        let (_, times) = read_timestamps(Window::default(), &[&["Mar 01 10:00:00"], &["2019-03-01T10:05:00Z"]]);
+        assert_eq!(times[0], parse_time("2019-03-01 10:00"));
     }
 
     #[test]
     fn later_lines_correct_the_zone() {
         let timestamps = ["2026-10-25 02:50:00", "2026-10-25 02:55:00", "2026-10-25 02:05:00"];
-        let (_, times) = read(Window::default(), &[&timestamps, &["2026-10-25 02:06:00"]]);
-        assert_eq!(times, ["01:50", "01:55", "02:05", "02:06"].map(|time| at(&format!("2026-10-25 {time}"))));
+        let (_, times) = read_timestamps(Window::default(), &[&timestamps, &["2026-10-25 02:06:00"]]);
+        assert_eq!(times, ["01:50", "01:55", "02:05", "02:06"].map(|time| parse_time(&format!("2026-10-25 {time}"))));
         let timestamps = ["Mar 01 12:00:00", "Mar 01 12:05:00 host bash[7]: debug 2026-03-01T10:05:00Z"];
-        assert_eq!(read(Window::default(), &[&timestamps]).1[0], at("2026-03-01 10:00"));
+        assert_eq!(read_timestamps(Window::default(), &[&timestamps]).1[0], parse_time("2026-03-01 10:00"));
     }
 
     #[test]
     fn the_window_applies_to_corrected_times() {
-        let window = Window { since: Some(at("2025-12-31 23:00")), until: Some(at("2026-01-01 00:01")) };
+        let window =
+            Window { since: Some(parse_time("2025-12-31 23:00")), until: Some(parse_time("2026-01-01 00:01")) };
         let syslog = ["Dec 31 22:00:00", "Dec 31 23:59:00", "Jan 01 00:01:00", "Jan 01 00:02:00"];
         let zoned = ["2025-12-31T22:00:00Z", "2025-12-31T23:59:00Z", "2026-01-01T00:01:00Z", "2026-01-01T00:02:00Z"];
         for timestamps in [syslog, zoned] {
-            let (run, times) = read(window, &[&timestamps]);
+            let (run, times) = read_timestamps(window, &[&timestamps]);
             assert_eq!(run.elections.iter().map(|election| election.at).collect::<Vec<_>>(), times[1..3]);
             assert_eq!((run.from, run.to, run.window()), (window.since, window.until, window));
         }

@@ -10,12 +10,12 @@ pub(super) struct RemarkContext {
     pub unsupported: Vec<(usize, Said)>,
     /// The name of each monitor in another time zone, and how far its times are ahead, in microseconds.
     pub zone_offsets: Vec<(String, i64)>,
-    pub is_over_limit: bool,
+    pub hit_event_limit: bool,
 }
 
-pub(super) fn remarks(run: &Run, context: RemarkContext) -> Vec<Said> {
+pub(super) fn build_remarks(run: &Run, context: RemarkContext) -> Vec<Said> {
     let mut remarks: Vec<Said> = Vec::new();
-    let logs = || run.files.iter().filter(|file| file.entries > 0);
+    let log_files = || run.files.iter().filter(|file| file.entries > 0);
     for (index, file) in run.files.iter().enumerate() {
         let unsupported = context.unsupported.binary_search_by_key(&index, |(file, _)| *file);
         let remark = match (unsupported, file.trouble) {
@@ -29,10 +29,10 @@ pub(super) fn remarks(run: &Run, context: RemarkContext) -> Vec<Said> {
         };
         remarks.push(remark.with("file", file.name.as_str()).with("lines", file.lines));
     }
-    if logs().any(|file| file.lacks_zone) {
+    if log_files().any(|file| file.lacks_zone) {
         remarks.push(Phrase::LogsNoZone.with("zone", zone_name(run.zone)));
     }
-    if let Some(end) = logs().filter(|file| file.lacks_year).filter_map(|file| file.to).max() {
+    if let Some(end) = log_files().filter(|file| file.lacks_year).filter_map(|file| file.to).max() {
         remarks.push(Phrase::LogsNoYear.with("year", end.year().to_string()));
     }
     if run.times.has_whole_seconds {
@@ -43,15 +43,15 @@ pub(super) fn remarks(run: &Run, context: RemarkContext) -> Vec<Said> {
     }
     for (name, offset) in context.zone_offsets {
         let phrase = if offset > 0 { Phrase::LogsZoneAhead } else { Phrase::LogsZoneBehind };
-        let size = format!("{}{} h", offset.abs() / HOUR, if offset % HOUR == 0 { "" } else { ".5" });
-        remarks.push(phrase.with("mons", format!("mon.{name}")).with("span", size));
+        let offset_text = format!("{}{} h", offset.abs() / HOUR, if offset % HOUR == 0 { "" } else { ".5" });
+        remarks.push(phrase.with("mons", format!("mon.{name}")).with("span", offset_text));
     }
-    let unknown: Vec<usize> = run.clocks.iter().filter(|it| it.ahead.is_none()).map(|it| it.monitor).collect();
+    let unaligned_mons: Vec<usize> = run.clocks.iter().filter(|it| it.ahead.is_none()).map(|it| it.monitor).collect();
     // Unaligned clocks need no remark if all timestamps have zones, because Ceph itself reports significant skew.
-    if !unknown.is_empty() && logs().any(|file| file.lacks_zone) {
-        remarks.push(Phrase::LogsNoClock.with("mons", run.names(&unknown)));
+    if !unaligned_mons.is_empty() && log_files().any(|file| file.lacks_zone) {
+        remarks.push(Phrase::LogsNoClock.with("mons", run.names(&unaligned_mons)));
     }
-    if let (true, Some(from), Some(to)) = (context.is_over_limit, run.from, run.to) {
+    if let (true, Some(from), Some(to)) = (context.hit_event_limit, run.from, run.to) {
         remarks.push(Phrase::LogsFull.with("from", from.in_zone(run.zone)).with("to", to.in_zone(run.zone)));
     }
     remarks

@@ -63,12 +63,12 @@ pub fn like_this(run: &Run) -> Option<Scenario> {
 
 /// Infers the election strategy. With `classic`, the lowest rank of a quorum always leads.
 fn infer_strategy(run: &Run) -> Strategy {
-    let is_lowest = |election: &super::Election| {
-        let rank = |mon: &usize| run.monitors[*mon].rank;
-        let lowest = election.quorum.as_ref().and_then(|quorum| quorum.iter().filter_map(rank).min());
-        lowest.is_none() || election.won_by.as_ref().and_then(rank) == lowest
+    let lowest_rank_won = |election: &super::Election| {
+        let rank_of = |mon: &usize| run.monitors[*mon].rank;
+        let lowest_rank = election.quorum.as_ref().and_then(|quorum| quorum.iter().filter_map(rank_of).min());
+        lowest_rank.is_none() || election.won_by.as_ref().and_then(rank_of) == lowest_rank
     };
-    if run.elections.iter().all(is_lowest) { Strategy::Classic } else { Strategy::Connectivity }
+    if run.elections.iter().all(lowest_rank_won) { Strategy::Classic } else { Strategy::Connectivity }
 }
 
 const fn is_replayable(kind: Kind) -> bool {
@@ -100,41 +100,41 @@ struct ScriptBuilder<'a> {
 }
 
 impl ScriptBuilder<'_> {
-    fn time(&self, at: Instant) -> Time {
+    fn simulated_time(&self, at: Instant) -> Time {
         Time(u64::try_from(at.since(self.start) + FIRST_INCIDENT_US).unwrap_or_default())
     }
 
     fn push(&mut self, at: Instant, action: Action) {
-        self.script.push(Scripted { at: self.time(at), action, by: By::Author });
+        self.script.push(Scripted { at: self.simulated_time(at), action, by: By::Author });
     }
 
     fn incident(&mut self, incident: &Incident, incidents: &[&Incident]) {
-        let id = |mon: &usize| Some(MonId(self.mons.iter().position(|known| known == mon)? as u8));
-        let Some(ids) = incident.monitors.iter().map(id).collect::<Option<Vec<MonId>>>() else { return };
-        let Some(first) = ids.first().copied() else { return };
+        let to_mon_id = |mon: &usize| Some(MonId(self.mons.iter().position(|known| known == mon)? as u8));
+        let Some(ids) = incident.monitors.iter().map(to_mon_id).collect::<Option<Vec<MonId>>>() else { return };
+        let Some(first_mon) = ids.first().copied() else { return };
         let at = midpoint(incident.when);
         match incident.kind {
             Kind::CrashLoop => {
-                let intervals = u64::from(incident.number.max(2)) - 1;
-                let (from, to) = (self.time(incident.when.from), self.time(incident.when.to));
-                let period = Span((to.since(from).0 / intervals).max(limits::PERIOD_MIN));
+                let interval_count = u64::from(incident.number.max(2)) - 1;
+                let (from, to) = (self.simulated_time(incident.when.from), self.simulated_time(incident.when.to));
+                let period = Span((to.since(from).0 / interval_count).max(limits::PERIOD_MIN));
                 let then = vec![Then { after: CRASH_LOOP_DOWNTIME, action: Action::Restart(ids.clone()) }];
                 self.repeats.push(Every { period, from, to, action: Action::Kill(ids), then });
             }
             Kind::ComesAndGoes => {
-                let rounds = u64::from(incident.number.max(1));
-                let (from, to) = (self.time(incident.when.from), self.time(incident.when.to));
-                let period = Span((to.since(from).0 / rounds).max(30_000_000));
+                let flap_count = u64::from(incident.number.max(1));
+                let (from, to) = (self.simulated_time(incident.when.from), self.simulated_time(incident.when.to));
+                let period = Span((to.since(from).0 / flap_count).max(30_000_000));
                 let then = vec![Then { after: Span(period.0 / 2), action: Action::Restart(ids.clone()) }];
                 self.repeats.push(Every { period, from, to: to.max(from), action: Action::Kill(ids), then });
             }
             Kind::BrokenLink if ids.len() == 2 => {
-                self.push(at, Action::Cut { from: first, to: ids[1], both: true, how: How::Drop });
+                self.push(at, Action::Cut { from: first_mon, to: ids[1], both: true, how: How::Drop });
             }
             Kind::CutOff => {
                 let all_mons = (0..self.mons.len()).map(|index| MonId(index as u8));
-                let rest = all_mons.filter(|mon| !ids.contains(mon)).collect();
-                self.push(at, Action::Partition { groups: vec![rest, ids], how: How::Drop });
+                let other_mons = all_mons.filter(|mon| !ids.contains(mon)).collect();
+                self.push(at, Action::Partition { groups: vec![other_mons, ids], how: How::Drop });
             }
             Kind::Freeze => self.push(at, Action::Pause(ids)),
             Kind::SlowStore => {
@@ -150,7 +150,7 @@ impl ScriptBuilder<'_> {
                     incidents.iter().filter(is_departure).filter(|other| other.when.from <= incident.when.to);
                 let action = match departures.max_by_key(|other| other.when.from).map(|other| other.kind) {
                     Some(Kind::BrokenLink) if ids.len() == 2 => {
-                        Action::Heal(Some(HealLink { from: first, to: ids[1], both: true }))
+                        Action::Heal(Some(HealLink { from: first_mon, to: ids[1], both: true }))
                     }
                     Some(Kind::CutOff) => Action::Heal(None),
                     Some(Kind::Freeze) => Action::Resume(ids),
@@ -159,8 +159,8 @@ impl ScriptBuilder<'_> {
                 };
                 self.push(at, action);
             }
-            Kind::QuorumExit => self.push(at, Action::QuorumExit(first)),
-            Kind::QuorumEnter => self.push(at, Action::QuorumEnter(first)),
+            Kind::QuorumExit => self.push(at, Action::QuorumExit(first_mon)),
+            Kind::QuorumEnter => self.push(at, Action::QuorumEnter(first_mon)),
             _ => {}
         }
     }

@@ -15,7 +15,7 @@ use super::parse::instant::Instant;
 use super::parse::line_store::{Line, LineStore};
 use super::parse::timebase::extent;
 use super::reader::Window;
-use super::remarks::{RemarkContext, remarks};
+use super::remarks::{RemarkContext, build_remarks};
 use crate::input::timeline::ChangeRecord;
 use crate::text::{Phrase, Said};
 
@@ -53,45 +53,47 @@ pub struct Run {
 
 impl Run {
     pub(super) fn new(mut store: EventStore, mut files: Vec<File>, unsupported: Vec<(usize, Said)>, zone: i64) -> Self {
-        let (times, logs) = TimeCorrections::apply(&mut store);
+        let (times, log_periods) = TimeCorrections::apply(&mut store);
         for (index, file) in files.iter_mut().enumerate() {
             (file.from, file.to) = times.file_period(index).unzip();
         }
         let EventStore { mut events, names, lines, release, mut window, dropped_until, .. } = store;
         events.retain(|event| event.kind == EventKind::RankAssigned || window.contains(event.at));
         if dropped_until.is_some() {
-            let first = events.iter().filter(|event| event.kind != EventKind::RankAssigned).map(|event| event.at).min();
-            window.since = window.since.max(first);
+            let first_event_at =
+                events.iter().filter(|event| event.kind != EventKind::RankAssigned).map(|event| event.at).min();
+            window.since = window.since.max(first_event_at);
         }
-        let logs: Vec<_> = logs.into_iter().filter_map(|(mon, from, to)| Some((mon, window.clip(from, to)?))).collect();
-        let mut merged = merge::merge(events, &names, &logs);
+        let log_periods: Vec<_> =
+            log_periods.into_iter().filter_map(|(mon, from, to)| Some((mon, window.clip(from, to)?))).collect();
+        let mut merged = merge::merge(events, &names, &log_periods);
         let clocks = clocks::align(&mut merged);
         let mut victories = victories::find(&merged);
         if clocks::order_by_epochs(&mut merged, &victories) {
             victories = victories::find(&merged);
         }
-        let initial = victories::initial_quorum(&merged, &victories);
-        let mut elections = elections::find(&merged, initial.as_ref(), &victories);
+        let initial_quorum = victories::initial_quorum(&merged, &victories);
+        let mut elections = elections::find(&merged, initial_quorum.as_ref(), &victories);
         drop(victories);
 
-        let is_shifted = !times.zone_offsets.is_empty() || clocks.iter().any(Clock::has_large_offset);
+        let clocks_disagree = !times.zone_offsets.is_empty() || clocks.iter().any(Clock::has_large_offset);
         let periods = files.iter().filter_map(|file| window.clip(file.from?, file.to?));
         let (from, to) = match (merged.events.first(), merged.events.last()) {
             // The files' periods come from clocks that disagree, so use the aligned events.
-            (Some(first), Some(last)) if is_shifted => (Some(first.at), Some(last.at)),
+            (Some(first), Some(last)) if clocks_disagree => (Some(first.at), Some(last.at)),
             _ => extent(periods).unzip(),
         };
         let (begin, end) = (from.unwrap_or_default(), to.unwrap_or_default());
         let stalls = stalls::find(&merged, &elections);
-        let last_stall = stalls.last().filter(|stall| stall.until.is_none());
-        let mut incidents = incidents::find(&merged, &elections, skew::find(&merged), last_stall, end);
+        let ongoing_stall = stalls.last().filter(|stall| stall.until.is_none());
+        let mut incidents = incidents::find(&merged, &elections, skew::find(&merged), ongoing_stall, end);
         incidents.sort_by_key(|incident| incident.when.from);
         let outages = outages::find(&elections, &incidents, &stalls);
         let changes = changes::find(&merged, &elections, &incidents, &stalls, &outages);
         let (votes, episodes) = (votes::find(&merged), incidents::summarize(&merged, &incidents));
         let monitors = merged.mons.clone();
         let states = states::find(merged, &elections, &incidents, &stalls, When { from: begin, to: end });
-        elections.drain(..usize::from(initial.is_some()));
+        elections.drain(..usize::from(initial_quorum.is_some()));
         let name =
             |mon: &MonitorRef| if let MonitorRef::Name(name) = mon { Some(names.text(*name).to_owned()) } else { None };
         let zone_offsets = times.zone_offsets.iter().filter_map(|(mon, offset)| Some((name(mon)?, *offset))).collect();
@@ -116,7 +118,7 @@ impl Run {
             ..Self::default()
         };
         run.remarks =
-            remarks(&run, RemarkContext { unsupported, zone_offsets, is_over_limit: dropped_until.is_some() });
+            build_remarks(&run, RemarkContext { unsupported, zone_offsets, hit_event_limit: dropped_until.is_some() });
         run
     }
 
@@ -144,13 +146,13 @@ impl Run {
 
     /// Formats a list of monitors as `mon.c, mon.d and mon.e`.
     pub fn names(&self, monitors: &[usize]) -> Said {
-        let name = |mon: &usize| format!("mon.{}", self.name(*mon));
+        let label_of = |mon: &usize| format!("mon.{}", self.name(*mon));
         match monitors {
             [] => Phrase::verbatim("").into(),
-            [mon] => Phrase::verbatim("{name}").with("name", name(mon)),
-            [first @ .., last] => {
-                let first: Vec<String> = first.iter().map(name).collect();
-                Phrase::LogsAnd.with("names", first.join(", ")).with("last", name(last))
+            [mon] => Phrase::verbatim("{name}").with("name", label_of(mon)),
+            [leading @ .., last] => {
+                let leading: Vec<String> = leading.iter().map(label_of).collect();
+                Phrase::LogsAnd.with("names", leading.join(", ")).with("last", label_of(last))
             }
         }
     }

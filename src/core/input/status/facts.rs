@@ -13,7 +13,7 @@ pub(super) fn new_observation(fact: Fact, monitors: Vec<String>) -> Observation 
 }
 
 /// Creates a monmap member. A redacted or unassigned address is treated as unknown.
-pub(super) fn member(name: &str, address: &str) -> Member {
+pub(super) fn new_member(name: &str, address: &str) -> Member {
     let is_usable = address.parse::<SocketAddr>().is_ok_and(|address| !address.ip().is_unspecified());
     Member { name: name.to_owned(), address: is_usable.then(|| address.to_owned()) }
 }
@@ -25,24 +25,24 @@ impl Listing {
         let barred = [&self.disallowed, &self.tiebreaker, &self.marked_down];
         let barred = barred.into_iter().flat_map(|names| names.split([',', ' '])).filter(|name| !name.is_empty());
         // `ceph mon stat` lists the disallowed leaders, but not the strategy.
-        let has_rules = is_classic || !self.is_summary || !self.disallowed.is_empty();
+        let shows_barred_leaders = is_classic || !self.is_summary || !self.disallowed.is_empty();
         Monmap {
             epoch: self.monmap_epoch,
             fsid: self.fsid.clone(),
-            members: self.mons.iter().map(|mon| member(&mon.name, &mon.addr)).collect(),
+            members: self.mons.iter().map(|mon| new_member(&mon.name, &mon.addr)).collect(),
             is_ranked: !self.is_summary,
             is_classic,
-            barred_leaders: has_rules.then(|| barred.filter(|_| !is_classic).map(str::to_owned).collect()),
+            barred_leaders: shows_barred_leaders.then(|| barred.filter(|_| !is_classic).map(str::to_owned).collect()),
             min_release: u8::try_from(self.min_release).ok().filter(|release| *release > 0),
         }
     }
 
     pub(super) fn facts(&self) -> Vec<Observation> {
         let stretch_mode = self.is_stretch_mode.then(|| new_observation(Fact::StretchMode, Vec::new()));
-        [self.membership()].into_iter().chain(stretch_mode).collect()
+        [self.membership_observation()].into_iter().chain(stretch_mode).collect()
     }
 
-    fn membership(&self) -> Observation {
+    fn membership_observation(&self) -> Observation {
         let Some(ranks) = self.quorum.filter(|ranks| !ranks.is_empty() && !self.no_quorum) else {
             return new_observation(Fact::Monmap(self.monmap()), Vec::new());
         };
@@ -51,7 +51,7 @@ impl Listing {
             leader: Some(self.leader.clone()).filter(|name| !name.is_empty()),
             size: Some(self.mons.len()),
             epoch: self.election_epoch,
-            age_secs: self.quorum_age,
+            age_secs: self.quorum_age_secs,
             monmap: Some(self.monmap()),
             is_from_health: false,
         };

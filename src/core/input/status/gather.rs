@@ -15,22 +15,22 @@ const MAX_DEPTH: usize = 4;
 /// The keys that hold the message in logs with one JSON object per line.
 const LOG_MESSAGE_KEYS: [&str; 3] = ["\"log\"", "\"MESSAGE\"", "\"message\""];
 
-pub(super) fn gather(text: &str, depth: usize, outputs: &mut Outputs) {
-    let mut rest = String::with_capacity(text.len());
+pub(super) fn gather_text(text: &str, depth: usize, outputs: &mut Outputs) {
+    let mut non_json_text = String::with_capacity(text.len());
     let mut offset = 0;
     let mut log_messages: Vec<String> = Vec::new();
     let mut list_items: Vec<Value> = Vec::new();
     for fragment in find_fragments(text) {
         let end = fragment.start + fragment.text.len();
-        rest.push_str(&text[offset..fragment.start]);
+        non_json_text.push_str(&text[offset..fragment.start]);
         // Keep the fragment's newlines, so that later lines keep their numbers.
-        rest.extend(fragment.text.matches('\n'));
+        non_json_text.extend(fragment.text.matches('\n'));
         offset = end;
         let is_log_entry = LOG_MESSAGE_KEYS.iter().any(|name| fragment.text.contains(name));
         if !mentions_monitors(fragment.text) && !is_log_entry {
             continue;
         }
-        let value = fragment.value();
+        let value = fragment.parse();
         if let Ok(value) = &value
             && is_log_entry
         {
@@ -40,10 +40,13 @@ pub(super) fn gather(text: &str, depth: usize, outputs: &mut Outputs) {
         }
         match value {
             Ok(value) if is_detached_monmap(&value, text, &fragment) => {
-                outputs.record_error(DocError::new(first_field(&rest).unwrap_or(value.at), Phrase::GivenTornOut));
+                outputs.record_error(DocError::new(
+                    first_field_position(&non_json_text).unwrap_or(value.at),
+                    Phrase::GivenTornOut,
+                ));
             }
             // Collect consecutive monitor objects, as printed by `jq '.[]'`, into one list.
-            Ok(value) if is_list_item(&value) => {
+            Ok(value) if is_daemon_entry(&value) => {
                 list_items.push(value);
             }
             Ok(value) => gather_value(&Node::root(&value), depth, outputs),
@@ -54,8 +57,8 @@ pub(super) fn gather(text: &str, depth: usize, outputs: &mut Outputs) {
             }
         }
     }
-    rest.push_str(&text[offset..]);
-    if hint::is_truncated(&rest) {
+    non_json_text.push_str(&text[offset..]);
+    if hint::is_truncated(&non_json_text) {
         // Drop the members of a truncated monmap, which would otherwise look like a smaller cluster.
         list_items.retain(|value| Node::root(value).get("rank").is_none());
     }
@@ -65,26 +68,26 @@ pub(super) fn gather(text: &str, depth: usize, outputs: &mut Outputs) {
     if log_messages.len() > 1 && depth < MAX_DEPTH {
         gather_quoted(&log_messages.join("\n"), 0, depth, outputs);
     }
-    if depth == 0 && hint::is_truncated(&rest) {
+    if depth == 0 && hint::is_truncated(&non_json_text) {
         outputs.record_error(DocError::new(
-            first_field(&rest).unwrap_or_else(|| end_position(&rest)),
+            first_field_position(&non_json_text).unwrap_or_else(|| end_position(&non_json_text)),
             Phrase::PrintedCutOff,
         ));
     }
-    for text in unescape_embedded_json(&rest).filter(|_| depth < MAX_DEPTH) {
+    for text in unescape_embedded_json(&non_json_text).filter(|_| depth < MAX_DEPTH) {
         gather_quoted(&text, 0, depth, outputs);
     }
-    for value in yaml::find_values(&rest).iter().chain(&xml::find_values(&rest)) {
+    for value in yaml::find_values(&non_json_text).iter().chain(&xml::find_values(&non_json_text)) {
         gather_value(&Node::root(value), depth, outputs);
     }
-    let lines: Vec<&str> = rest.lines().collect();
+    let lines: Vec<&str> = non_json_text.lines().collect();
     for index in 0..lines.len() {
         if !["mon", "epoch ", "=", "{", "uorum", "MicroCeph"].iter().any(|word| lines[index].contains(word)) {
             continue;
         }
         let result = FORMATS.iter().find_map(|(command, format)| {
-            let Format::Line(words, parse_output) = format else { return None };
-            let is_match = words.iter().all(|word| lines[index].contains(word));
+            let Format::Line(markers, parse_output) = format else { return None };
+            let is_match = markers.iter().all(|word| lines[index].contains(word));
             Some((*command, is_match.then(|| parse_output(&Lines { lines: &lines, index })).flatten()?))
         });
         if let Some((command, result)) = result {
@@ -97,12 +100,12 @@ pub(super) fn gather(text: &str, depth: usize, outputs: &mut Outputs) {
 fn gather_quoted(text: &str, line: u32, depth: usize, outputs: &mut Outputs) {
     let outer_line = outputs.outer_line;
     outputs.outer_line = outer_line.or(Some(line));
-    gather(text, depth + 1, outputs);
+    gather_text(text, depth + 1, outputs);
     outputs.outer_line = outer_line;
 }
 
 /// Returns the line and text of the field that best represents an output as evidence.
-fn key_field(node: &Node<'_>) -> (u32, String) {
+fn evidence_field(node: &Node<'_>) -> (u32, String) {
     let field = ["state", "quorum_names", "quorum"].into_iter().find_map(|name| Some((name, node.get(name)?.value)));
     match field {
         Some((name, value)) => (value.at.line, format!("\"{name}\": {}", print(value))),
@@ -129,7 +132,7 @@ fn unescape_embedded_json(text: &str) -> impl Iterator<Item = String> {
     })
 }
 
-fn is_list_item(value: &Value) -> bool {
+fn is_daemon_entry(value: &Value) -> bool {
     let has_field = |name: &str| Node::root(value).get(name).is_some();
     (has_field("name") || has_field("daemon_id")) && !has_field("monmap") && !has_field("mons")
 }
@@ -142,14 +145,14 @@ fn mentions_monitors(text: &str) -> bool {
 
 /// Parses a value as command output. If no format matches, searches its children and strings recursively.
 pub(super) fn gather_value(node: &Node<'_>, depth: usize, outputs: &mut Outputs) {
-    let first = node.value.items().first().map(Node::root);
-    let has_field = |name: &&str| first.as_ref().unwrap_or(node).get(name).is_some();
+    let first_item = node.value.items().first().map(Node::root);
+    let has_field = |name: &&str| first_item.as_ref().unwrap_or(node).get(name).is_some();
     let result = FORMATS.iter().find_map(|(command, format)| {
         let Format::Object(fields, parse_output) = format else { return None };
         Some((*command, fields.iter().all(has_field).then(|| parse_output(node)).flatten()?))
     });
     if let Some((command, result)) = result {
-        let (line, text) = key_field(node);
+        let (line, text) = evidence_field(node);
         return outputs.add(command, line, &text, result);
     }
     match &node.value.data {
@@ -178,13 +181,13 @@ fn is_detached_monmap(value: &Value, text: &str, fragment: &Fragment<'_>) -> boo
     if node.get("mons").is_none() || node.get("quorum").is_some() {
         return false;
     }
-    let name = text[..fragment.start].trim_end().strip_suffix(':').map(str::trim_end);
-    name.is_some_and(|name| name.ends_with('"') || name.ends_with("monmap"))
+    let before_colon = text[..fragment.start].trim_end().strip_suffix(':').map(str::trim_end);
+    before_colon.is_some_and(|name| name.ends_with('"') || name.ends_with("monmap"))
         || text[fragment.start + fragment.text.len()..].trim_start().starts_with('}')
 }
 
 /// Returns the position of the first line that begins with a JSON field.
-fn first_field(text: &str) -> Option<Place> {
+fn first_field_position(text: &str) -> Option<Place> {
     let is_field = |line: &str| line.trim_start().starts_with('"') && line.contains("\":");
     let (index, line) = text.lines().enumerate().find(|(_, line)| is_field(line))?;
     Some(Place { line: index as u32 + 1, column: (line.len() - line.trim_start().len()) as u32 + 1 })
@@ -193,6 +196,6 @@ fn first_field(text: &str) -> Option<Place> {
 /// Returns the position after the last non-whitespace character.
 pub(super) fn end_position(text: &str) -> Place {
     let text = text.trim_end();
-    let last = text.lines().last().unwrap_or_default();
-    Place { line: text.lines().count() as u32, column: last.chars().count() as u32 + 1 }
+    let last_line = text.lines().last().unwrap_or_default();
+    Place { line: text.lines().count() as u32, column: last_line.chars().count() as u32 + 1 }
 }

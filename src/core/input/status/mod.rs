@@ -33,13 +33,13 @@ use crate::scenario::syntax::Value;
 /// Returns the JSON objects and lists in a text, each with its byte range.
 pub(super) fn json_values(text: &str) -> Vec<(Value, Range<usize>)> {
     const MAX_VALUES: usize = 20;
-    let value = |fragment: &objects::Fragment<'_>| {
-        Some((fragment.value().ok()?, fragment.start..fragment.start + fragment.text.len()))
+    let parse_fragment = |fragment: &objects::Fragment<'_>| {
+        Some((fragment.parse().ok()?, fragment.start..fragment.start + fragment.text.len()))
     };
-    objects::find_fragments(text).iter().take(MAX_VALUES).filter_map(value).collect()
+    objects::find_fragments(text).iter().take(MAX_VALUES).filter_map(parse_fragment).collect()
 }
 
 /// Parses a monmap from a log line such as `monmap e3: 3 mons at {a=…,b=…,c=…}`.
-pub(super) fn logged_monmap(line: &str) -> Option<Monmap> {
+pub(super) fn parse_logged_monmap(line: &str) -> Option<Monmap> {
     Some(import::parse_mon_stat(&[line], 0)?.ok()?.monmap())
 }

@@ -44,16 +44,16 @@ pub(super) fn normalize(line: &str, keywords: &[&str]) -> String {
     let mut unclosed_quotes = String::new();
     while !rest.is_empty() {
         let is_opening = |offset: usize| offset == 0 || rest[..offset].ends_with([' ', '\t', ':', '：']);
-        let quoted = rest.char_indices().find_map(|(offset, c)| {
-            let (_, closing) = QUOTES.iter().find(|(open, _)| *open == c && is_opening(offset))?;
+        let next_quotation = rest.char_indices().find_map(|(offset, c)| {
+            let (_, closing_quotes) = QUOTES.iter().find(|(open, _)| *open == c && is_opening(offset))?;
             let content = &rest[offset + c.len_utf8()..];
-            let end = if unclosed_quotes.contains(c) { None } else { find_closing_quote(content, c, closing) };
+            let end = if unclosed_quotes.contains(c) { None } else { find_closing_quote(content, c, closing_quotes) };
             if end.is_none() && !unclosed_quotes.contains(c) {
                 unclosed_quotes.push(c);
             }
             Some((offset, content, end?))
         });
-        let (before, content) = match quoted {
+        let (before, content) = match next_quotation {
             Some((offset, content, end)) => (&rest[..offset], Some(&content[..end])),
             None => (rest, None),
         };
@@ -65,25 +65,26 @@ pub(super) fn normalize(line: &str, keywords: &[&str]) -> String {
             out.push_str(&normalize_words(before, keywords, out.is_empty()));
         }
         let Some(text) = content else { break };
-        let is_ascii_quoted = quoted.is_some_and(|(_, content, _)| rest[..rest.len() - content.len()].ends_with('"'));
+        let is_ascii_quoted =
+            next_quotation.is_some_and(|(_, content, _)| rest[..rest.len() - content.len()].ends_with('"'));
         let text =
             if is_ascii_quoted { text.to_owned() } else { text.trim().replace('\\', "\\\\").replace('"', "\\\"") };
         if !out.ends_with(' ') && !out.is_empty() {
             out.push(' ');
         }
         out.extend(["\"", &text, "\" "]);
-        let after = quoted.map_or("", |(_, content, end)| &content[end..]);
+        let after = next_quotation.map_or("", |(_, content, end)| &content[end..]);
         rest = after.strip_prefix(|_: char| true).unwrap_or_default().trim_start_matches(['.', ';', ',']);
     }
     out.trim_end().to_owned()
 }
 
 /// Returns the offset of the closing quote. Except in a `"` string, a quote before a letter or digit is an apostrophe.
-fn find_closing_quote(content: &str, open: char, closing: &str) -> Option<usize> {
+fn find_closing_quote(content: &str, open: char, closing_quotes: &str) -> Option<usize> {
     let mut is_escaped = false;
     for (offset, c) in content.char_indices() {
         let next = content[offset + c.len_utf8()..].chars().next();
-        let is_end = closing.contains(c) && (open == '"' || next.is_none_or(|next| !next.is_alphanumeric()));
+        let is_end = closing_quotes.contains(c) && (open == '"' || next.is_none_or(|next| !next.is_alphanumeric()));
         if is_end && !is_escaped {
             return Some(offset);
         }
@@ -93,14 +94,14 @@ fn find_closing_quote(content: &str, open: char, closing: &str) -> Option<usize>
 }
 
 /// Normalizes the words outside quotes.
-fn normalize_words(text: &str, keywords: &[&str], is_first: bool) -> String {
+fn normalize_words(text: &str, keywords: &[&str], starts_line: bool) -> String {
     let text: String = text.chars().map(to_half_width).collect();
     let text = text.replace('→', " -> ").replace(['–', '—'], "-");
     let mut words: Vec<String> = Vec::new();
     let mut parts = text.split_whitespace().peekable();
     while let Some(part) = parts.next() {
         let mut part = part;
-        if is_first && words.is_empty() && !part.starts_with(|c: char| c.is_ascii_digit()) {
+        if starts_line && words.is_empty() && !part.starts_with(|c: char| c.is_ascii_digit()) {
             // Split the keyword from its value, as in `monitors: 5`.
             let (name, value) = part.split_once([':', '=']).unwrap_or((part, ""));
             words.push(name.to_ascii_lowercase());
@@ -109,18 +110,18 @@ fn normalize_words(text: &str, keywords: &[&str], is_first: bool) -> String {
             }
             part = value;
         }
-        let lower = part.to_lowercase();
+        let lowercase = part.to_lowercase();
         // Join a number and its unit, as in `12 s`.
         if part.ends_with(|c: char| c.is_ascii_digit())
             && let Some(unit) = parts.peek().map(|next| next.trim_end_matches(['.', ';', ',', ':']).to_lowercase())
             && unit_micros(&unit).is_some()
-            && let Some(time) = normalize_range(&[lower.as_str(), &unit].concat())
+            && let Some(time) = normalize_range(&[lowercase.as_str(), &unit].concat())
         {
             words.push(time);
             parts.next();
             continue;
         }
-        let trimmed = lower.trim_end_matches(['.', ';', ',']);
+        let trimmed = lowercase.trim_end_matches(['.', ';', ',']);
         if let Some(time) = normalize_range(trimmed.trim_end_matches(':')) {
             words.push(time);
         } else if keywords.contains(&trimmed) {
@@ -178,8 +179,8 @@ fn normalize_time(text: &str) -> Option<String> {
         let unit_start = rest.find(|c: char| !c.is_ascii_digit() && c != '.' && c != ',')?;
         let end = rest[unit_start..].find(|c: char| c.is_ascii_digit()).map_or(rest.len(), |end| unit_start + end);
         let number = Number::parse(&rest[..unit_start].replace(',', "."))?;
-        let part = number.scaled(unit_micros(&rest[unit_start..end])?)?;
-        micros = micros.checked_add(part)?;
+        let part_us = number.scaled(unit_micros(&rest[unit_start..end])?)?;
+        micros = micros.checked_add(part_us)?;
         rest = &rest[end..];
     }
     let (scale, unit) =

@@ -12,7 +12,7 @@ pub(super) struct Fragment<'a> {
     position: Place,
 }
 
-struct Bracket {
+struct OpenBracket {
     is_list: bool,
     start: usize,
     position: Place,
@@ -23,8 +23,8 @@ struct Bracket {
 pub(super) fn find_fragments(text: &str) -> Vec<Fragment<'_>> {
     let bytes = text.as_bytes();
     let mut fragments: Vec<Fragment<'_>> = Vec::new();
-    let mut open_brackets: Vec<Bracket> = Vec::new();
-    let mut open_lists = 0;
+    let mut open_brackets: Vec<OpenBracket> = Vec::new();
+    let mut open_list_count = 0;
     // The last offset whose position is known. Columns are counted incrementally from there.
     let (mut last_offset, mut position) = (0, Place { line: 1, column: 1 });
     let (mut in_string, mut offset) = (false, 0);
@@ -39,15 +39,16 @@ pub(super) fn find_fragments(text: &str) -> Vec<Fragment<'_>> {
             _ if in_string => {}
             byte @ (b'{' | b'[') => {
                 let is_list = byte == b'[';
-                open_lists += usize::from(is_list);
+                open_list_count += usize::from(is_list);
                 position.column += text[last_offset..offset].chars().count() as u32;
                 last_offset = offset;
-                open_brackets.push(Bracket { is_list, start: offset, position });
+                open_brackets.push(OpenBracket { is_list, start: offset, position });
             }
             byte @ (b'}' | b']') => {
-                let open_of_kind = if byte == b']' { open_lists } else { open_brackets.len() - open_lists };
-                while let Some(bracket) = (open_of_kind > 0).then(|| open_brackets.pop()).flatten() {
-                    open_lists -= usize::from(bracket.is_list);
+                let matching_open_count =
+                    if byte == b']' { open_list_count } else { open_brackets.len() - open_list_count };
+                while let Some(bracket) = (matching_open_count > 0).then(|| open_brackets.pop()).flatten() {
+                    open_list_count -= usize::from(bracket.is_list);
                     if bracket.is_list == (byte == b']') {
                         let candidate = &text[bracket.start..=offset];
                         if looks_like_json(candidate) {
@@ -104,10 +105,10 @@ fn prune_large_values(text: &str) -> String {
                 let Some(start) = open_brackets.pop() else { continue };
                 let inner = &out[start..];
                 if inner.len() > MAX_UNRELATED_BYTES && !inner.contains("\"mon") {
-                    let lines = inner.matches('\n').count();
+                    let newline_count = inner.matches('\n').count();
                     out.truncate(start);
                     out.push_str("null");
-                    out.extend(std::iter::repeat_n('\n', lines));
+                    out.extend(std::iter::repeat_n('\n', newline_count));
                 }
             }
             _ => {}
@@ -118,7 +119,7 @@ fn prune_large_values(text: &str) -> String {
 }
 
 impl Fragment<'_> {
-    pub(super) fn value(&self) -> Result<Value, DocError> {
+    pub(super) fn parse(&self) -> Result<Value, DocError> {
         let parse_text = |text: &str| parse_value(&mut Cursor { rest: text, position: self.position });
         let pruned =
             if self.text.len() > MAX_UNRELATED_BYTES { parse_text(&prune_large_values(self.text)).ok() } else { None };
@@ -141,12 +142,12 @@ impl Fragment<'_> {
     /// client.
     fn parse_lenient(&self) -> Option<Value> {
         let mut out = String::with_capacity(self.text.len());
-        let mut quote = None;
+        let mut open_quote = None;
         let mut chars = self.text.chars().peekable();
         while let Some(c) = chars.next() {
-            match (quote, c) {
+            match (open_quote, c) {
                 (None, '"' | '\'') => {
-                    quote = Some(c);
+                    open_quote = Some(c);
                     out.push('"');
                 }
                 (None, 'A'..='Z' | 'a'..='z') => {
@@ -166,7 +167,7 @@ impl Fragment<'_> {
                 // Skip an annotation such as `<-- here`, `# …` or `// …`.
                 (None, '<' | '#' | '/') => while chars.next_if(|next| *next != '\n').is_some() {},
                 (Some(open), _) if c == open => {
-                    quote = None;
+                    open_quote = None;
                     out.push('"');
                 }
                 (Some(_), '"') => out.push_str("\\\""),
@@ -215,7 +216,7 @@ mod tests {
         ] {
             let fragments = find_fragments(text);
             let values: Vec<String> =
-                fragments.iter().filter_map(|fragment| Some(print(&fragment.value().ok()?))).collect();
+                fragments.iter().filter_map(|fragment| Some(print(&fragment.parse().ok()?))).collect();
             assert_eq!(values.join(" "), expected, "{text}");
         }
     }

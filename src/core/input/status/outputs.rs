@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::commands::{ParseResult, Parsed};
+use super::commands::{ParseResult, ParsedOutput};
 use super::gather;
 use super::refusal::with_next_step;
 use super::views::{View, latest_views};
@@ -42,7 +42,7 @@ struct Output {
 impl Outputs {
     pub fn from_text(text: &str) -> Self {
         let mut outputs = Self::default();
-        gather::gather(text, 0, &mut outputs);
+        gather::gather_text(text, 0, &mut outputs);
         if !outputs.list.is_empty() {
             outputs.stretch_check = (1..).zip(text.lines()).find_map(|(line, text)| {
                 let summary = STRETCH_CHECKS.into_iter().find(|pattern| text.contains(pattern))?;
@@ -79,37 +79,39 @@ impl Outputs {
 
     /// Merges the outputs into one scenario. The error, if known, explains why they describe no cluster.
     pub fn merge(&self) -> Result<Scenario, Option<DocError>> {
-        let (mut observations, mut ranges) = (Vec::new(), Vec::new());
-        for (output, parsed) in self.parsed() {
+        let (mut observations, mut listing_ranges) = (Vec::new(), Vec::new());
+        for (output, parsed) in self.parsed_outputs() {
             let start = observations.len();
             observations.extend(output.observations(output.file));
-            ranges.extend(parsed.listing.as_ref().map(|listing| (listing, start..observations.len())));
+            listing_ranges.extend(parsed.listing.as_ref().map(|listing| (listing, start..observations.len())));
         }
-        observations.extend(self.stretch_mode(0));
-        let listings = ranges.into_iter().map(|(listing, range)| (listing, &observations[range])).collect();
-        let mut scenario = derive_scenario(&observations, listings).ok_or_else(|| self.error(&observations))?;
+        observations.extend(self.stretch_observation(0));
+        let listings = listing_ranges.into_iter().map(|(listing, range)| (listing, &observations[range])).collect();
+        let mut scenario =
+            derive_scenario(&observations, listings).ok_or_else(|| self.no_cluster_error(&observations))?;
         scenario.import_remarks.extend(self.omissions().map(|(phrase, line)| phrase.with("line", line)));
         Ok(scenario)
     }
 
     /// Returns the distinct commands whose output is usable, in order of appearance.
     pub fn commands(&self) -> Vec<String> {
-        let mut seen = BTreeSet::new();
-        let usable =
-            self.parsed().filter(|(output, parsed)| parsed.import_error.is_none() && seen.insert(output.command));
+        let mut seen_commands = BTreeSet::new();
+        let usable = self
+            .parsed_outputs()
+            .filter(|(output, parsed)| parsed.import_error.is_none() && seen_commands.insert(output.command));
         usable.map(|(output, _)| output.command.to_owned()).collect()
     }
 
     pub fn views(&self) -> Vec<View> {
-        latest_views(self.parsed().map(|(_, parsed)| parsed))
+        latest_views(self.parsed_outputs().map(|(_, parsed)| parsed))
     }
 
-    fn parsed(&self) -> impl Iterator<Item = (&Output, &Parsed)> {
+    fn parsed_outputs(&self) -> impl Iterator<Item = (&Output, &ParsedOutput)> {
         self.list.iter().filter_map(|output| Some((output, output.result.as_ref().ok()?)))
     }
 
     /// Returns the error that best explains why the outputs describe no cluster.
-    fn error(&self, observations: &[Observation]) -> Option<DocError> {
+    fn no_cluster_error(&self, observations: &[Observation]) -> Option<DocError> {
         let first_error =
             self.list.iter().find_map(|it| it.result.as_ref().map_or_else(Some, |it| it.import_error.as_ref()));
         self.parse_error.as_ref().or(first_error).cloned().or_else(|| {
@@ -132,7 +134,7 @@ impl Outputs {
     /// Returns a warning for each kind of output that was ignored, with the line of its first occurrence.
     pub fn omissions(&self) -> impl Iterator<Item = (Phrase, u64)> {
         let parse_error = self.parse_error.as_ref().map(|error| (Phrase::GivenLeftOut, error.line.into()));
-        let unknown_state = self.parsed().find(|(_, parsed)| {
+        let unknown_state = self.parsed_outputs().find(|(_, parsed)| {
             parsed.views.iter().any(|view| !view.state.is_empty())
                 && !parsed.facts.iter().any(|entry| matches!(entry.fact, Fact::Answer(_)))
         });
@@ -140,10 +142,10 @@ impl Outputs {
     }
 
     pub fn observations(&self, file: usize) -> Vec<Observation> {
-        self.list.iter().flat_map(|output| output.observations(file)).chain(self.stretch_mode(file)).collect()
+        self.list.iter().flat_map(|output| output.observations(file)).chain(self.stretch_observation(file)).collect()
     }
 
-    fn stretch_mode(&self, file: usize) -> Option<Observation> {
+    fn stretch_observation(&self, file: usize) -> Option<Observation> {
         Some(Observation::new(Fact::StretchMode, Vec::new(), Source { file, ..self.stretch_check.clone()? }))
     }
 }

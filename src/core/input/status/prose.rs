@@ -2,7 +2,7 @@
 
 use super::normalize::{first_word, normalize};
 use crate::scenario::format::keywords::words;
-use crate::scenario::format::text::{LineKind, Recognizer, begins_with_action, statements};
+use crate::scenario::format::text::{LineKind, Recognizer, begins_with_action, statement_keywords};
 use crate::scenario::{self, DocError, Place, Scenario};
 use crate::text::{Said, Strings};
 
@@ -13,7 +13,7 @@ struct TextLine<'a> {
     /// The line without quote markers, bullets, line numbers and code fences.
     content: &'a str,
     /// The number of code fences before the line.
-    block: usize,
+    block_index: usize,
     has_keyword: bool,
 }
 
@@ -23,29 +23,30 @@ impl TextLine<'_> {
     }
 }
 
-struct Text<'a> {
+struct MixedText<'a> {
     lines: Vec<TextLine<'a>>,
     words: Vec<&'static str>,
     recognizer: Recognizer,
 }
 
-impl<'a> Text<'a> {
+impl<'a> MixedText<'a> {
     fn new(text: &'a str) -> Self {
-        let (keywords, words) = (statements(), words());
+        let (keywords, words) = (statement_keywords(), words());
         let has_keyword = |line: &str| keywords.contains(&first_word(line).as_str());
         let is_numbered = |line: &&str| line.trim_start_matches([' ', '>']).starts_with(|c: char| c.is_ascii_digit());
-        let is_listing = text.lines().filter(is_numbered).nth(1).is_some();
-        let mut fences = 0;
+        let has_line_numbers = text.lines().filter(is_numbered).nth(1).is_some();
+        let mut fence_count = 0;
         let line = |line| {
-            let (content, opens, closes) = strip_fences(strip_markers(line, is_listing, &has_keyword));
-            let block = fences + usize::from(opens);
-            fences = block + usize::from(closes);
-            TextLine { content, block, has_keyword: has_keyword(content) }
+            let (content, has_leading_fence, has_trailing_fence) =
+                strip_fences(strip_markers(line, has_line_numbers, &has_keyword));
+            let block_index = fence_count + usize::from(has_leading_fence);
+            fence_count = block_index + usize::from(has_trailing_fence);
+            TextLine { content, block_index, has_keyword: has_keyword(content) }
         };
         let lines: Vec<TextLine<'_>> = text.lines().map(line).collect();
-        let with_keyword = lines.iter().filter(|line| line.has_keyword);
-        let with_keyword: Vec<_> = with_keyword.map(|line| (line.content, normalize(line.content, &words))).collect();
-        Self { recognizer: Recognizer::new(&with_keyword), lines, words }
+        let keyword_lines = lines.iter().filter(|line| line.has_keyword);
+        let keyword_lines: Vec<_> = keyword_lines.map(|line| (line.content, normalize(line.content, &words))).collect();
+        Self { recognizer: Recognizer::new(&keyword_lines), lines, words }
     }
 
     /// Returns the normalized line and its kind, or `None` for a blank line or a comment.
@@ -69,72 +70,74 @@ impl<'a> Text<'a> {
 
 /// Parses the scenario in a text, and adds a remark that lists the lines of prose. `None` if there is no scenario.
 pub(in crate::input) fn parse_scenario(text: &str) -> Option<Result<Scenario, DocError>> {
-    let (document, skipped) = extract_statements(text)?;
-    Some(scenario::parse(&document).map(|scenario| with_remark(scenario, &skipped)))
+    let (document, skipped_lines) = extract_statements(text)?;
+    Some(scenario::parse(&document).map(|scenario| with_remark(scenario, &skipped_lines)))
 }
 
 /// Returns the normalized statements of a text, each on its original line, and the numbers of the prose lines.
 pub(in crate::input) fn extract_statements(text: &str) -> Option<(String, Vec<usize>)> {
-    let text = Some(Text::new(text)).filter(Text::is_scenario)?;
+    let text = Some(MixedText::new(text)).filter(MixedText::is_scenario)?;
     let classified: Vec<_> = text.lines.iter().map(|line| text.classify(line)).collect();
     // For each block, the line indexes from its first statement to its last.
-    let mut spans = vec![None; text.lines.last()?.block + 1];
+    let mut statement_ranges = vec![None; text.lines.last()?.block_index + 1];
     for (index, line) in text.lines.iter().enumerate() {
         if matches!(classified[index], Some((_, LineKind::Statement))) {
-            spans[line.block].get_or_insert(index..index).end = index;
+            statement_ranges[line.block_index].get_or_insert(index..index).end = index;
         }
     }
-    let (mut document, mut skipped) = (String::new(), Vec::new());
+    let (mut document, mut skipped_lines) = (String::new(), Vec::new());
     for (index, (line, classified)) in text.lines.iter().zip(classified).enumerate() {
-        let is_between_statements = spans[line.block].as_ref().is_some_and(|span| span.contains(&index));
+        let is_between_statements =
+            statement_ranges[line.block_index].as_ref().is_some_and(|span| span.contains(&index));
         match classified {
             Some((statement, LineKind::Statement)) => document.push_str(&statement),
             Some((statement, LineKind::Unclear)) if is_between_statements => document.push_str(&statement),
-            Some(_) => skipped.push(index + 1),
+            Some(_) => skipped_lines.push(index + 1),
             None => {}
         }
         document.push('\n');
     }
-    Some((document, skipped))
+    Some((document, skipped_lines))
 }
 
 /// Rejects statements in the `text` around a JSON scenario, and adds a remark that lists the skipped prose lines.
 pub(in crate::input) fn check_text_around_json(scenario: Scenario, text: &str) -> Result<Scenario, DocError> {
-    let text = Text::new(text);
-    let mut skipped = Vec::new();
+    let text = MixedText::new(text);
+    let mut skipped_lines = Vec::new();
     for (number, line) in (1..).zip(&text.lines) {
         match text.classify(line) {
             // Allow a `monscope` command line, which is often pasted together with the scenario.
             Some((_, LineKind::Statement)) if first_word(line.content) != "monscope" => {
                 return Err(DocError::new(Place { line: number as u32, column: 1 }, Strings::DocBesideJson));
             }
-            Some(_) => skipped.push(number),
+            Some(_) => skipped_lines.push(number),
             None => {}
         }
     }
-    Ok(with_remark(scenario, &skipped))
+    Ok(with_remark(scenario, &skipped_lines))
 }
 
-fn with_remark(mut scenario: Scenario, skipped: &[usize]) -> Scenario {
-    scenario.import_remarks.extend(remark(skipped));
+fn with_remark(mut scenario: Scenario, skipped_lines: &[usize]) -> Scenario {
+    scenario.import_remarks.extend(skipped_lines_remark(skipped_lines));
     scenario
 }
 
-fn remark(skipped: &[usize]) -> Option<Said> {
-    let range = |lines: &[usize]| match lines {
+fn skipped_lines_remark(skipped_lines: &[usize]) -> Option<Said> {
+    let format_range = |lines: &[usize]| match lines {
         [first, .., last] => format!("{first}-{last}"),
         _ => lines[0].to_string(),
     };
-    let mut ranges: Vec<String> = skipped.chunk_by(|a, b| a + 1 == *b).take(MAX_RANGES + 1).map(range).collect();
+    let mut ranges: Vec<String> =
+        skipped_lines.chunk_by(|a, b| a + 1 == *b).take(MAX_RANGES + 1).map(format_range).collect();
     if let Some(last) = ranges.get_mut(MAX_RANGES) {
         *last = "…".to_owned();
     }
-    let phrase = if skipped.len() == 1 { Strings::GivenProseLine } else { Strings::GivenProseLines };
-    (!skipped.is_empty()).then(|| phrase.with("lines", ranges.join(", ")))
+    let phrase = if skipped_lines.len() == 1 { Strings::GivenProseLine } else { Strings::GivenProseLines };
+    (!skipped_lines.is_empty()).then(|| phrase.with("lines", ranges.join(", ")))
 }
 
 /// Strips the markers of a quotation, a list, a numbered listing or a horizontal rule.
-fn strip_markers<'a>(line: &'a str, is_listing: bool, has_keyword: &dyn Fn(&str) -> bool) -> &'a str {
+fn strip_markers<'a>(line: &'a str, has_line_numbers: bool, has_keyword: &dyn Fn(&str) -> bool) -> &'a str {
     let is_marker = |c: char| c.is_whitespace() || ">|-*•+=_".contains(c);
     let is_number = |word: &str| word.parse::<u32>().is_ok();
     let line = line.trim_end();
@@ -142,7 +145,7 @@ fn strip_markers<'a>(line: &'a str, is_listing: bool, has_keyword: &dyn Fn(&str)
     let rest = line.trim_start_matches(|c: char| is_marker(c) || c.is_ascii_digit() || ".:)".contains(c));
     let words: Vec<&str> = line.split_whitespace().take(3).collect();
     // In prose such as "3 monitors remain", the leading number is not a line number.
-    if !is_listing && matches!(words[..], [count, "monitors", name] if is_number(count) && !is_number(name)) {
+    if !has_line_numbers && matches!(words[..], [count, "monitors", name] if is_number(count) && !is_number(name)) {
         return line;
     }
     // Strip leading digits only before a statement, code or a comment. Elsewhere they may be a time.
@@ -152,16 +155,16 @@ fn strip_markers<'a>(line: &'a str, is_listing: bool, has_keyword: &dyn Fn(&str)
 /// Removes code fences and the backticks of inline code. Also returns whether a fence precedes and follows the rest.
 fn strip_fences(line: &str) -> (&str, bool, bool) {
     let is_fence = |c: char| c == '`' || c == '~';
-    let opens = line.starts_with("```") || line.starts_with("~~~");
-    let rest = if opens { line.trim_start_matches(is_fence).trim_start() } else { line };
+    let has_leading_fence = line.starts_with("```") || line.starts_with("~~~");
+    let rest = if has_leading_fence { line.trim_start_matches(is_fence).trim_start() } else { line };
     if rest.ends_with("```") {
-        return (rest.trim_end_matches('`').trim_end(), opens, true);
+        return (rest.trim_end_matches('`').trim_end(), has_leading_fence, true);
     }
-    if opens {
+    if has_leading_fence {
         // Chat programs allow code on the line of the fence, where Markdown has a language and its options.
         let is_language = !rest.contains(' ') || rest.starts_with(['{', '.']) || rest.contains('=');
-        let is_info = is_language && !begins_with_action(rest) || first_word(rest) == "monscope";
-        return (if is_info { "" } else { rest }, true, false);
+        let is_info_string = is_language && !begins_with_action(rest) || first_word(rest) == "monscope";
+        return (if is_info_string { "" } else { rest }, true, false);
     }
     let code = rest.trim_end_matches(['.', ',', ';']).strip_prefix('`').and_then(|rest| rest.strip_suffix('`'));
     (code.filter(|code| !code.contains('`')).unwrap_or(rest).trim(), false, false)

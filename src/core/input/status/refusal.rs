@@ -60,14 +60,14 @@ const ERROR_WORDS: [&str; 10] =
 
 /// Returns the first line with an error message. Skips comments, JSON fields and health checks, which use the same
 /// words for other purposes.
-fn error_line(text: &str) -> Option<u32> {
+fn find_error_line(text: &str) -> Option<u32> {
     let is_error = |word: &str| ERROR_WORDS.iter().any(|error| word.eq_ignore_ascii_case(error));
     let mut lines = (1..).zip(text.lines()).take_while(|(_, line)| !line.contains("HEALTH_"));
-    let (number, _) = lines.find(|(_, line)| {
+    let (line_number, _) = lines.find(|(_, line)| {
         !line.trim_start().starts_with(['#', ';', '"', '{'])
             && line.split(|c: char| !c.is_alphanumeric() && c != '_').any(is_error)
     })?;
-    Some(number)
+    Some(line_number)
 }
 
 /// Appends advice on which command to run to a description of the input.
@@ -93,9 +93,9 @@ pub(in crate::input) fn explain(text: &str, output_error: Option<DocError>, json
         let message = if suggests_command(&error) { error.said.clone() } else { with_next_step(error.said.clone()) };
         return DocError::new(Place { line: error.line, column: error.column }, message).with_path(error.path.clone());
     }
-    let error_line = error_line(text);
-    let mut kinds = OUTPUT_KINDS.iter().filter(|(words, ..)| words.iter().any(|word| text.contains(word)));
-    let has_kind = kinds.clone().next().is_some();
+    let error_line = find_error_line(text);
+    let mut kinds = OUTPUT_KINDS.iter().filter(|(markers, ..)| markers.iter().any(|word| text.contains(word)));
+    let is_known_kind = kinds.clone().next().is_some();
     // If the text has an error message, describing only the routine output around it would be misleading.
     if let Some((_, description, advice)) =
         kinds.find(|(_, description, _)| error_line.is_none() || KINDS_WITH_ERRORS.contains(description))
@@ -107,7 +107,7 @@ pub(in crate::input) fn explain(text: &str, output_error: Option<DocError>, json
             .filter(|error| error.said != hint::with_advice(Phrase::PrintedNeither.into())),
         None => hint::for_text(text).map(|hint| DocError::new(Place { line: 1, column: 1 }, hint)),
     };
-    match error_line.filter(|_| has_kind || hint.is_some()) {
+    match error_line.filter(|_| is_known_kind || hint.is_some()) {
         Some(line) => DocError::new(Place { line, column: 1 }, with_next_step(Strings::GivenErrorOnly)),
         None => hint.unwrap_or_else(|| DocError::new(Place::NOWHERE, with_next_step(Phrase::GivenNothing))),
     }

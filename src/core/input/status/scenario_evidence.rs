@@ -1,6 +1,6 @@
 //! Rebuilds observations from an imported scenario, whose original output is no longer available.
 
-use super::facts::{member, new_observation};
+use super::facts::{new_member, new_observation};
 use crate::input::observation::{Answer, Evidence, Fact, Monmap, Observation, Quorum, Source};
 use crate::mon::MonId;
 use crate::scenario::{Led, MonSpec, Origin, Scenario, Strategy, default_addr};
@@ -18,12 +18,12 @@ impl Evidence {
 
 pub(in crate::input) fn scenario_observations(scenario: &Scenario) -> Vec<Observation> {
     let Origin::Ceph { command, down, led } = &scenario.origin else { return Vec::new() };
-    let spec = |id: &MonId| &scenario.monitors[id.index()];
-    let names = |ids: &[MonId]| ids.iter().map(|id| spec(id).name.clone()).collect::<Vec<_>>();
+    let spec_of = |id: &MonId| &scenario.monitors[id.index()];
+    let names_of = |ids: &[MonId]| ids.iter().map(|id| spec_of(id).name.clone()).collect::<Vec<_>>();
     // The import fills in missing addresses with the defaults.
     let is_placeholder = |address: &str| (0..2 * scenario.monitors.len()).any(|index| default_addr(index) == address);
-    let entry = |name: &str, address: &str| member(name, if is_placeholder(address) { "" } else { address });
-    let ranked: Vec<MonId> = scenario.by_rank().into_iter().filter(|id| spec(id).seat).collect();
+    let to_member = |name: &str, address: &str| new_member(name, if is_placeholder(address) { "" } else { address });
+    let ids_by_rank: Vec<MonId> = scenario.by_rank().into_iter().filter(|id| spec_of(id).seat).collect();
     // A saved run stores adjusted epochs, chosen so that its first election reaches the epoch that Ceph printed.
     let has_printed_epochs = scenario.engine.is_none() || *led == Led::Nobody;
     let election_epoch = |mon: &MonSpec| mon.epoch.filter(|_| has_printed_epochs).map(u64::from);
@@ -32,48 +32,50 @@ pub(in crate::input) fn scenario_observations(scenario: &Scenario) -> Vec<Observ
     let monmap = Monmap {
         epoch: Some(scenario.monmap_epoch.into()).filter(|epoch| prints_monmap || *epoch != 1),
         fsid: scenario.fsid.clone(),
-        members: ranked.iter().map(|id| entry(&spec(id).name, &spec(id).addr)).collect(),
+        members: ids_by_rank.iter().map(|id| to_member(&spec_of(id).name, &spec_of(id).addr)).collect(),
         is_ranked: prints_monmap,
         is_classic: prints_monmap && scenario.strategy == Strategy::Classic,
         min_release: scenario.min_release.map(|release| release.0),
         barred_leaders: barred_leaders(scenario, command),
     };
-    let running: Vec<MonId> = ranked.iter().copied().filter(|id| !down.contains(id)).collect();
+    let running: Vec<MonId> = ids_by_rank.iter().copied().filter(|id| !down.contains(id)).collect();
     let mut observations = vec![new_observation(Fact::Monmap(monmap.clone()), Vec::new())];
     if matches!(led, Led::Mon(_) | Led::Unnamed) {
         let members: Vec<MonId> =
-            running.iter().copied().filter(|id| spec(id).state.is_none_or(|state| state.in_quorum())).collect();
+            running.iter().copied().filter(|id| spec_of(id).state.is_none_or(|state| state.in_quorum())).collect();
         let quorum = Quorum {
-            leader: if let Led::Mon(id) = led { Some(spec(id).name.clone()) } else { None },
-            size: Some(ranked.len()),
-            epoch: members.first().and_then(|id| election_epoch(spec(id))),
+            leader: if let Led::Mon(id) = led { Some(spec_of(id).name.clone()) } else { None },
+            size: Some(ids_by_rank.len()),
+            epoch: members.first().and_then(|id| election_epoch(spec_of(id))),
             monmap: Some(monmap.clone()),
             ..Quorum::default()
         };
-        observations.push(new_observation(Fact::Quorum(quorum), names(&members)));
+        observations.push(new_observation(Fact::Quorum(quorum), names_of(&members)));
     }
     observations.extend(scenario.tiebreaker.map(|_| new_observation(Fact::StretchMode, Vec::new())));
     for mon in &scenario.monitors {
         observations
             .extend(mon.release.map(|release| new_observation(Fact::Release(release.0), vec![mon.name.clone()])));
         let Some(state) = mon.state else { continue };
-        let mut own_map = monmap.clone();
-        own_map.epoch = mon.monmap_epoch.map(u64::from).or(own_map.epoch);
-        own_map.fsid = mon.fsid.clone().or(own_map.fsid);
+        let mut own_monmap = monmap.clone();
+        own_monmap.epoch = mon.monmap_epoch.map(u64::from).or(own_monmap.epoch);
+        own_monmap.fsid = mon.fsid.clone().or(own_monmap.fsid);
         if !mon.own_map.is_empty() {
-            own_map.members = mon.own_map.iter().map(|id| entry(&spec(id).name, &spec(id).addr)).collect();
+            own_monmap.members = mon.own_map.iter().map(|id| to_member(&spec_of(id).name, &spec_of(id).addr)).collect();
         }
         if let (Some(address), Some(own_entry)) =
-            (&mon.public_addr, own_map.members.iter_mut().find(|member| member.name == mon.name))
+            (&mon.public_addr, own_monmap.members.iter_mut().find(|member| member.name == mon.name))
         {
-            *own_entry = member(&mon.name, address);
+            *own_entry = new_member(&mon.name, address);
         }
         // The scenario does not record reachability between monitors that returned a status, so list only peers without
         // one.
-        let peers_without_status =
-            running.iter().map(spec).filter(|other| other.state.is_none() && *led == Led::Nobody && !down.is_empty());
+        let peers_without_status = running
+            .iter()
+            .map(spec_of)
+            .filter(|other| other.state.is_none() && *led == Led::Nobody && !down.is_empty());
         let reached = peers_without_status.chain([mon]).map(|mon| mon.name.clone()).collect();
-        let answer = Answer { state, epoch: election_epoch(mon), reached, monmap: own_map };
+        let answer = Answer { state, epoch: election_epoch(mon), reached, monmap: own_monmap };
         observations.push(new_observation(Fact::Answer(answer), vec![mon.name.clone()]));
     }
     let source = Source { text: (*command).to_owned(), summary: command, ..Source::default() };

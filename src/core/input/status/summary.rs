@@ -1,11 +1,11 @@
 //! Builds the result for output that names the monitors, but may omit their addresses, ranks or states.
 
-use super::commands::{ParseResult, Parsed};
+use super::commands::{ParseResult, ParsedOutput};
 use super::facts::{self, new_observation};
 use crate::input::observation::{Fact, Monmap, Observation, Quorum, Source};
 use crate::input::status::import::{Listing, Member, plain_addr};
 use crate::mon::{Rank, RankSet};
-use crate::scenario::format::keywords::{COMMANDS, OTHER_TOOLS};
+use crate::scenario::format::keywords::{IMPORT_COMMANDS, UNKNOWN_COMMAND_LABEL};
 use crate::scenario::{Edition, addr_key, limits};
 use crate::text::{Phrase, Said};
 
@@ -22,7 +22,7 @@ pub(super) struct Summary {
     pub(super) is_modern: bool,
     /// Whether `is_up` comes from a process list or a log, neither of which shows the current quorum.
     pub(super) is_quorum_assumed: bool,
-    pub(super) quorum_age: Option<u64>,
+    pub(super) quorum_age_secs: Option<u64>,
 }
 
 #[derive(Clone, Default)]
@@ -65,30 +65,30 @@ impl Summary {
         }
         let has_states = self.mons.iter().any(|mon| mon.is_up.is_some());
         let has_addresses = self.mons.iter().all(|mon| mon.addr.is_some());
-        let member = |mon: &Mon| Member::new(&mon.name, mon.addr.as_deref().unwrap_or_default());
+        let to_member = |mon: &Mon| Member::new(&mon.name, mon.addr.as_deref().unwrap_or_default());
         let facts = self.facts();
         self.sort_naturally();
         let mut remarks: Vec<Said> = Vec::new();
         if has_addresses && self.mons.iter().any(|mon| mon.rank.is_none()) {
-            self.mons.sort_by_cached_key(|mon| addr_key(&member(mon).addr));
+            self.mons.sort_by_cached_key(|mon| addr_key(&to_member(mon).addr));
             remarks.push(if has_states { Phrase::GivenRanks } else { Phrase::PrintedRanksGuessed }.into());
         }
         self.sort_by_rank();
         let running = (0..limits::MONS_MAX as u8).zip(&self.mons).filter(|(_, mon)| mon.is_up != Some(false));
         let listing = Listing {
-            command: COMMANDS.iter().find(|command| **command == self.command).unwrap_or(&OTHER_TOOLS),
+            command: IMPORT_COMMANDS.iter().find(|command| **command == self.command).unwrap_or(&UNKNOWN_COMMAND_LABEL),
             monmap_epoch: self.monmap_epoch,
             fsid: self.fsid,
             edition: if self.is_modern { Edition::Modern } else { Edition::Luminous },
             election_epoch: self.election_epoch,
             quorum: has_states.then(|| running.map(|(rank, _)| Rank(rank)).collect::<RankSet>()),
             is_summary: true,
-            omits_addresses: (!has_addresses).then_some(self.command),
-            mons: self.mons.iter().map(member).collect(),
+            addressless_command: (!has_addresses).then_some(self.command),
+            mons: self.mons.iter().map(to_member).collect(),
             remarks,
             ..Listing::default()
         };
-        Some(Parsed::from_listing(listing, |error| error).map(|parsed| Parsed { facts, ..parsed }))
+        Some(ParsedOutput::from_listing(listing, |error| error).map(|parsed| ParsedOutput { facts, ..parsed }))
     }
 
     fn facts(&self) -> Vec<Observation> {
@@ -105,11 +105,11 @@ impl Summary {
                 .map(|mon| Observation::new(to_fact(mon), vec![mon.name.clone()], mon.row.clone()))
                 .collect();
         }
-        let member = |mon: &&Mon| facts::member(&mon.name, &plain_addr(mon.addr.as_deref().unwrap_or_default()));
+        let to_member = |mon: &&Mon| facts::new_member(&mon.name, &plain_addr(mon.addr.as_deref().unwrap_or_default()));
         let monmap = Monmap {
             epoch: self.monmap_epoch,
             fsid: self.fsid.clone(),
-            members: mons.iter().map(member).collect(),
+            members: mons.iter().map(to_member).collect(),
             // `ceph status` lists the quorum by rank.
             is_ranked: is_ranked || self.command == "ceph status" && mons.iter().all(|mon| mon.is_up == Some(true)),
             ..Monmap::default()
@@ -122,20 +122,20 @@ impl Summary {
         vec![new_observation(Fact::Quorum(quorum), members.collect())]
     }
 
-    fn quorum(&self, size: usize) -> Quorum {
+    fn quorum(&self, monmap_size: usize) -> Quorum {
         Quorum {
             leader: Some(self.leader.clone()).filter(|name| !name.is_empty()),
-            size: Some(size),
+            size: Some(monmap_size),
             epoch: self.election_epoch,
-            age_secs: self.quorum_age,
+            age_secs: self.quorum_age_secs,
             monmap: None,
             is_from_health: self.command == "ceph health detail",
         }
     }
 
     /// Returns the observation for output that names only the quorum members, out of `size` monitors.
-    pub(super) fn partial_quorum(&self, size: usize) -> Observation {
-        new_observation(Fact::Quorum(self.quorum(size)), self.mons.iter().map(|mon| mon.name.clone()).collect())
+    pub(super) fn partial_quorum(&self, monmap_size: usize) -> Observation {
+        new_observation(Fact::Quorum(self.quorum(monmap_size)), self.mons.iter().map(|mon| mon.name.clone()).collect())
     }
 
     /// Sorts by name, with numbers in numeric order, if only names are known and the quorum is already in that order.

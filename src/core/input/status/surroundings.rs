@@ -73,18 +73,19 @@ fn unwrap_lines(text: &str) -> String {
         return text.to_owned();
     }
     let mut out: Vec<String> = Vec::with_capacity(lines.len());
-    while let Some(first) = lines.get(out.len()) {
+    while let Some(first_line) = lines.get(out.len()) {
         let start = out.len();
         // Allow slightly different lengths, because trailing spaces are often lost.
-        let is_full = |line: &&&str| line.len().abs_diff(first.len()) <= 2 && first.len() >= MIN_TERMINAL_WIDTH;
-        let full_count = lines[start..].iter().take_while(is_full).count().max(1);
+        let is_full_width =
+            |line: &&&str| line.len().abs_diff(first_line.len()) <= 2 && first_line.len() >= MIN_TERMINAL_WIDTH;
+        let full_count = lines[start..].iter().take_while(is_full_width).count().max(1);
         let end = lines.len().min(start + full_count + 1);
-        let run = &lines[start..end];
-        if first.len() >= MIN_TERMINAL_WIDTH
-            && run.iter().any(splits_string)
-            && run.iter().any(|line| line.contains("\":"))
+        let wrapped_lines = &lines[start..end];
+        if first_line.len() >= MIN_TERMINAL_WIDTH
+            && wrapped_lines.iter().any(splits_string)
+            && wrapped_lines.iter().any(|line| line.contains("\":"))
         {
-            out.push(run.concat());
+            out.push(wrapped_lines.concat());
             out.resize(end, String::new());
         } else {
             out.extend(lines[start..start + full_count].iter().map(|line| (*line).to_owned()));
@@ -95,28 +96,28 @@ fn unwrap_lines(text: &str) -> String {
 
 /// Replaces the cell borders of Markdown and terminal tables with spaces.
 fn strip_table_borders(text: &str) -> String {
-    let row = |line: &str| {
+    let strip_borders = |line: &str| {
         let is_row = ['|', '│'].iter().any(|border| line.trim().starts_with(*border) && line.trim().ends_with(*border));
         if is_row { line.replace(['|', '│'], " ") } else { line.to_owned() }
     };
-    text.lines().map(row).collect::<Vec<_>>().join("\n")
+    text.lines().map(strip_borders).collect::<Vec<_>>().join("\n")
 }
 
 /// Removes line numbers that are on separate lines, as in text copied from some web pages.
 fn strip_line_numbers(text: &str) -> String {
     let mut next_number = 1;
-    let mut count = 0;
-    let is_number = |line: &str, next_number: &mut usize| {
+    let mut line_count = 0;
+    let match_line_number = |line: &str, next_number: &mut usize| {
         let is_match = line.trim().parse() == Ok(*next_number);
         *next_number += usize::from(is_match);
         is_match
     };
     let lines: Vec<&str> = text
         .lines()
-        .inspect(|_| count += 1)
-        .map(|line| if is_number(line, &mut next_number) { "" } else { line })
+        .inspect(|_| line_count += 1)
+        .map(|line| if match_line_number(line, &mut next_number) { "" } else { line })
         .collect();
-    if next_number > 5 && 3 * next_number >= count { lines.join("\n") } else { text.to_owned() }
+    if next_number > 5 && 3 * next_number >= line_count { lines.join("\n") } else { text.to_owned() }
 }
 
 /// Removes email quote markers such as `> > ` from the start of lines.
@@ -128,8 +129,8 @@ fn strip_quote_markers(text: &str) -> String {
     if quoted_count < MIN_QUOTED_LINES && 2 * quoted_count <= line_count {
         return text.to_owned();
     }
-    let strip = |line| if is_quoted(&line) { line.trim_start_matches(['>', ' ', '\t']) } else { line };
-    text.lines().map(strip).collect::<Vec<_>>().join("\n")
+    let strip_markers = |line| if is_quoted(&line) { line.trim_start_matches(['>', ' ', '\t']) } else { line };
+    text.lines().map(strip_markers).collect::<Vec<_>>().join("\n")
 }
 
 /// Removes the `host1: ` prefixes of tools that query several hosts at once, and groups the interleaved lines by host.
@@ -141,13 +142,15 @@ fn group_by_host(text: &str) -> String {
     };
     let mut host_outputs: Vec<(String, Vec<String>)> = Vec::new();
     let mut other_lines = Vec::new();
-    let mut count = 0;
+    let mut prefixed_count = 0;
     for line in text.lines() {
         let starts_output = |rest: &str| OUTPUT_STARTS.iter().any(|marker| rest.starts_with(marker));
         match split_host(line).ok_or(line) {
-            Ok((host, rest)) if host_outputs.iter().any(|(known, _)| *known == host) || starts_output(&rest) => {
-                count += 1;
-                match host_outputs.iter_mut().find(|(known, _)| *known == host) {
+            Ok((host, rest))
+                if host_outputs.iter().any(|(known_host, _)| *known_host == host) || starts_output(&rest) =>
+            {
+                prefixed_count += 1;
+                match host_outputs.iter_mut().find(|(known_host, _)| *known_host == host) {
                     Some((_, lines)) => lines.push(rest),
                     None => host_outputs.push((host, vec![rest])),
                 }
@@ -155,7 +158,7 @@ fn group_by_host(text: &str) -> String {
             _ => other_lines.push(line),
         }
     }
-    if host_outputs.len() < 2 || count < 3 * host_outputs.len() || count < other_lines.len() {
+    if host_outputs.len() < 2 || prefixed_count < 3 * host_outputs.len() || prefixed_count < other_lines.len() {
         return text.to_owned();
     }
     let lines = host_outputs.iter().flat_map(|(_, lines)| lines.iter().map(String::as_str));
@@ -170,13 +173,13 @@ const OUTPUT_STARTS: [&str; 3] = ["{", "epoch ", "dumped monmap epoch "];
 fn strip_log_prefix(text: &str) -> String {
     let lines: Vec<&str> = text.lines().collect();
     let candidate_prefix = |line: &str| {
-        let start = OUTPUT_STARTS.iter().find_map(|marker| {
+        let line_prefix = OUTPUT_STARTS.iter().find_map(|marker| {
             line.trim_end().strip_suffix(marker.trim_end()).or_else(|| {
                 let (before, after) = line.split_once(marker)?;
                 (*marker != "{" && after.trim().bytes().all(|byte| byte.is_ascii_digit())).then_some(before)
             })
         });
-        start.filter(|before| !before.trim().is_empty()).map(str::to_owned)
+        line_prefix.filter(|before| !before.trim().is_empty()).map(str::to_owned)
     };
     // Try only the first candidates, because later ones come from inside the output.
     const MAX_CANDIDATES: usize = 20;

@@ -1,6 +1,6 @@
 //! The fields of `mon_status` and `ceph mon metadata`, as Ceph printed them.
 
-use super::commands::Parsed;
+use super::commands::ParsedOutput;
 
 /// A monitor's description of itself and its cluster. A value that the output lacks is empty or `None`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -22,7 +22,7 @@ pub struct View {
 }
 
 /// Returns the latest status of each monitor, with its release from any output.
-pub(super) fn latest_views<'a>(outputs: impl Iterator<Item = &'a Parsed>) -> Vec<View> {
+pub(super) fn latest_views<'a>(outputs: impl Iterator<Item = &'a ParsedOutput>) -> Vec<View> {
     const MAX_VIEWS: usize = 64;
     let mut views: Vec<View> = Vec::new();
     for (view, listing) in outputs.flat_map(|parsed| parsed.views.iter().map(|view| (view, &parsed.listing))) {

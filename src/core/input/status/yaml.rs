@@ -54,8 +54,8 @@ pub(super) fn find_values(text: &str) -> Vec<Value> {
 }
 
 fn parse_blocks(mut rest: &[Token<'_>], values: &mut Vec<Value>) {
-    while let Some(first) = rest.first() {
-        values.push(parse_block(&mut rest, first.indent, 0));
+    while let Some(first_token) = rest.first() {
+        values.push(parse_block(&mut rest, first_token.indent, 0));
     }
 }
 
@@ -65,24 +65,24 @@ fn is_yaml(line: &str) -> bool {
     name.map_or(!line.contains(' '), |name| !name.contains([' ', '{', '[', '$']))
 }
 
-fn tokenize_line<'a>(tokens: &mut Vec<Token<'a>>, line: &'a str, number: u32) {
+fn tokenize_line<'a>(tokens: &mut Vec<Token<'a>>, line: &'a str, line_number: u32) {
     let mut text = line.trim_start();
     while let Some(rest) = text.strip_prefix('-').filter(|rest| rest.is_empty() || rest.starts_with(' ')) {
-        tokens.push(Token { indent: line.len() - text.len(), text: "", line: number });
+        tokens.push(Token { indent: line.len() - text.len(), text: "", line: line_number });
         text = rest.trim_start();
     }
     if !text.is_empty() {
-        tokens.push(Token { indent: line.len() - text.len(), text: text.trim_end(), line: number });
+        tokens.push(Token { indent: line.len() - text.len(), text: text.trim_end(), line: line_number });
     }
 }
 
 /// Parses the block at `indent`, and advances `rest` past it by at least one token.
 fn parse_block(rest: &mut &[Token<'_>], indent: usize, depth: usize) -> Value {
-    let Some(first) = rest.first().copied() else { return Data::Null.into() };
-    let position = Place { line: first.line, column: first.indent as u32 + 1 };
+    let Some(first_token) = rest.first().copied() else { return Data::Null.into() };
+    let position = Place { line: first_token.line, column: first_token.indent as u32 + 1 };
     let (mut items, mut fields) = (Vec::new(), Vec::new());
     while let Some((token, after)) = rest.split_first() {
-        if token.indent < indent || token.indent == indent && token.text.is_empty() != first.text.is_empty() {
+        if token.indent < indent || token.indent == indent && token.text.is_empty() != first_token.text.is_empty() {
             break;
         }
         *rest = after;
@@ -110,7 +110,7 @@ fn parse_block(rest: &mut &[Token<'_>], indent: usize, depth: usize) -> Value {
             None => {}
         }
     }
-    Value::new(position, if first.text.is_empty() { Data::List(items) } else { Data::Object(fields) })
+    Value::new(position, if first_token.text.is_empty() { Data::List(items) } else { Data::Object(fields) })
 }
 
 fn parse_scalar(text: &str) -> Value {
@@ -146,7 +146,7 @@ mod tests {
             let values: Vec<String> = find_values(text).iter().map(print).collect();
             assert_eq!(values.join(" "), json, "{text}");
         }
-        let deep: String = (0..500).map(|depth| format!("{}a:\n", " ".repeat(depth))).collect();
-        assert_eq!(find_values(&["mons:\n", &deep].concat()).len(), 1);
+        let deeply_nested: String = (0..500).map(|depth| format!("{}a:\n", " ".repeat(depth))).collect();
+        assert_eq!(find_values(&["mons:\n", &deeply_nested].concat()).len(), 1);
     }
 }

@@ -161,9 +161,9 @@ impl Elector {
         out.path.take1(Branch::Start5, self.epoch);
         self.leader_acked = None;
         out.path.take(Branch::Start6);
-        let others = view.monmap.others(Some(view.me));
-        out.path.take1(Branch::Start7, others);
-        for to in others.iter() {
+        let peers = view.monmap.others(Some(view.me));
+        out.path.take1(Branch::Start7, peers);
+        for to in peers.iter() {
             self.send(to, ElectionOp::Propose, view.supported.mon, view, out);
         }
         out.path.take(Branch::Start8);

@@ -139,23 +139,23 @@ fn admit_message(
     message: &Arrival<'_>,
     out: &mut Out<'_>,
 ) -> bool {
-    let (peer_map, own_map) = (&message.election.monmap, view.monmap);
+    let (peer_monmap, own_monmap) = (&message.election.monmap, view.monmap);
     if !participating {
         out.path.take(Branch::Dispatch1);
-    } else if message.from.index() >= own_map.len() {
-        out.path.take2(Branch::Dispatch2, message.from, own_map.len());
-    } else if peer_map.fsid != own_map.fsid {
+    } else if message.from.index() >= own_monmap.len() {
+        out.path.take2(Branch::Dispatch2, message.from, own_monmap.len());
+    } else if peer_monmap.fsid != own_monmap.fsid {
         out.path.take(Branch::Dispatch3);
-    } else if own_map.rank_of_addr(message.addr).is_none() {
+    } else if own_monmap.rank_of_addr(message.addr).is_none() {
         out.path.take1(Branch::Dispatch5, message.from);
-    } else if peer_map.epoch > own_map.epoch {
-        out.path.take2(Branch::Dispatch6, peer_map.epoch, own_map.epoch);
-        out.effect(ElectorEffect::TakeMonmap(Arc::clone(peer_map)));
+    } else if peer_monmap.epoch > own_monmap.epoch {
+        out.path.take2(Branch::Dispatch6, peer_monmap.epoch, own_monmap.epoch);
+        out.effect(ElectorEffect::TakeMonmap(Arc::clone(peer_monmap)));
         cancel_timer(timer_armed, out);
         out.effect(ElectorEffect::Bootstrap);
     } else {
-        if peer_map.epoch < own_map.epoch {
-            out.path.take2(Branch::Dispatch7, peer_map.epoch, own_map.epoch);
+        if peer_monmap.epoch < own_monmap.epoch {
+            out.path.take2(Branch::Dispatch7, peer_monmap.epoch, own_monmap.epoch);
         }
         return true;
     }
@@ -174,14 +174,14 @@ fn is_stale(message: &Arrival<'_>, own_epoch: u32, out: &mut Out<'_>) -> bool {
     stale
 }
 
-fn arm_timer(armed: &mut bool, timeout: Span, out: &mut Out<'_>) {
-    *armed = true;
+fn arm_timer(timer_armed: &mut bool, timeout: Span, out: &mut Out<'_>) {
+    *timer_armed = true;
     out.path.take1(Branch::TimerSet, timeout.0);
     out.effect(ElectorEffect::ArmTimer(timeout));
 }
 
-fn cancel_timer(armed: &mut bool, out: &mut Out<'_>) {
-    if std::mem::take(armed) {
+fn cancel_timer(timer_armed: &mut bool, out: &mut Out<'_>) {
+    if std::mem::take(timer_armed) {
         out.path.take(Branch::TimerCancel);
         out.effect(ElectorEffect::CancelTimer);
     }

@@ -29,12 +29,12 @@ impl Monitor {
         if !self.has_ever_joined && !self.options.mon_initial_members.is_empty() {
             self.apply_initial_members(out);
         }
-        let (own_rank, monitors) = (self.seat(), self.monmap.len());
+        let (own_rank, monitor_count) = (self.seat(), self.monmap.len());
         if let Some(scores) = self.elector.stored_scores() {
             out.path.take2(Branch::D5Load, scores.epoch, scores.version);
-            if !scores.is_clean(own_rank, monitors) {
+            if !scores.is_clean(own_rank, monitor_count) {
                 // The stored scores belong to a different monmap.
-                out.path.take2(Branch::D5Dirty, own_rank, monitors);
+                out.path.take2(Branch::D5Dirty, own_rank, monitor_count);
                 self.dispatch_ping(now, &PingCall::Clear, out)?;
             }
         }
@@ -45,22 +45,22 @@ impl Monitor {
     /// become extra probe peers.
     fn apply_initial_members(&mut self, out: &mut Outcome) {
         let initial_members = self.options.mon_initial_members;
-        let mut map = (*self.monmap).clone();
-        for member in &map.members {
+        let mut monmap = (*self.monmap).clone();
+        for member in &monmap.members {
             if !initial_members.contains(member.name) && member.addr != Addr::BLANK {
                 self.extra_probe_peers.insert(member.addr);
             }
         }
-        map.members.retain(|member| initial_members.contains(member.name));
+        monmap.members.retain(|member| initial_members.contains(member.name));
         for name in initial_members.iter() {
-            if !map.has_name(name) {
+            if !monmap.has_name(name) {
                 let addr = if name == self.name { self.addr } else { Addr::BLANK };
-                map.members.push(Member::new(name, addr));
+                monmap.members.push(Member::new(name, addr));
             }
         }
-        map.sort(self.edition);
-        out.path.take2(Branch::InitialMembers, initial_members.len(), map.len());
-        self.monmap = Arc::new(map);
+        monmap.sort(self.edition);
+        out.path.take2(Branch::InitialMembers, initial_members.len(), monmap.len());
+        self.monmap = Arc::new(monmap);
     }
 
     /// BOOTSTRAP: returns to probing, which is how Ceph recovers from most failures. Leaves the election timer running.
@@ -73,7 +73,7 @@ impl Monitor {
         self.cancel_timer(Timer::Probe, out);
         let (release, min_release) = (self.settings.release, self.monmap.rules.min_release);
         if self.monmap.epoch == 0 {
-            self.sort_map();
+            self.sort_seed_monmap();
         }
         if !self.edition.can_use_map_of(release, min_release) {
             out.path.take2(Branch::Boot4, release.0, min_release.0);
@@ -125,11 +125,11 @@ impl Monitor {
     }
 
     /// Ranks the members of a seed monmap by address, regardless of their original order.
-    fn sort_map(&mut self) {
-        let mut map = (*self.monmap).clone();
-        map.sort(self.edition);
-        if map != *self.monmap {
-            self.monmap = Arc::new(map);
+    fn sort_seed_monmap(&mut self) {
+        let mut monmap = (*self.monmap).clone();
+        monmap.sort(self.edition);
+        if monmap != *self.monmap {
+            self.monmap = Arc::new(monmap);
         }
     }
 

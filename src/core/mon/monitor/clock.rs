@@ -38,17 +38,18 @@ impl Monitor {
 
     /// Reschedules the pending timers after the clock has jumped from `old_offset` to its current offset. Returns their
     /// new deadlines, earliest first. Pings keep their schedule, because the elector does not use the offset.
-    pub(crate) fn move_timers(&mut self, now: Time, old: ClockOffset) -> Vec<(Timer, Time)> {
-        let pending = Timer::ALL.into_iter().filter(|timer| *timer != Timer::Ping);
-        let mut pending: Vec<(Timer, Armed)> = pending.filter_map(|timer| Some((timer, self.armed(timer)?))).collect();
-        pending.sort_by_cached_key(|(_, armed)| armed.at.0);
-        let mut moved = Vec::with_capacity(pending.len());
-        for (timer, armed) in pending {
-            let deadline = self.clock.time_of(old.reading(armed.at)).max(now);
+    pub(crate) fn reschedule_timers(&mut self, now: Time, old_offset: ClockOffset) -> Vec<(Timer, Time)> {
+        let pending_timers = Timer::ALL.into_iter().filter(|timer| *timer != Timer::Ping);
+        let mut pending_timers: Vec<(Timer, Armed)> =
+            pending_timers.filter_map(|timer| Some((timer, self.armed(timer)?))).collect();
+        pending_timers.sort_by_cached_key(|(_, armed)| armed.at.0);
+        let mut new_deadlines = Vec::with_capacity(pending_timers.len());
+        for (timer, armed) in pending_timers {
+            let deadline = self.clock.time_of(old_offset.reading(armed.at)).max(now);
             let start = Time(armed.at.0.saturating_sub(armed.length.0));
             self.timers[timer as usize] = Some(Armed { at: deadline, length: deadline.since(start).max(Span(1)) });
-            moved.push((timer, deadline));
+            new_deadlines.push((timer, deadline));
         }
-        moved
+        new_deadlines
     }
 }

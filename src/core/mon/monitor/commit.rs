@@ -25,11 +25,11 @@ impl Monitor {
     /// BEGIN: stores `value`, and asks the peons to accept it.
     pub(super) fn begin(&mut self, now: Time, value: Value, out: &mut Outcome) -> MonitorResult {
         out.path.take(Branch::Begin1);
-        let ready = self.state == State::Leader
+        let can_begin = self.state == State::Leader
             && self.paxos.phase.is_updating()
             && (self.quorum.len() == 1 || self.paxos.num_last >= self.monmap.majority())
             && self.paxos.new_value.is_none();
-        Self::assert_that(ready, Branch::Begin1, out)?;
+        Self::assert_that(can_begin, Branch::Begin1, out)?;
         out.path.take(Branch::Begin2);
         self.paxos.accepted = self.rank.map_or(RankSet::EMPTY, RankSet::one);
         self.paxos.new_value = Some(value.clone());

@@ -64,8 +64,8 @@ impl Monitor {
     }
 
     /// Leaves the quorum and enters the electing state, both when joining and when starting an election.
-    fn enter_election(&mut self, now: Time, step: Branch, out: &mut Outcome) -> MonitorResult {
-        out.path.take(step);
+    fn enter_election(&mut self, now: Time, branch: Branch, out: &mut Outcome) -> MonitorResult {
+        out.path.take(branch);
         self.wait_for_write(now, out)?;
         self.reset(now, out);
         self.state = State::Electing;
@@ -122,7 +122,7 @@ impl Monitor {
     ///
     /// `removed` lists the ranks removed since the previous map. If they are unknown (`None`), the scores are
     /// discarded. If `may_elect` is set, a change in the disallowed leaders starts an election.
-    pub(super) fn adopt_map(
+    pub(super) fn adopt_monmap(
         &mut self,
         now: Time,
         map: Arc<MonMap>,
@@ -162,7 +162,7 @@ impl Monitor {
                 Self::persist(Write::Monmap(map.epoch), out);
                 self.store.monmap = Arc::clone(&map);
                 let removed = map.rules.removed;
-                self.adopt_map(now, map, (Some(removed), false), out)?;
+                self.adopt_monmap(now, map, (Some(removed), false), out)?;
             }
             ElectorEffect::Win { epoch, quorum, features } => self.win_election(now, epoch, (quorum, features), out)?,
             ElectorEffect::Lose { epoch, leader, quorum, features } => {
@@ -235,14 +235,14 @@ impl Monitor {
         }
         self.resend_routed(now, out)?;
         let member = self.rank.and_then(|rank| self.monmap.members.get(rank.index()));
-        let misnamed = member.is_some_and(|member| member.name != self.name);
-        if (misnamed || !self.site_matches_monmap())
-            && let Some((target, addr)) = self
+        let has_wrong_name = member.is_some_and(|member| member.name != self.name);
+        if (has_wrong_name || !self.site_matches_monmap())
+            && let Some((target_rank, addr)) = self
                 .edition
                 .asked_to_join(self.quorum, self.leader)
                 .and_then(|rank| self.monmap.addr(rank).map(|addr| (rank, addr)))
         {
-            out.path.take1(Branch::FinishElection7, target);
+            out.path.take1(Branch::FinishElection7, target_rank);
             self.ask_to_join(addr, out);
             return Ok(());
         }

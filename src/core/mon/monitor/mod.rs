@@ -241,14 +241,14 @@ impl Monitor {
 
     /// Ends the process: discards all in-memory state, and keeps the store.
     pub fn end(&mut self) {
-        let fresh = Self::new(
+        let reset_monitor = Self::new(
             self.id,
             self.addr,
             (self.supported, self.required),
             (self.edition, self.options),
             self.store.clone(),
         );
-        *self = Self { clock: self.clock, ..fresh.with(self.settings) };
+        *self = Self { clock: self.clock, ..reset_monitor.with(self.settings) };
     }
 
     /// Handles one input at `now`. Clears `out`, then fills it with the resulting effects and branches.
@@ -279,9 +279,9 @@ impl Monitor {
     /// Updates the leader's list of quorum members that cannot reach each other. Requires the connectivity strategy and
     /// at least three monitors, because any split in a two-monitor cluster breaks the quorum.
     fn detect_netsplits(&mut self, now: Time) {
-        let is_enabled = self.monmap.rules.strategy == Strategy::Connectivity && self.monmap.len() >= 3;
+        let can_detect = self.monmap.rules.strategy == Strategy::Connectivity && self.monmap.len() >= 3;
         let splits = match self.elector.modern() {
-            Some(owner) if is_enabled && self.state == State::Leader => owner.logic.peer_tracker.splits(self.quorum),
+            Some(owner) if can_detect && self.state == State::Leader => owner.logic.peer_tracker.splits(self.quorum),
             _ => Vec::new(),
         };
         self.netsplits.look(now, &splits);

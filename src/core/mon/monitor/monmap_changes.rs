@@ -19,8 +19,8 @@ impl Monitor {
             Request::Remove { name } => {
                 let map = self.newest_map();
                 // Neither the last monitor nor a stretch cluster's tiebreaker can be removed.
-                let is_required = map.len() < 2 || map.rules.tiebreaker == Some(name);
-                if is_required || !map.has_name(name) {
+                let is_unremovable = map.len() < 2 || map.rules.tiebreaker == Some(name);
+                if is_unremovable || !map.has_name(name) {
                     out.path.take1(Branch::RequestRemove1, name.0);
                     return None;
                 }
@@ -91,14 +91,14 @@ impl Monitor {
             out.path.take1(Branch::RequestNowhere, name.0);
             return None;
         }
-        let mut same_site = NameSet::EMPTY;
+        let mut same_site_mons = NameSet::EMPTY;
         for other in map.members.iter().filter(|m| m.site == member.site) {
             if other.name != name && other.name != old_tiebreaker {
-                same_site.insert(other.name);
+                same_site_mons.insert(other.name);
             }
         }
-        if !same_site.is_empty() {
-            out.path.take2(Branch::RequestDataSite, name.0, map.ranks_of(same_site));
+        if !same_site_mons.is_empty() {
+            out.path.take2(Branch::RequestDataSite, name.0, map.ranks_of(same_site_mons));
             return None;
         }
         map.rules.disallowed.insert(old_tiebreaker);
@@ -108,9 +108,9 @@ impl Monitor {
 
     fn map_with_member(&self, mut member: Member, out: &mut Outcome) -> Option<MonMap> {
         let map = self.newest_map();
-        let find = |predicate: &dyn Fn(&Member) -> bool| map.members.iter().find(|m| predicate(m)).copied();
-        let by_name = find(&|m| m.name == member.name && m.addr != Addr::BLANK);
-        let by_addr = find(&|m| m.addr == member.addr);
+        let find_member = |predicate: &dyn Fn(&Member) -> bool| map.members.iter().find(|m| predicate(m)).copied();
+        let by_name = find_member(&|m| m.name == member.name && m.addr != Addr::BLANK);
+        let by_addr = find_member(&|m| m.addr == member.addr);
         let changes_site = |existing: Member| member.site.is_some() && existing.site != member.site;
         let is_member = by_name.is_some_and(|by_name| !changes_site(by_name));
         member.site = member.site.or(by_addr.and_then(|m| m.site));
@@ -128,9 +128,9 @@ impl Monitor {
 
     fn map_if_changed(&self, map: MonMap, out: &mut Outcome) -> Option<MonMap> {
         let strategy = map.rules.strategy as u32;
-        let old = self.newest_map();
-        let rules = Rules { removed: old.rules.removed, ..map.rules };
-        let is_unchanged = old.rules == rules && old.members == map.members;
+        let old_map = self.newest_map();
+        let rules = Rules { removed: old_map.rules.removed, ..map.rules };
+        let is_unchanged = old_map.rules == rules && old_map.members == map.members;
         if is_unchanged || !self.edition.has_rules() {
             out.path.take1(Branch::RequestRules1, strategy);
             return None;
@@ -141,20 +141,21 @@ impl Monitor {
 
     /// Returns the newest monmap that is waiting to be committed, or else the current one.
     pub(super) fn newest_map(&self) -> Arc<MonMap> {
-        let pending = self.paxos.proposals.iter().chain(&self.paxos.new_value).rev().find_map(|value| match value {
-            Value::Monmap(map) => Some(map),
-            _ => None,
-        });
-        Arc::clone(pending.unwrap_or(&self.monmap))
+        let pending_map =
+            self.paxos.proposals.iter().chain(&self.paxos.new_value).rev().find_map(|value| match value {
+                Value::Monmap(map) => Some(map),
+                _ => None,
+            });
+        Arc::clone(pending_map.unwrap_or(&self.monmap))
     }
 
     /// Returns `old_map` with the next epoch, and without the members that match `should_remove`.
-    pub(super) fn next_map(&self, old: &MonMap, should_remove: impl Fn(&Member) -> bool) -> MonMap {
-        let mut map = old.clone();
+    pub(super) fn next_map(&self, old_map: &MonMap, should_remove: impl Fn(&Member) -> bool) -> MonMap {
+        let mut map = old_map.clone();
         map.epoch += 1;
         map.rules.removed = RankSet::EMPTY;
         map.members.clear();
-        for (member, rank) in old.members.iter().zip(0..) {
+        for (member, rank) in old_map.members.iter().zip(0..) {
             if !should_remove(member) {
                 map.members.push(*member);
             } else if self.edition.has_rules() {

@@ -116,8 +116,8 @@ impl Monitor {
 
     pub(super) fn accept_timeout(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         out.path.take2(Branch::AcceptTimeout, self.paxos.accepted, self.quorum);
-        let busy = self.paxos.phase.is_updating() || self.paxos.phase.is_writing();
-        Self::assert_that(self.state == State::Leader && busy, Branch::AcceptTimeout, out)?;
+        let is_committing = self.paxos.phase.is_updating() || self.paxos.phase.is_writing();
+        Self::assert_that(self.state == State::Leader && is_committing, Branch::AcceptTimeout, out)?;
         self.bootstrap(now, out)
     }
 
@@ -140,13 +140,13 @@ impl Monitor {
     ///
     /// Returns whether the monitor bootstrapped, in which case the caller must abandon the round.
     pub(super) fn refresh(&mut self, now: Time, out: &mut Outcome) -> MonitorResult<bool> {
-        let Some(latest) = self.store.paxos.latest_map() else {
+        let Some(latest_map) = self.store.paxos.latest_map() else {
             return Ok(false);
         };
-        if latest.epoch <= self.monmap.epoch {
+        if latest_map.epoch <= self.monmap.epoch {
             return Ok(false);
         }
-        out.path.take2(Branch::MonMonmap, latest.epoch, self.monmap.epoch);
+        out.path.take2(Branch::MonMonmap, latest_map.epoch, self.monmap.epoch);
         self.adopt_latest_map(now, out)?;
         self.bootstrap(now, out)?;
         Ok(true)
@@ -154,13 +154,13 @@ impl Monitor {
 
     /// Adopts the latest committed monmap, if it is newer than the current one.
     pub(super) fn adopt_latest_map(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
-        if let Some(latest) = self.store.paxos.latest_map()
-            && latest.epoch > self.monmap.epoch
+        if let Some(latest_map) = self.store.paxos.latest_map()
+            && latest_map.epoch > self.monmap.epoch
         {
-            let latest = Arc::clone(latest);
-            Self::persist(Write::Monmap(latest.epoch), out);
-            let removed = latest.rules.removed;
-            self.adopt_map(now, latest, (Some(removed), true), out)?;
+            let latest_map = Arc::clone(latest_map);
+            Self::persist(Write::Monmap(latest_map.epoch), out);
+            let removed = latest_map.rules.removed;
+            self.adopt_monmap(now, latest_map, (Some(removed), true), out)?;
         }
         Ok(())
     }
@@ -168,14 +168,14 @@ impl Monitor {
     /// Makes Paxos active after a round or a lease, and records the first time that this monitor joins (MON-JOINED).
     pub(super) fn become_active(&mut self, out: &mut Outcome) {
         self.paxos.phase = Phase::Active;
-        let has_map = self.store.paxos.latest_map().is_some();
-        if !self.has_ever_joined && has_map {
+        let has_committed_map = self.store.paxos.latest_map().is_some();
+        if !self.has_ever_joined && has_committed_map {
             out.path.take1(Branch::MonJoined, self.store.paxos.last_committed);
             self.has_ever_joined = true;
             self.store.joined = true;
             Self::persist(Write::Joined, out);
         }
-        if self.state == State::Leader && !has_map && self.paxos.proposals.is_empty() {
+        if self.state == State::Leader && !has_committed_map && self.paxos.proposals.is_empty() {
             // A new cluster commits its initial monmap as the first version.
             out.path.take(Branch::CreateInitial);
             let mut map = (*self.monmap).clone();
@@ -187,17 +187,17 @@ impl Monitor {
     /// STORE: stores committed versions from a peer, and returns whether any were applied.
     pub(super) fn store_state(&mut self, share: &Share, out: &mut Outcome) -> bool {
         let last_committed = self.store.paxos.last_committed;
-        let changed = self.store.paxos.apply(share);
+        let store_changed = self.store.paxos.apply(share);
         if share.from > last_committed + 1 {
             out.path.take2(Branch::StoreGap, share.from, last_committed);
-        } else if !changed {
+        } else if !store_changed {
             out.path.take2(Branch::StoreOld, share.to, last_committed);
         }
-        if changed {
+        if store_changed {
             out.path.take2(Branch::StoreApply, share.from, share.to);
             Self::persist(Write::LastCommitted(self.store.paxos.last_committed), out);
         }
-        changed
+        store_changed
     }
 
     /// Returns the quorum members other than this monitor.

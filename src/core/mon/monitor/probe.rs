@@ -15,9 +15,9 @@ const PROBE_REQUEST: ProbeOp = ProbeOp::Probe { first_committed: 0 };
 impl Monitor {
     /// BOOT-13: probes every other monitor in the monmap, then the extra probe peers.
     pub(super) fn probe_peers(&self, out: &mut Outcome) {
-        let others = self.monmap.others(self.rank);
-        out.path.take1(Branch::Boot13, others);
-        for to in others.iter() {
+        let peers = self.monmap.others(self.rank);
+        out.path.take1(Branch::Boot13, peers);
+        for to in peers.iter() {
             self.send(to, self.probe_message(PROBE_REQUEST), out);
         }
         for addr in self.extra_probe_peers.iter() {
@@ -68,7 +68,7 @@ impl Monitor {
         now: Time,
         message: &Message,
         release: Release,
-        peer_first: u64,
+        peer_first_version: u64,
         out: &mut Outcome,
     ) -> MonitorResult {
         let lacks_feature = self.required.con & !message.con_features != 0;
@@ -78,9 +78,9 @@ impl Monitor {
             return Ok(());
         }
         out.path.take(Branch::Probe2);
-        let own_last = self.store.paxos.last_committed;
-        if !self.state.is_searching() && own_last + 1 < peer_first {
-            out.path.take2(Branch::Probe3, own_last, peer_first);
+        let own_last_version = self.store.paxos.last_committed;
+        if !self.state.is_searching() && own_last_version + 1 < peer_first_version {
+            out.path.take2(Branch::Probe3, own_last_version, peer_first_version);
             return self.bootstrap(now, out);
         }
         out.path.take1(Branch::Probe4, self.quorum);
@@ -89,7 +89,7 @@ impl Monitor {
             leader: self.leader,
             monmap: Arc::clone(&self.monmap),
             first_committed: self.store.paxos.first_committed,
-            last_committed: own_last,
+            last_committed: own_last_version,
         };
         out.effects.push(Effect::Send { to: message.addr, body: self.probe_message(reply) });
         let Some(peer) = self.monmap.rank_of_addr(message.addr) else {
@@ -110,12 +110,12 @@ impl Monitor {
             out.path.take(Branch::Reply1);
             return Ok(());
         }
-        let is_newer = monmap.epoch > self.monmap.epoch || !self.has_ever_joined;
-        if probe.has_ever_joined && is_newer && **monmap != *self.monmap {
+        let is_peer_map_newer = monmap.epoch > self.monmap.epoch || !self.has_ever_joined;
+        if probe.has_ever_joined && is_peer_map_newer && **monmap != *self.monmap {
             out.path.take2(Branch::Reply2, monmap.epoch, self.monmap.epoch);
             let is_next_epoch = monmap.epoch == self.monmap.epoch + 1 && self.has_ever_joined;
-            let removed = is_next_epoch.then_some(monmap.rules.removed);
-            self.adopt_map(now, Arc::clone(monmap), (removed, false), out)?;
+            let removed_ranks = is_next_epoch.then_some(monmap.rules.removed);
+            self.adopt_monmap(now, Arc::clone(monmap), (removed_ranks, false), out)?;
             return self.bootstrap(now, out);
         }
         if self.monmap.epoch == 0 && self.learn_peer_identity(from, probe, out) {
@@ -166,18 +166,18 @@ impl Monitor {
     }
 
     /// REPLY-6 to 8: returns the kind of sync needed to catch up with the peer before an election, if any.
-    fn required_sync(&self, peer_first: u64, peer_last: u64, out: &mut Outcome) -> Option<Extent> {
-        if peer_last < self.sync_floor {
-            out.path.take2(Branch::Reply6, peer_last, self.sync_floor);
+    fn required_sync(&self, peer_first_version: u64, peer_last_version: u64, out: &mut Outcome) -> Option<Extent> {
+        if peer_last_version < self.sync_floor {
+            out.path.take2(Branch::Reply6, peer_last_version, self.sync_floor);
             return None;
         }
-        let (own_last, max_drift) = (self.store.paxos.last_committed, self.options.paxos_max_join_drift);
-        if own_last < peer_first && peer_first > 1 {
-            out.path.take2(Branch::Reply7, own_last, peer_first);
+        let (own_last_version, max_drift) = (self.store.paxos.last_committed, self.options.paxos_max_join_drift);
+        if own_last_version < peer_first_version && peer_first_version > 1 {
+            out.path.take2(Branch::Reply7, own_last_version, peer_first_version);
             return Some(Extent::Full);
         }
-        if own_last + max_drift < peer_last {
-            out.path.take3(Branch::Reply8, own_last, peer_last, max_drift);
+        if own_last_version + max_drift < peer_last_version {
+            out.path.take3(Branch::Reply8, own_last_version, peer_last_version, max_drift);
             return Some(Extent::Recent);
         }
         None
@@ -191,15 +191,15 @@ impl Monitor {
         }
         self.outside_quorum.insert(name);
         out.path.take1(Branch::Reply11b, RankSet(self.outside_quorum.0));
-        let (alive, needed) = (self.outside_quorum.len(), self.monmap.majority());
-        if alive < needed {
-            out.path.take2(Branch::Reply11e, alive, needed);
+        let (alive_count, majority) = (self.outside_quorum.len(), self.monmap.majority());
+        if alive_count < majority {
+            out.path.take2(Branch::Reply11e, alive_count, majority);
             Ok(())
         } else if self.outside_quorum.contains(self.name) {
-            out.path.take2(Branch::Reply11c, alive, needed);
+            out.path.take2(Branch::Reply11c, alive_count, majority);
             self.start_election(now, out)
         } else {
-            out.path.take2(Branch::Reply11d, alive, needed);
+            out.path.take2(Branch::Reply11d, alive_count, majority);
             Ok(())
         }
     }

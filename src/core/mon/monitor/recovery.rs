@@ -111,8 +111,13 @@ impl Monitor {
         let mut needs_refresh = message.share.as_ref().is_some_and(|share| self.store_state(share, out));
         let last_committed = self.store.paxos.last_committed;
         self.paxos.uncommitted.take_if(|pending| pending.version <= last_committed);
-        if let Some(lagging) = self.catch_up_peers(out) {
-            out.path.take3(Branch::HandleLast5Gap, lagging.peer, lagging.last, self.store.paxos.first_committed);
+        if let Some(lagging_peer) = self.catch_up_peers(out) {
+            out.path.take3(
+                Branch::HandleLast5Gap,
+                lagging_peer.peer,
+                lagging_peer.last,
+                self.store.paxos.first_committed,
+            );
             return self.bootstrap(now, out);
         }
         if message.pn > self.paxos.accepted_pn {
@@ -141,10 +146,10 @@ impl Monitor {
         let PaxosOp::Last { uncommitted: Some(pending) } = &message.op else {
             return;
         };
-        let (pn, version) = self.paxos.uncommitted.as_ref().map_or((0, 0), |best| (best.pn, best.version));
+        let (best_pn, best_version) = self.paxos.uncommitted.as_ref().map_or((0, 0), |best| (best.pn, best.version));
         let is_current =
-            message.last_committed >= self.store.paxos.last_committed && message.last_committed + 1 >= version;
-        if pending.pn >= pn && is_current {
+            message.last_committed >= self.store.paxos.last_committed && message.last_committed + 1 >= best_version;
+        if pending.pn >= best_pn && is_current {
             out.path.take2(Branch::HandleLast7Uncommitted, pending.version, pending.pn);
             self.paxos.uncommitted = Some(Accepted { version: message.last_committed + 1, ..(**pending).clone() });
         }
@@ -173,17 +178,17 @@ impl Monitor {
     /// versions have been trimmed.
     fn catch_up_peers(&self, out: &mut Outcome) -> Option<PeerVersions> {
         let (first_committed, last_committed) = (self.store.paxos.first_committed, self.store.paxos.last_committed);
-        for peer in &self.paxos.peers {
-            if first_committed > 1 && peer.last + 1 < first_committed {
-                return Some(*peer);
+        for versions in &self.paxos.peers {
+            if first_committed > 1 && versions.last + 1 < first_committed {
+                return Some(*versions);
             }
-            if peer.last < last_committed {
-                out.path.take3(Branch::HandleLast5, peer.peer, peer.last, last_committed);
+            if versions.last < last_committed {
+                out.path.take3(Branch::HandleLast5, versions.peer, versions.last, last_committed);
                 self.send_paxos_with_versions(
-                    peer.peer,
+                    versions.peer,
                     PaxosOp::Commit,
                     0,
-                    self.store.paxos.share_beyond(peer.last),
+                    self.store.paxos.share_beyond(versions.last),
                     out,
                 );
             }

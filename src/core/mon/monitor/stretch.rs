@@ -19,9 +19,9 @@ impl Monitor {
         let Some(owner) = self.elector.modern_mut() else {
             return Ok(());
         };
-        let changed = std::mem::replace(&mut owner.disallowed, disallowed) != disallowed;
-        out.path.take2(Branch::C4, disallowed, changed);
-        if changed && may_elect {
+        let has_changed = std::mem::replace(&mut owner.disallowed, disallowed) != disallowed;
+        out.path.take2(Branch::C4, disallowed, has_changed);
+        if has_changed && may_elect {
             out.path.take1(Branch::C4Start, disallowed);
             return self.call_elector(now, &ElectorCall::Start, out);
         }
@@ -34,17 +34,17 @@ impl Monitor {
             self.wants_degraded = false;
             return Ok(());
         }
-        let dead = self.monmap.dead_sites(self.quorum);
-        let previous = std::mem::replace(&mut self.dead_sites, dead);
-        out.path.take2(Branch::C5, self.quorum, self.monmap.ranks_of(dead.mons));
+        let dead_sites = self.monmap.dead_sites(self.quorum);
+        let previous_dead = std::mem::replace(&mut self.dead_sites, dead_sites);
+        out.path.take2(Branch::C5, self.quorum, self.monmap.ranks_of(dead_sites.mons));
         // Retry if an election interrupted the switch to degraded mode, as Ceph's wait-for-writeable callback does.
-        self.wants_degraded |= dead != previous && dead.len() >= previous.len();
+        self.wants_degraded |= dead_sites != previous_dead && dead_sites.len() >= previous_dead.len();
         if self.wants_degraded {
-            self.degrade_stretch(now, dead, out)?;
+            self.degrade_stretch(now, dead_sites, out)?;
         }
         // With no dead sites, all OSDs are up, which exceeds any recovery ratio below 1.
         let enough_osds_up = self.options.mon_stretch_cluster_recovery_ratio < 1_000;
-        if dead.is_empty() && self.is_degraded() && enough_osds_up {
+        if dead_sites.is_empty() && self.is_degraded() && enough_osds_up {
             self.arm_timer(now, Timer::Recovery, self.options.mon_stretch_recovery_min_wait, out);
         }
         Ok(())
@@ -55,8 +55,8 @@ impl Monitor {
     }
 
     /// Proposes marking the dead data sites' monitors down, unless the cluster is already degraded.
-    fn degrade_stretch(&mut self, now: Time, dead: DeadSites, out: &mut Outcome) -> MonitorResult {
-        let dead_mons = self.monmap.at_data_sites(dead.mons);
+    fn degrade_stretch(&mut self, now: Time, dead_sites: DeadSites, out: &mut Outcome) -> MonitorResult {
+        let dead_mons = self.monmap.at_data_sites(dead_sites.mons);
         if self.is_degraded() || dead_mons.is_empty() {
             self.wants_degraded = false;
             return Ok(());

@@ -79,7 +79,14 @@ impl Monitor {
 
     // -- Provider: any monitor that is not itself synchronizing, even out of quorum
 
-    fn handle_get_cookie(&mut self, now: Time, message: &Message, extent: Extent, peer_last: u64, out: &mut Outcome) {
+    fn handle_get_cookie(
+        &mut self,
+        now: Time,
+        message: &Message,
+        extent: Extent,
+        peer_last_version: u64,
+        out: &mut Outcome,
+    ) {
         if self.state == State::Synchronizing {
             out.path.take(Branch::GetCookie1);
             self.send_sync(message.addr, SyncOp::NoCookie, out);
@@ -93,7 +100,7 @@ impl Monitor {
         let cookie = Cookie((u64::from(self.elector.epoch()) << COOKIE_EPOCH_SHIFT) + self.sync_counter);
         let store = &self.store.paxos;
         let (position, scan) = match extent {
-            Extent::Recent => (peer_last, None),
+            Extent::Recent => (peer_last_version, None),
             Extent::Full => {
                 let scan = Scan {
                     left: store.last_committed + 1 - store.first_committed.min(store.last_committed),
@@ -113,8 +120,9 @@ impl Monitor {
 
     /// Returns whether the client's cookie has been discarded, which happens on the first tick after its deadline.
     fn is_cookie_expired(&self, client: &Client, now: Time) -> bool {
-        let (tick, expiry_uptime) = (self.options.mon_tick_interval.0.max(1), client.expires.since(self.started).0);
-        self.started + Span(expiry_uptime.div_ceil(tick) * tick) <= now
+        let (tick_us, expiry_uptime_us) =
+            (self.options.mon_tick_interval.0.max(1), client.expires.since(self.started).0);
+        self.started + Span(expiry_uptime_us.div_ceil(tick_us) * tick_us) <= now
     }
 
     fn handle_get_chunk(&mut self, now: Time, from: Addr, cookie: Cookie, out: &mut Outcome) {
@@ -181,7 +189,7 @@ impl Monitor {
             sync.content = content.clone().or(sync.content.take());
             match (&mut sync.beside, share) {
                 (Some(buffered), Some(received)) => buffered.extend(received),
-                (slot @ None, Some(first)) => *slot = Some((**first).clone()),
+                (slot @ None, Some(first_share)) => *slot = Some((**first_share).clone()),
                 (_, None) => {}
             }
         } else if let Some(share) = share {
@@ -208,9 +216,9 @@ impl Monitor {
                 self.store.paxos.apply(versions);
             }
             self.paxos = Paxos::of(&self.store.paxos);
-            let (first, last) = (self.store.paxos.first_committed, self.store.paxos.last_committed);
-            out.path.take2(Branch::Chunk4, first, last);
-            Self::persist(Write::LastCommitted(last), out);
+            let (first_committed, last_committed) = (self.store.paxos.first_committed, self.store.paxos.last_committed);
+            out.path.take2(Branch::Chunk4, first_committed, last_committed);
+            Self::persist(Write::LastCommitted(last_committed), out);
         }
         if self.store.sync != SyncStore::default() {
             self.store.sync = SyncStore::default();

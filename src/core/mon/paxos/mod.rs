@@ -70,8 +70,14 @@ impl PaxosStore {
     }
 
     pub fn share_between(&self, peer_last: u64, to: u64) -> Option<Share> {
-        let maps = || self.maps.iter().filter(|(version, _)| *version > peer_last && *version <= to).cloned().collect();
-        (peer_last < to).then(|| Share { from: peer_last + 1, to, maps: maps(), first_committed: self.first_committed })
+        let maps_in_range =
+            || self.maps.iter().filter(|(version, _)| *version > peer_last && *version <= to).cloned().collect();
+        (peer_last < to).then(|| Share {
+            from: peer_last + 1,
+            to,
+            maps: maps_in_range(),
+            first_committed: self.first_committed,
+        })
     }
 
     /// STORE: appends the new versions in `share`, unless that would leave a gap. Returns whether the store changed.
@@ -93,7 +99,7 @@ impl PaxosStore {
         match value {
             Value::Plain(_) => {}
             Value::Monmap(map) => self.maps.push((self.last_committed, Arc::clone(map))),
-            Value::Trim(first) => self.first_committed = self.first_committed.max(*first),
+            Value::Trim(trim_to) => self.first_committed = self.first_committed.max(*trim_to),
         }
         self.first_committed = self.first_committed.max(1);
         self.clear_stale_accepted();

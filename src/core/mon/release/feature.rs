@@ -94,11 +94,11 @@ impl Release {
 
     /// Parses a release name or major version. Versions that are too new map to the newest known release.
     pub fn find(text: &str) -> Option<Self> {
-        let first = Self::LUMINOUS.0;
+        let oldest_version = Self::LUMINOUS.0;
         let index = RELEASES.iter().position(|name| *name == text);
-        let number = || text.parse().ok().and_then(|n: u8| n.checked_sub(first));
-        let index = index.or_else(|| number().map(usize::from))?;
-        Some(Self(first + index.min(RELEASES.len() - 1) as u8))
+        let parse_version_index = || text.parse().ok().and_then(|n: u8| n.checked_sub(oldest_version));
+        let index = index.or_else(|| parse_version_index().map(usize::from))?;
+        Some(Self(oldest_version + index.min(RELEASES.len() - 1) as u8))
     }
 
     pub fn name(self) -> &'static str {
@@ -141,12 +141,12 @@ mod tests {
 
     #[test]
     fn all_features_have_names_and_their_bits_differ() {
-        let mut all = Features::NONE;
+        let mut seen_features = Features::NONE;
         for feature in FEATURES {
-            assert_eq!(all.and(feature.bit), Features::NONE, "{}", feature.name);
-            all = all.or(feature.bit);
+            assert_eq!(seen_features.and(feature.bit), Features::NONE, "{}", feature.name);
+            seen_features = seen_features.or(feature.bit);
         }
-        assert_eq!(all, Features::ALL);
+        assert_eq!(seen_features, Features::ALL);
         assert_eq!(Features::ALL.names().count(), FEATURES.len());
     }
 }

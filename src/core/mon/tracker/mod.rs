@@ -38,10 +38,10 @@ impl PeerReports {
         self.slots.iter().zip(0..).filter_map(|(report, rank)| Some((Rank(rank), report.as_ref()?)))
     }
 
-    fn erase(&mut self, rank: Rank) {
+    fn clear_report(&mut self, rank: Rank) {
         if let Some(report) = self.slots.get_mut(rank.index()) {
             *report = None;
-            self.trim();
+            self.trim_empty_slots();
         }
     }
 
@@ -49,11 +49,11 @@ impl PeerReports {
     fn remove_rank(&mut self, removed: Rank) {
         if removed.index() < self.slots.len() {
             self.slots.remove(removed.index());
-            self.trim();
+            self.trim_empty_slots();
         }
     }
 
-    fn trim(&mut self) {
+    fn trim_empty_slots(&mut self) {
         while let Some(None) = self.slots.last() {
             self.slots.pop();
         }
@@ -135,7 +135,7 @@ impl ConnectionTracker {
         let report = state.own_report_mut();
         report.epoch = epoch;
         report.version = 0;
-        state.publish(rank);
+        state.publish_own_report(rank);
         true
     }
 
@@ -175,10 +175,10 @@ impl ConnectionTracker {
     /// Adopts each report in `other` that is newer than the local copy (branch D3).
     pub fn receive_peer_report(&mut self, other: &Self) -> Merge {
         let merge = self.plan_merge(other);
-        let RankSet(changed) = RankSet(merge.replaced.0 | merge.created.0);
-        if changed != 0 {
+        let RankSet(changed_mask) = RankSet(merge.replaced.0 | merge.created.0);
+        if changed_mask != 0 {
             let state = Arc::make_mut(&mut self.0);
-            for rank in RankSet(changed).iter() {
+            for rank in RankSet(changed_mask).iter() {
                 let report = other.peer_reports.get(rank).filter(|_| merge.replaced.contains(rank));
                 state.peer_reports.insert(rank, report.cloned().unwrap_or_default());
             }
@@ -238,7 +238,7 @@ impl ConnectionTracker {
         }
         let state = Arc::make_mut(&mut self.0);
         for stale_rank in [state.rank, rank].into_iter().flatten() {
-            state.peer_reports.erase(stale_rank);
+            state.peer_reports.clear_report(stale_rank);
         }
         state.set_rank(rank);
         state.increase_version()
@@ -296,8 +296,8 @@ impl ConnectionTracker {
     }
 
     /// Returns whether the tracker is consistent with `rank` and with a monmap of `monitor_count` monitors.
-    pub fn is_clean(&self, rank: Option<Rank>, monitors: usize) -> bool {
-        self.rank == rank && self.my_report.rank == rank && self.peer_reports.slots.len() <= monitors
+    pub fn is_clean(&self, rank: Option<Rank>, monitor_count: usize) -> bool {
+        self.rank == rank && self.my_report.rank == rank && self.peer_reports.slots.len() <= monitor_count
     }
 
     /// Discards all reports, but keeps the rank, epoch and version.
@@ -320,7 +320,7 @@ impl Held {
         Arc::make_mut(&mut self.my_report)
     }
 
-    fn publish(&mut self, rank: Rank) {
+    fn publish_own_report(&mut self, rank: Rank) {
         self.peer_reports.insert(rank, Arc::clone(&self.my_report));
     }
 
@@ -331,7 +331,7 @@ impl Held {
         self.version += 1;
         let version = self.version;
         self.own_report_mut().version = version;
-        self.publish(rank);
+        self.publish_own_report(rank);
         version.is_multiple_of(self.persist_interval)
     }
 
@@ -345,57 +345,57 @@ impl Held {
 mod tests {
     use super::*;
 
-    fn tracker(rank: u8) -> ConnectionTracker {
+    fn tracker_with_rank(rank: u8) -> ConnectionTracker {
         ConnectionTracker::new(Some(Rank(rank)), Real::of(5.0), 2)
     }
 
     #[test]
     fn a_clone_is_unaffected_by_later_updates() {
-        let mut live = tracker(0);
-        assert!(!live.report_live(Some(Rank(1)), Real::ONE));
-        let frozen = live.clone();
-        assert!(live.report_dead(Some(Rank(1)), Real::ONE), "every second one");
-        live.increase_epoch(3);
-        assert_eq!(frozen.total(Some(Rank(1))), (Real::ONE, 1));
-        assert_eq!((frozen.epoch, frozen.version), (0, 1));
-        assert_eq!(live.total(Some(Rank(1))), (Real::ZERO, 0));
-        assert_eq!((live.epoch, live.version), (3, 0));
+        let mut tracker = tracker_with_rank(0);
+        assert!(!tracker.report_live(Some(Rank(1)), Real::ONE));
+        let snapshot = tracker.clone();
+        assert!(tracker.report_dead(Some(Rank(1)), Real::ONE), "every second one");
+        tracker.increase_epoch(3);
+        assert_eq!(snapshot.total(Some(Rank(1))), (Real::ONE, 1));
+        assert_eq!((snapshot.epoch, snapshot.version), (0, 1));
+        assert_eq!(tracker.total(Some(Rank(1))), (Real::ZERO, 0));
+        assert_eq!((tracker.epoch, tracker.version), (3, 0));
     }
 
     #[test]
     fn merged_reports_share_their_allocation() {
-        let (mut sender, mut receiver) = (tracker(0), tracker(1));
+        let (mut sender, mut receiver) = (tracker_with_rank(0), tracker_with_rank(1));
         assert!(!sender.report_live(Some(Rank(1)), Real::ONE));
-        let sent = sender.decoded();
-        receiver.receive_peer_report(&sent);
+        let sent_tracker = sender.decoded();
+        receiver.receive_peer_report(&sent_tracker);
         let report = receiver.peer_reports.get(Rank(0));
         assert!(report.is_some_and(|report| Arc::ptr_eq(report, &sender.my_report)));
-        assert_eq!(receiver.receive_peer_report(&sent), Merge::default());
+        assert_eq!(receiver.receive_peer_report(&sent_tracker), Merge::default());
     }
 
     #[test]
     fn a_fresh_tracker_decodes_to_an_empty_report_of_its_own() {
-        let decoded = tracker(1).decoded();
+        let decoded = tracker_with_rank(1).decoded();
         assert_eq!(*decoded.my_report, ConnectionReport::default());
         assert_eq!(decoded.restored(7).persist_interval, 7);
-        let mut other = tracker(0);
-        let merge = other.receive_peer_report(&decoded);
+        let mut receiver = tracker_with_rank(0);
+        let merge = receiver.receive_peer_report(&decoded);
         assert_eq!((merge.replaced, merge.created), (RankSet::EMPTY, RankSet::one(Rank(1))));
         assert_eq!(ConnectionTracker::new(None, Real::of(5.0), 2).decoded().peer_reports, PeerReports::default());
     }
 
     #[test]
     fn a_zero_interval_never_persists() {
-        let mut live = ConnectionTracker::new(Some(Rank(0)), Real::of(5.0), 0);
-        assert!(!live.increase_version());
-        assert_eq!(live.version, 1);
+        let mut tracker = ConnectionTracker::new(Some(Rank(0)), Real::of(5.0), 0);
+        assert!(!tracker.increase_version());
+        assert_eq!(tracker.version, 1);
     }
 
     #[test]
     fn out_of_range_ranks_are_ignored() {
-        let mut live = tracker(0);
-        let before = live.clone();
-        assert!(!live.report_live(Some(Rank(64)), Real::ONE));
-        assert_eq!(live, before);
+        let mut tracker = tracker_with_rank(0);
+        let before = tracker.clone();
+        assert!(!tracker.report_live(Some(Rank(64)), Real::ONE));
+        assert_eq!(tracker, before);
     }
 }

@@ -13,20 +13,21 @@ impl ConnectionTracker {
     pub fn splits(&self, up: RankSet) -> Vec<Pair> {
         // Collect each rank's live peers, and a bit mask of the ranks that at least one other monitor can reach.
         let mut live_peers = [RankSet::EMPTY; 64];
-        let mut reachable = 0;
-        for (from, report) in self.peer_reports.iter() {
-            if up.contains(from) && from.index() < live_peers.len() {
+        let mut reachable_mask = 0;
+        for (reporter, report) in self.peer_reports.iter() {
+            if up.contains(reporter) && reporter.index() < live_peers.len() {
                 let alive = RankSet(report.alive.0 & up.0);
-                live_peers[from.index()] = alive;
-                reachable |= alive.0 & !RankSet::one(from).0;
+                live_peers[reporter.index()] = alive;
+                reachable_mask |= alive.0 & !RankSet::one(reporter).0;
             }
         }
         let mut splits = Vec::new();
-        for low in RankSet(up.0 & reachable).iter() {
-            for high in RankSet(up.0 & reachable).iter().filter(|high| *high > low) {
-                let linked = live_peers[low.index()].contains(high) || live_peers[high.index()].contains(low);
-                if !linked {
-                    splits.push((low, high));
+        for lower_rank in RankSet(up.0 & reachable_mask).iter() {
+            for higher_rank in RankSet(up.0 & reachable_mask).iter().filter(|higher_rank| *higher_rank > lower_rank) {
+                let is_linked = live_peers[lower_rank.index()].contains(higher_rank)
+                    || live_peers[higher_rank.index()].contains(lower_rank);
+                if !is_linked {
+                    splits.push((lower_rank, higher_rank));
                 }
             }
         }
@@ -45,7 +46,7 @@ impl Netsplits {
     pub fn look(&mut self, now: Time, splits: &[Pair]) {
         self.start_times.retain(|(pair, _)| splits.contains(pair));
         for pair in splits {
-            if !self.start_times.iter().any(|(known, _)| known == pair) {
+            if !self.start_times.iter().any(|(known_pair, _)| known_pair == pair) {
                 self.start_times.push((*pair, now));
             }
         }
@@ -53,7 +54,7 @@ impl Netsplits {
 
     /// Returns the pairs that have been split for at least `grace`.
     pub fn reported(&self, now: Time, grace: Span) -> impl Iterator<Item = Pair> {
-        self.start_times.iter().filter(move |(_, since)| now.since(*since) >= grace).map(|(pair, _)| *pair)
+        self.start_times.iter().filter(move |(_, start_time)| now.since(*start_time) >= grace).map(|(pair, _)| *pair)
     }
 }
 
@@ -64,7 +65,7 @@ mod tests {
     use std::sync::Arc;
 
     /// Builds a tracker from each rank's list of live peers.
-    fn tracker(links: &[(u8, &[u8])]) -> ConnectionTracker {
+    fn tracker_with_links(links: &[(u8, &[u8])]) -> ConnectionTracker {
         let mut tracker = ConnectionTracker::new(None, Real::of(5.0), 0);
         let state = Arc::make_mut(&mut tracker.0);
         for (from, alive) in links {
@@ -80,14 +81,14 @@ mod tests {
     const ALL_RANKS: RankSet = RankSet::below(4);
 
     fn find_splits(links: &[(u8, &[u8])], up: RankSet) -> Vec<(u8, u8)> {
-        tracker(links).splits(up).into_iter().map(|(a, b)| (a.0, b.0)).collect()
+        tracker_with_links(links).splits(up).into_iter().map(|(a, b)| (a.0, b.0)).collect()
     }
 
     #[test]
     fn a_split_needs_two_reachable_monitors_with_no_link() {
         assert_eq!(find_splits(&[(0, &[1, 2, 3]), (1, &[0, 2, 3]), (2, &[0, 1, 3]), (3, &[0, 1, 2])], ALL_RANKS), []);
-        let cut: [(u8, &[u8]); 4] = [(0, &[2, 3]), (1, &[2, 3]), (2, &[0, 1, 3]), (3, &[0, 1, 2])];
-        assert_eq!(find_splits(&cut, ALL_RANKS), [(0, 1)]);
+        let links_with_cut: [(u8, &[u8]); 4] = [(0, &[2, 3]), (1, &[2, 3]), (2, &[0, 1, 3]), (3, &[0, 1, 2])];
+        assert_eq!(find_splits(&links_with_cut, ALL_RANKS), [(0, 1)]);
         assert_eq!(find_splits(&[(0, &[1, 2, 3]), (1, &[2, 3]), (2, &[0, 1, 3]), (3, &[0, 1, 2])], ALL_RANKS), []);
         assert_eq!(
             find_splits(&[(0, &[1]), (1, &[0]), (2, &[3]), (3, &[2])], ALL_RANKS),
@@ -96,22 +97,22 @@ mod tests {
         // No monitor can reach rank 1, so it is isolated or down rather than split.
         assert_eq!(find_splits(&[(0, &[2, 3]), (1, &[]), (2, &[0, 3]), (3, &[0, 2])], ALL_RANKS), []);
         // A monitor that is not up is never part of a split.
-        assert_eq!(find_splits(&cut, [Rank(0), Rank(2), Rank(3)].into_iter().collect()), []);
+        assert_eq!(find_splits(&links_with_cut, [Rank(0), Rank(2), Rank(3)].into_iter().collect()), []);
     }
 
     #[test]
     fn a_split_is_reported_after_the_grace_period() {
-        let (first, second) = ((Rank(0), Rank(1)), (Rank(2), Rank(3)));
+        let (first_pair, second_pair) = ((Rank(0), Rank(1)), (Rank(2), Rank(3)));
         let grace = Span::from_secs(9);
-        let at = |secs: u64| Time::from_ms(secs * 1_000);
+        let at_secs = |secs: u64| Time::from_ms(secs * 1_000);
         let mut splits = Netsplits::default();
-        splits.look(at(1), &[first]);
-        splits.look(at(5), &[first, second]);
-        assert_eq!(splits.reported(at(9), grace).count(), 0);
-        assert!(splits.reported(at(10), grace).eq([first]));
-        assert!(splits.reported(at(14), grace).eq([first, second]));
-        splits.look(at(15), &[second]);
-        splits.look(at(16), &[first, second]);
-        assert!(splits.reported(at(17), grace).eq([second]), "it begins anew");
+        splits.look(at_secs(1), &[first_pair]);
+        splits.look(at_secs(5), &[first_pair, second_pair]);
+        assert_eq!(splits.reported(at_secs(9), grace).count(), 0);
+        assert!(splits.reported(at_secs(10), grace).eq([first_pair]));
+        assert!(splits.reported(at_secs(14), grace).eq([first_pair, second_pair]));
+        splits.look(at_secs(15), &[second_pair]);
+        splits.look(at_secs(16), &[first_pair, second_pair]);
+        assert!(splits.reported(at_secs(17), grace).eq([second_pair]), "it begins anew");
     }
 }

@@ -71,7 +71,7 @@ impl ConnectionReport {
         if removed.index() < self.scores.len() {
             self.scores.remove(removed.index());
         }
-        let last = self.history.iter().last();
-        self.scores.truncate(last.map_or(0, |last| last.index() + 1));
+        let highest_rank = self.history.iter().last();
+        self.scores.truncate(highest_rank.map_or(0, |highest_rank| highest_rank.index() + 1));
     }
 }

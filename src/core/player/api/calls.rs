@@ -51,7 +51,7 @@ impl Call {
     pub fn read(name: &str, argument: &Value, scenario: &Scenario) -> Result<Self, DocError> {
         let node = Node::root(argument);
         let parse_time = |name| -> Result<Time, DocError> {
-            Ok(Time(node.require(name)?.micros(Phrase::CallInstant, limits::TIME_MAX)?))
+            Ok(Time(node.require(name)?.read_micros(Phrase::CallInstant, limits::TIME_MAX)?))
         };
         let call = match name {
             "step" => Self::Step,
@@ -60,11 +60,12 @@ impl Call {
             "seek" => Self::Seek(parse_time("at_ms")?),
             "events" => {
                 node.check_fields(Phrase::CallEventsOption, &["from_ms", "to_ms", "after"])?;
-                let time_or = |name, default| if node.get(name).is_some() { parse_time(name) } else { Ok(default) };
+                let parse_time_or =
+                    |name, default| if node.get(name).is_some() { parse_time(name) } else { Ok(default) };
                 let after = node.get("after").map(|node| node.integer(Phrase::CallEvent, 0, u32::MAX.into()));
                 Self::Events(EventRange {
-                    from: time_or("from_ms", Time::ZERO)?,
-                    to: time_or("to_ms", Time(u64::MAX))?,
+                    from: parse_time_or("from_ms", Time::ZERO)?,
+                    to: parse_time_or("to_ms", Time(u64::MAX))?,
                     after: after.transpose()?.unwrap_or_default() as u32,
                 })
             }
@@ -159,9 +160,9 @@ impl Player {
             }
             Call::Seek(at) => {
                 // Seek until the position stops changing, so that the call returns only at the target.
-                let mut last_event = u32::MAX;
-                while last_event != self.world().last_event() {
-                    last_event = self.world().last_event();
+                let mut previous_event = u32::MAX;
+                while previous_event != self.world().last_event() {
+                    previous_event = self.world().last_event();
                     self.seek(at);
                 }
                 Answer::Nothing
@@ -190,21 +191,22 @@ impl Player {
             false
         };
         let mut batch = Vec::new();
-        let retained = self.events();
-        if self.trace.window_offset == 0 || retained.first().is_some_and(is_too_early) {
-            let has_more = fill_batch(&mut batch, retained);
+        let retained_events = self.events();
+        if self.trace.window_offset == 0 || retained_events.first().is_some_and(is_too_early) {
+            let has_more = fill_batch(&mut batch, retained_events);
             return (batch, has_more);
         }
-        let frame =
-            self.history.latest(|frame| frame.world.last_event() <= range.after || frame.world.now() < range.from);
-        let mut replay = self.replay(frame, Trace::default());
+        let keyframe = self
+            .history
+            .latest_matching(|frame| frame.world.last_event() <= range.after || frame.world.now() < range.from);
+        let mut replay = self.replay(keyframe, Trace::default());
         while replay.world.last_event() < current_event && replay.now() <= range.to {
             let previous_event = replay.world.last_event();
-            let is_over = replay.go_on().is_none();
+            let has_run_ended = replay.go_on().is_none();
             if fill_batch(&mut batch, replay.trace.between(previous_event, replay.world.last_event())) {
                 return (batch, true);
             }
-            if is_over {
+            if has_run_ended {
                 break;
             }
         }
@@ -238,11 +240,11 @@ mod tests {
     #[test]
     fn calls_control_the_run() {
         let mut player = Player::new(gallery::first());
-        let first = invoke(&mut player, "step", "{}").expect("something happens");
-        assert!(first.starts_with(r#"{"id":1,"at_ms":0.0,"kind":"user""#), "{first}");
-        let before = player.events().len();
+        let step_result = invoke(&mut player, "step", "{}").expect("something happens");
+        assert!(step_result.starts_with(r#"{"id":1,"at_ms":0.0,"kind":"user""#), "{step_result}");
+        let previous_event_count = player.events().len();
         let run_result = invoke(&mut player, "runUntil", r#"{"at_ms": 12000.5}"#).expect("it runs");
-        assert!(run_result.starts_with(&format!(r#"[[{{"id":{},"#, before + 1)), "{run_result}");
+        assert!(run_result.starts_with(&format!(r#"[[{{"id":{},"#, previous_event_count + 1)), "{run_result}");
         assert!(run_result.ends_with("],false]"), "{run_result}");
         let kill_result = invoke(&mut player, "apply", r#"{"do": "kill", "mon": "b"}"#).expect("mon.b dies");
         assert!(kill_result.contains(r#""do":"kill","action":"kill 1""#), "{kill_result}");
@@ -265,23 +267,23 @@ mod tests {
         player.advance_to(Time::from_ms(30_000_000));
         let current_event = player.world().last_event();
         assert!(player.events().len() < current_event as usize, "not all are kept");
-        let range =
+        let make_range =
             |from_ms, to_ms, after| EventRange { from: Time::from_ms(from_ms), to: Time::from_ms(to_ms), after };
         let (mut ids, mut has_more) = (Vec::new(), true);
         while has_more {
             let after = ids.last().copied().unwrap_or_default();
-            let (events, is_partial) = player.events_in_range(range(0, u64::MAX / 1_000, after));
+            let (events, is_partial) = player.events_in_range(make_range(0, u64::MAX / 1_000, after));
             ids.extend(events.iter().map(|event| event.id.get()));
             has_more = is_partial;
         }
         assert!(ids.iter().copied().eq(1..=current_event));
-        let (events, has_more) = player.events_in_range(range(11_000, 11_000, 0));
+        let (events, has_more) = player.events_in_range(make_range(11_000, 11_000, 0));
         assert!(!has_more && events.iter().any(|event| event.kind == EventKind::User));
         assert!(events.iter().all(|event| event.at == Time::from_ms(11_000)));
-        let (latest, _) = player.events_in_range(range(29_990_000, 40_000_000, 0));
-        assert_eq!(latest.last(), player.events().last());
+        let (latest_events, _) = player.events_in_range(make_range(29_990_000, 40_000_000, 0));
+        assert_eq!(latest_events.last(), player.events().last());
         player.seek(Time::from_ms(12_000));
-        let (events, _) = player.events_in_range(range(0, 40_000_000, 0));
+        let (events, _) = player.events_in_range(make_range(0, 40_000_000, 0));
         assert_eq!(events.len(), player.world().last_event() as usize);
     }
 
@@ -289,7 +291,7 @@ mod tests {
     fn an_invalid_argument_is_reported_and_changes_nothing() {
         let mut player = Player::new(gallery::first());
         player.advance_to(Time::from_ms(12_000));
-        let before = invoke(&mut player, "snapshot", "{}");
+        let initial_snapshot = invoke(&mut player, "snapshot", "{}");
         for (name, argument, path) in [
             ("runUntil", r#"{"at_ms": "soon"}"#, "at_ms"),
             ("runUntil", "{}", "at_ms"),
@@ -309,7 +311,7 @@ mod tests {
         ] {
             let error = invoke(&mut player, name, argument).expect_err(argument);
             assert!(error.contains(&format!(r#""path":"{path}""#)), "{name} {argument}: {error}");
-            assert_eq!(invoke(&mut player, "snapshot", "{}"), before);
+            assert_eq!(invoke(&mut player, "snapshot", "{}"), initial_snapshot);
         }
     }
 

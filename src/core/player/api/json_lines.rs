@@ -19,7 +19,7 @@ pub struct Lines {
 impl Player {
     /// Returns all events up to the current position, one per line, in chunks to limit memory use.
     pub fn lines(&self) -> Lines {
-        let first_keyframe = self.history.latest(|frame| frame.world.last_event() == 0);
+        let first_keyframe = self.history.latest_matching(|frame| frame.world.last_event() == 0);
         let replay = Self { scenario: self.scenario.clone(), ..self.replay(first_keyframe, Trace::default()) };
         Lines { replay, last_event: self.world.last_event() }
     }
@@ -27,8 +27,8 @@ impl Player {
 
 impl Lines {
     pub fn percent(&self) -> u8 {
-        let progress = u64::from(self.replay.world.last_event()) * 100;
-        (progress / u64::from(self.last_event.max(1))).min(100) as u8
+        let scaled_event_count = u64::from(self.replay.world.last_event()) * 100;
+        (scaled_event_count / u64::from(self.last_event.max(1))).min(100) as u8
     }
 }
 
@@ -37,12 +37,12 @@ impl Iterator for Lines {
 
     fn next(&mut self) -> Option<String> {
         let replay = &mut self.replay;
-        let from = replay.world.last_event();
-        let until = self.last_event.min(from.saturating_add(EVENTS_PER_CHUNK));
-        while replay.world.last_event() < until {
+        let chunk_start = replay.world.last_event();
+        let chunk_end = self.last_event.min(chunk_start.saturating_add(EVENTS_PER_CHUNK));
+        while replay.world.last_event() < chunk_end {
             replay.go_on()?;
         }
-        let events = replay.trace.between(from, self.last_event);
+        let events = replay.trace.between(chunk_start, self.last_event);
         let chunk = (!events.is_empty()).then(|| events.iter().map(|event| line(&replay.event_view(event))).collect());
         replay.trace.begin_after(replay.world.last_event());
         chunk
@@ -88,13 +88,13 @@ mod tests {
         player.seek(Time::from_ms(29_000_000));
         let current_event = player.world().last_event();
         assert!(player.events().len() < current_event as usize, "not all are kept");
-        let mut id = 0;
+        let mut expected_id = 0;
         for chunk in player.lines() {
             for line in chunk.lines() {
-                id += 1;
-                assert!(line.starts_with(&format!("{{\"id\":{id},")), "{line}");
+                expected_id += 1;
+                assert!(line.starts_with(&format!("{{\"id\":{expected_id},")), "{line}");
             }
         }
-        assert_eq!(id, current_event);
+        assert_eq!(expected_id, current_event);
     }
 }

@@ -253,7 +253,7 @@ impl Player {
     fn monitor_view(&self, mon: MonId) -> MonitorView {
         let (monitor, process) = (self.world().monitor(mon), self.world().process(mon));
         let specs = &self.scenario().monitors;
-        let timer =
+        let to_timer_view =
             |timer: &Timer| Some(TimerView { timer: timer.name(), at_ms: to_millis(monitor.armed(*timer)?.at) });
         let out_of_quorum = monitor.outside_quorum.iter().filter_map(|name| specs.get(usize::from(name.0)));
         MonitorView {
@@ -273,7 +273,7 @@ impl Player {
             monmap_epoch: monitor.monmap.epoch,
             last_committed: monitor.store.paxos.last_committed,
             outside_quorum: out_of_quorum.map(|spec| spec.name.clone()).collect(),
-            timers: Timer::ALL.iter().filter_map(timer).collect(),
+            timers: Timer::ALL.iter().filter_map(to_timer_view).collect(),
             up: process.up,
             paused: process.paused_by.is_some(),
         }
@@ -285,7 +285,7 @@ impl Player {
         let mut views = Vec::new();
         for (from, to) in all_links(world.monitors().len()) {
             let link = world.wire().link(from, to);
-            let (state, retry) = match world.wire().state_of(now, from, to) {
+            let (state, retry_at) = match world.wire().state_of(now, from, to) {
                 LinkState::Passes => ("passes", None),
                 LinkState::Retries { at } => ("retries", Some(at)),
                 LinkState::Broken { at: Some(at) } => ("connects", Some(at)),
@@ -299,7 +299,7 @@ impl Player {
                     cut: link.cut_by.is_some(),
                     how: link.cut_by.map(|_| link.how.name()),
                     state,
-                    retry_ms: retry.map(to_millis),
+                    retry_ms: retry_at.map(to_millis),
                 });
             }
         }
@@ -307,7 +307,7 @@ impl Player {
     }
 
     fn message_views(&self) -> Vec<MessageView> {
-        let view = |flight: &Flight| MessageView {
+        let to_message_view = |flight: &Flight| MessageView {
             id: flight.sent_by.get(),
             kind: flight.message.body.kind().name(),
             from: self.api_id(flight.message.from),
@@ -316,7 +316,7 @@ impl Player {
             epoch: flight.message.body.epoch(),
             due_ms: flight.due.map(to_millis),
         };
-        let mut messages: Vec<MessageView> = self.world().wire().flights().map(view).collect();
+        let mut messages: Vec<MessageView> = self.world().wire().flights().map(to_message_view).collect();
         messages.sort_by_cached_key(|message| u64::from(message.id));
         messages
     }

@@ -30,7 +30,7 @@ impl Player {
     fn truncate_history(&mut self, last_event: u32) {
         if self.trace.last_id > last_event {
             self.trace.truncate(last_event);
-            self.forks += 1;
+            self.fork_count += 1;
         }
         self.furthest_time = Time::ZERO;
         self.leader_history.truncate(last_event);

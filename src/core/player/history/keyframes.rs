@@ -8,7 +8,7 @@ use crate::sim::World;
 const MIN_INTERVAL_EVENTS: u32 = 400;
 
 /// The number of bytes of a world that can be cloned in about the time it takes to simulate one event.
-const BYTES_PER_EVENT: usize = 256;
+const CLONED_BYTES_PER_EVENT: usize = 256;
 
 /// The number of keyframes above which distant ones are evicted.
 const MAX_KEYFRAMES: usize = 192;
@@ -18,7 +18,7 @@ const MAX_TOTAL_BYTES: usize = 10 << 20;
 
 /// The divisor that gives the share of keyframes protected from eviction: the `len / PROTECTED_SHARE_DIVISOR` just
 /// before the current position.
-const PROTECTED_DIVISOR: usize = 3;
+const PROTECTED_SHARE_DIVISOR: usize = 3;
 
 #[derive(Clone, Debug)]
 pub(in crate::player) struct Keyframe {
@@ -37,7 +37,7 @@ impl Keyframe {
 /// The keyframes of a run, in order. The first holds the initial state and is never evicted.
 #[derive(Clone, Debug, Default)]
 pub(in crate::player) struct History {
-    frames: Vec<Keyframe>,
+    keyframes: Vec<Keyframe>,
     total_bytes: usize,
     is_enabled: bool,
 }
@@ -45,7 +45,7 @@ pub(in crate::player) struct History {
 impl History {
     pub(in crate::player) fn new(world: &World, score: &Score) -> Self {
         Self {
-            frames: vec![Keyframe { world: world.clone(), applied_count: 0, score: score.clone() }],
+            keyframes: vec![Keyframe { world: world.clone(), applied_count: 0, score: score.clone() }],
             total_bytes: world.weight(),
             is_enabled: true,
         }
@@ -58,23 +58,23 @@ impl History {
         }
         let current_event = world.last_event();
         // Skip the search in the common case, where the position is past the last keyframe.
-        let insert_index = match self.frames.last() {
+        let insert_index = match self.keyframes.last() {
             Some(last) if last.last_event() > current_event => {
-                self.frames.partition_point(|frame| frame.last_event() <= current_event)
+                self.keyframes.partition_point(|frame| frame.last_event() <= current_event)
             }
-            _ => self.frames.len(),
+            _ => self.keyframes.len(),
         };
-        let last = insert_index.checked_sub(1).map_or(0, |last| self.frames[last].last_event());
-        if current_event < last.saturating_add(MIN_INTERVAL_EVENTS) {
+        let previous = insert_index.checked_sub(1).map_or(0, |previous| self.keyframes[previous].last_event());
+        if current_event < previous.saturating_add(MIN_INTERVAL_EVENTS) {
             return;
         }
-        let bytes = world.weight();
-        if current_event < last.saturating_add((bytes / BYTES_PER_EVENT) as u32) {
+        let world_bytes = world.weight();
+        if current_event < previous.saturating_add((world_bytes / CLONED_BYTES_PER_EVENT) as u32) {
             return;
         }
-        self.total_bytes += bytes;
-        self.frames.insert(insert_index, Keyframe { world: world.clone(), applied_count, score: score.clone() });
-        while self.frames.len() > MAX_KEYFRAMES || self.total_bytes > MAX_TOTAL_BYTES {
+        self.total_bytes += world_bytes;
+        self.keyframes.insert(insert_index, Keyframe { world: world.clone(), applied_count, score: score.clone() });
+        while self.keyframes.len() > MAX_KEYFRAMES || self.total_bytes > MAX_TOTAL_BYTES {
             if !self.evict_one(current_event) {
                 return;
             }
@@ -83,27 +83,27 @@ impl History {
 
     /// Evicts the unprotected keyframe whose removal leaves the smallest gap. Returns `false` if there is none.
     fn evict_one(&mut self, current_event: u32) -> bool {
-        let frames = &self.frames;
+        let frames = &self.keyframes;
         let event_at = |index: usize| frames[index.min(frames.len() - 1)].last_event();
         let current_index = frames.partition_point(|frame| frame.last_event() <= current_event);
-        let protected_count = (frames.len() / PROTECTED_DIVISOR).max(1);
+        let protected_count = (frames.len() / PROTECTED_SHARE_DIVISOR).max(1);
         let candidates =
             (1..frames.len()).filter(|index| *index >= current_index || index + protected_count < current_index);
         let Some(index) = candidates.min_by_key(|index| event_at(index + 1) - event_at(index - 1)) else {
             return false;
         };
-        self.total_bytes -= self.frames.remove(index).world.weight();
+        self.total_bytes -= self.keyframes.remove(index).world.weight();
         true
     }
 
     pub(in crate::player) fn truncate(&mut self, last_event: u32) {
-        self.frames.retain(|frame| frame.last_event() <= last_event);
-        self.total_bytes = self.frames.iter().map(|frame| frame.world.weight()).sum();
+        self.keyframes.retain(|frame| frame.last_event() <= last_event);
+        self.total_bytes = self.keyframes.iter().map(|frame| frame.world.weight()).sum();
     }
 
     /// Returns the latest keyframe that matches `predicate`, or else the first keyframe.
-    pub(in crate::player) fn latest(&self, predicate: impl Fn(&Keyframe) -> bool) -> &Keyframe {
-        self.frames.iter().rev().find(|frame| predicate(frame)).unwrap_or(&self.frames[0])
+    pub(in crate::player) fn latest_matching(&self, predicate: impl Fn(&Keyframe) -> bool) -> &Keyframe {
+        self.keyframes.iter().rev().find(|frame| predicate(frame)).unwrap_or(&self.keyframes[0])
     }
 }
 
@@ -114,24 +114,24 @@ mod tests {
     use crate::scenario::{Action, Scenario};
     use crate::sim::Trace;
 
-    fn boot_cluster(monitors: usize) -> (World, History) {
-        let mut world = World::new(&Scenario::of(monitors).cluster());
+    fn boot_cluster(monitor_count: usize) -> (World, History) {
+        let mut world = World::new(&Scenario::of(monitor_count).cluster());
         let history = History::new(&world, &Score::new(&[]));
         assert!(world.act(&Action::Boot(Vec::new()), 0, &mut Trace::off()).is_ok());
         (world, history)
     }
 
-    fn advance(world: &mut World, history: &mut History, events: u32) {
+    fn advance(world: &mut World, history: &mut History, event_count: u32) {
         let (score, mut trace) = (Score::new(&[]), Trace::off());
-        let end = world.last_event() + events;
-        while world.last_event() < end {
+        let event_limit = world.last_event() + event_count;
+        while world.last_event() < event_limit {
             world.run_until(world.now() + Span::from_ms(500), &mut trace);
             history.record_if_due(world, 0, &score);
         }
     }
 
     fn keyframe_events(history: &History) -> Vec<u32> {
-        history.frames.iter().map(Keyframe::last_event).collect()
+        history.keyframes.iter().map(Keyframe::last_event).collect()
     }
 
     #[test]
@@ -149,7 +149,7 @@ mod tests {
     fn keyframes_are_dense_near_the_current_position() {
         let (mut world, mut history) = boot_cluster(3);
         advance(&mut world, &mut history, 400_000);
-        let mut earlier_world = history.latest(|frame| frame.last_event() < 100_000).world.clone();
+        let mut earlier_world = history.latest_matching(|frame| frame.last_event() < 100_000).world.clone();
         let from = earlier_world.last_event();
         advance(&mut earlier_world, &mut history, 10_000);
         let ids = keyframe_events(&history);
@@ -166,10 +166,10 @@ mod tests {
         for monitors in [5, 31] {
             let (mut world, mut history) = boot_cluster(monitors);
             advance(&mut world, &mut history, 300_000);
-            let bytes: usize = history.frames.iter().map(|f| f.world.weight()).sum();
+            let bytes: usize = history.keyframes.iter().map(|f| f.world.weight()).sum();
             assert_eq!(bytes, history.total_bytes);
             assert!(bytes <= MAX_TOTAL_BYTES, "{monitors} monitors: {bytes} bytes");
-            assert!(history.frames.len() > 20);
+            assert!(history.keyframes.len() > 20);
         }
     }
 }

@@ -55,9 +55,9 @@ impl Player {
     /// Restores the latest keyframe that matches `predicate`, unless the current state matches and is closer. Once
     /// false, the predicate must stay false for the rest of the run.
     fn restore_nearest_keyframe(&mut self, predicate: impl Fn(&World) -> bool) {
-        let nearest = &self.history.latest(|frame| predicate(&frame.world)).world;
+        let keyframe_world = &self.history.latest_matching(|frame| predicate(&frame.world)).world;
         // Keyframes also speed up forward seeks over parts that were already played.
-        if !predicate(&self.world) || nearest.last_event() > self.world.last_event() {
+        if !predicate(&self.world) || keyframe_world.last_event() > self.world.last_event() {
             self.restore_keyframe(|world, _| predicate(world));
         }
     }
@@ -74,9 +74,9 @@ impl Player {
         }
         let is_early_enough = |world: &World| world.last_event() + RESTORED_EVENTS_BEFORE <= current_event;
         let trace = std::mem::take(&mut self.trace);
-        let mut replay = self.replay(self.history.latest(|frame| is_early_enough(&frame.world)), trace);
-        let until = last_event.min(current_event + RESTORED_EVENTS_AFTER);
-        while replay.world.last_event() < until && replay.go_on().is_some() {}
+        let mut replay = self.replay(self.history.latest_matching(|frame| is_early_enough(&frame.world)), trace);
+        let event_limit = last_event.min(current_event + RESTORED_EVENTS_AFTER);
+        while replay.world.last_event() < event_limit && replay.go_on().is_some() {}
         self.trace = replay.trace;
     }
 
@@ -97,12 +97,12 @@ impl Player {
             return None;
         }
         self.restore_keyframe(|world, _| world.last_event() < last_event);
-        let mut event = self.world.last_event();
+        let mut previous_event = self.world.last_event();
         while self.world.last_event() < last_event {
-            event = self.world.last_event();
+            previous_event = self.world.last_event();
             self.go_on()?;
         }
-        Some(event)
+        Some(previous_event)
     }
 
     /// Moves back to just after the previous matching event. If there is none, moves to time zero and returns `false`.
@@ -111,9 +111,9 @@ impl Player {
         // In the evicted part of the run, only the events kept in `Trace::marks` can be searched.
         let last_evicted = previous_event.min(self.trace.window_offset);
         let older_marks = self.trace.marks.iter().rev().skip_while(|mark| mark.id.get() > last_evicted);
-        let found =
+        let matching_event =
             self.trace.between(0, previous_event).iter().rev().chain(older_marks).find(|event| target.matches(event));
-        match found.map(|event| event.id) {
+        match matching_event.map(|event| event.id) {
             Some(id) => self.go_to_event(id),
             None => {
                 self.restart();
@@ -125,10 +125,10 @@ impl Player {
     /// Returns the latest election event up to the current position. If there is no recent one, searches
     /// [`Self::known_marks`].
     pub fn latest_of_interest(&self) -> Option<&Event> {
-        let mut recent = self.events().iter().rev().take(MAX_SEARCH_EVENTS);
+        let mut recent_events = self.events().iter().rev().take(MAX_SEARCH_EVENTS);
         let last_event = self.world.last_event();
         let marks = self.trace.marks.iter().rev();
-        recent
+        recent_events
             .find(|event| is_election_event(event))
             .or_else(|| marks.skip_while(|mark| mark.id.get() > last_event).find(|mark| is_election_event(mark)))
     }
@@ -142,7 +142,7 @@ impl Player {
     /// Restores the latest keyframe that matches `predicate`, or else the first keyframe.
     pub(in crate::player) fn restore_keyframe(&mut self, predicate: impl Fn(&World, usize) -> bool) {
         self.furthest_time = self.furthest_time.max(self.now());
-        let frame = self.history.latest(|frame| predicate(&frame.world, frame.applied_count));
+        let frame = self.history.latest_matching(|frame| predicate(&frame.world, frame.applied_count));
         self.world = frame.world.clone();
         self.score = frame.score.clone();
         self.timeline.applied_count = frame.applied_count;
@@ -153,11 +153,11 @@ impl Player {
     /// leaves the time unchanged.
     pub fn next_of(&mut self, target: Target) -> Option<EventId> {
         let now = self.now();
-        let found = self.search_forward(now + MAX_SEARCH_SPAN, target);
-        if found.is_none() {
+        let matching_event = self.search_forward(now + MAX_SEARCH_SPAN, target);
+        if matching_event.is_none() {
             self.seek(now);
         }
-        found
+        matching_event
     }
 
     /// Advances to the next whole second, stopping early at a breakpoint, a note, or optionally an election event.
@@ -165,14 +165,14 @@ impl Player {
         const SECOND_US: u64 = Span::from_secs(1).0;
         let target = Time((self.now().0 / SECOND_US + 1) * SECOND_US);
         for _ in 0..MAX_SEARCH_EVENTS {
-            let next = self.next_at().filter(|at| *at <= target);
-            let note = self.stops.note_at;
-            if self.advance_to_stop(next.unwrap_or(target)) {
+            let next_event_at = self.next_at().filter(|at| *at <= target);
+            let note_at = self.stops.note_at;
+            if self.advance_to_stop(next_event_at.unwrap_or(target)) {
                 // Reaching a note clears `note_at`. Restore it so that further steps in this frame also stop there.
-                self.stops.note_at = note;
+                self.stops.note_at = note_at;
                 return;
             }
-            if next.is_none() {
+            if next_event_at.is_none() {
                 return self.advance_to(target);
             }
             let previous_event = self.world.last_event();
@@ -185,9 +185,9 @@ impl Player {
         }
     }
 
-    fn search_forward(&mut self, limit: Time, target: Target) -> Option<EventId> {
+    fn search_forward(&mut self, deadline: Time, target: Target) -> Option<EventId> {
         for _ in 0..MAX_SEARCH_EVENTS {
-            if self.next_at().is_none_or(|at| at > limit) {
+            if self.next_at().is_none_or(|at| at > deadline) {
                 return None;
             }
             let previous_event = self.world.last_event();

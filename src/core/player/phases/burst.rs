@@ -12,7 +12,7 @@ pub(super) struct Step {
 
 impl Step {
     /// Creates a phase of `kind` that starts at this step.
-    pub const fn phase(self, kind: PhaseKind) -> Phase {
+    pub const fn to_phase(self, kind: PhaseKind) -> Phase {
         let Self { event: first_event, at: start } = self;
         Phase { kind, start, end: None, first_event, round: 0, candidate: None, epoch: 0, timeout: None }
     }
@@ -68,20 +68,20 @@ impl Burst {
 
     /// Records that a message of this kind is in flight.
     pub fn record_message(&mut self, kind: Kind, step: Step) {
-        let first = match kind {
+        let first_occurrence = match kind {
             Kind::Probe | Kind::ProbeReply | Kind::Sync => &mut self.first_probe,
             Kind::Propose | Kind::Nak => &mut self.first_proposal,
             Kind::Begin | Kind::Accept | Kind::Commit | Kind::Forward | Kind::Join => &mut self.first_update,
             _ => return,
         };
-        first.get_or_insert(step);
+        first_occurrence.get_or_insert(step);
     }
 
     /// Records a proposal by `monitor`, or an ack that `voter` sent to it.
     pub fn record_candidate(&mut self, monitor: MonId, rank: u8, epoch: u32, voter: Option<MonId>, step: Step) {
-        let existing =
+        let existing_index =
             self.candidacies.iter().rposition(|candidacy| (candidacy.monitor, candidacy.epoch) == (monitor, epoch));
-        let index = existing.unwrap_or_else(|| {
+        let index = existing_index.unwrap_or_else(|| {
             self.candidacies.push(Candidacy { monitor, rank, epoch, voters: RankSet::EMPTY, first_ack: None });
             self.candidacies.len() - 1
         });
@@ -111,28 +111,28 @@ impl Burst {
     /// Returns the burst's phases in order. A burst that only delivered messages left over from an earlier one has no
     /// phases.
     pub fn phases(&self) -> Vec<Phase> {
-        let top = self.top_candidate();
-        let vote = top.and_then(|candidacy| candidacy.first_ack);
-        let propose = self.first_proposal.filter(|step| vote.is_none_or(|vote| *step < vote));
-        let probe = self.first_probe.filter(|step| propose.or(vote).is_none_or(|next| *step < next));
-        let election = probe.or(propose).or(vote).or(self.victory.map(|victory| victory.step));
-        let commit = self.first_update.filter(|step| election.is_none_or(|next| *step < next));
+        let top_candidate = self.top_candidate();
+        let vote_start = top_candidate.and_then(|candidacy| candidacy.first_ack);
+        let propose_start = self.first_proposal.filter(|step| vote_start.is_none_or(|vote_start| *step < vote_start));
+        let probe_start = self.first_probe.filter(|step| propose_start.or(vote_start).is_none_or(|next| *step < next));
+        let election_start = probe_start.or(propose_start).or(vote_start).or(self.victory.map(|victory| victory.step));
+        let commit_start = self.first_update.filter(|step| election_start.is_none_or(|next| *step < next));
         let candidate_phase = |step: Option<Step>, kind| {
             Some(Phase {
-                candidate: top.map(|candidacy| candidacy.monitor),
-                epoch: top.map_or(0, |candidacy| candidacy.epoch),
-                ..step?.phase(kind)
+                candidate: top_candidate.map(|candidacy| candidacy.monitor),
+                epoch: top_candidate.map_or(0, |candidacy| candidacy.epoch),
+                ..step?.to_phase(kind)
             })
         };
         let winner_phase = |step: Option<Step>, kind| {
             let victory = self.victory?;
-            Some(Phase { candidate: Some(victory.winner), epoch: victory.epoch, ..step?.phase(kind) })
+            Some(Phase { candidate: Some(victory.winner), epoch: victory.epoch, ..step?.to_phase(kind) })
         };
         let phases = [
-            commit.map(|step| step.phase(PhaseKind::Commit)),
-            probe.map(|step| step.phase(PhaseKind::Probe)),
-            candidate_phase(propose, PhaseKind::Propose),
-            candidate_phase(vote, PhaseKind::Vote),
+            commit_start.map(|step| step.to_phase(PhaseKind::Commit)),
+            probe_start.map(|step| step.to_phase(PhaseKind::Probe)),
+            candidate_phase(propose_start, PhaseKind::Propose),
+            candidate_phase(vote_start, PhaseKind::Vote),
             winner_phase(self.victory.map(|victory| victory.step), PhaseKind::Victory),
             winner_phase(self.victory.and_then(|victory| victory.announced_at), PhaseKind::Recover),
         ];

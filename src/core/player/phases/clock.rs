@@ -7,7 +7,7 @@ use crate::sim::EventId;
 
 /// The maximum number of simulation steps per call to `PhaseClock::play`. On a slow device, playback then lags instead
 /// of freezing the page.
-const MAX_STEPS: usize = 20_000;
+const MAX_STEPS_PER_CALL: usize = 20_000;
 
 /// The minimum screen time of a Detect or Wait phase, so that even a short one is visible.
 const MIN_WAIT_US: u64 = 400_000;
@@ -41,59 +41,60 @@ impl PhaseKind {
 
 /// A playback rate, expressed as a span of simulated time and the screen time that it takes.
 #[derive(Clone, Copy)]
-struct Rate {
+struct PlaybackRate {
     simulated_us: u64,
     screen_us: u64,
 }
 
-impl Rate {
+impl PlaybackRate {
     const fn is_slower_than(self, other: Self) -> bool {
         (self.simulated_us as u128) * (other.screen_us as u128)
             < (other.simulated_us as u128) * (self.screen_us as u128)
     }
 }
 
-fn scale(value: u64, numerator: u64, denominator: u64) -> u64 {
+fn mul_div(value: u64, numerator: u64, denominator: u64) -> u64 {
     (u128::from(value) * u128::from(numerator) / u128::from(denominator.max(1))).try_into().unwrap_or(u64::MAX)
 }
 
 /// Whether a Commit phase closely follows another one. Only the first of a series is slowed down.
-fn is_in_series(commit: &Phase, earlier: &[Phase]) -> bool {
-    let mut recent = earlier.iter().rev().take_while(|phase| commit.start.since(phase.start) <= MAX_SERIES_GAP);
-    recent.any(|phase| phase.kind == PhaseKind::Commit)
+fn is_in_series(commit: &Phase, earlier_phases: &[Phase]) -> bool {
+    let mut recent_phases =
+        earlier_phases.iter().rev().take_while(|phase| commit.start.since(phase.start) <= MAX_SERIES_GAP);
+    recent_phases.any(|phase| phase.kind == PhaseKind::Commit)
 }
 
 impl Phases {
     /// How long the phase at `index` plays, in microseconds. `None` if it plays in real time.
     pub fn screen_us(&self, index: usize) -> Option<u64> {
         let phase = self.all().get(index)?;
-        let (default_us, length) = (phase.kind.screen_us()?, phase.end?.since(phase.start));
+        let (default_us, duration) = (phase.kind.screen_us()?, phase.end?.since(phase.start));
         let round = self.round_at(index);
-        let (earlier, round) = (&self.all()[..round.start], &self.all()[round]);
-        let has_failed = round.iter().all(|phase| phase.kind != PhaseKind::Victory);
-        let time = match phase.kind {
-            PhaseKind::Commit if is_in_series(phase, earlier) => return None,
+        let (earlier_phases, round) = (&self.all()[..round.start], &self.all()[round]);
+        let has_round_failed = round.iter().all(|phase| phase.kind != PhaseKind::Victory);
+        let screen_us = match phase.kind {
+            PhaseKind::Commit if is_in_series(phase, earlier_phases) => return None,
             PhaseKind::Detect | PhaseKind::Commit => default_us,
             _ if self.is_storm(index) => default_us / STORM_SPEEDUP,
-            _ if has_failed => default_us / 2,
+            _ if has_round_failed => default_us / 2,
             _ => default_us,
         };
         match phase.kind {
-            PhaseKind::Detect | PhaseKind::Wait => Some(time.min(length.0.max(MIN_WAIT_US))),
+            PhaseKind::Detect | PhaseKind::Wait => Some(screen_us.min(duration.0.max(MIN_WAIT_US))),
             // Play a long message phase in real time. Shortening it would make its messages too fast to follow.
-            _ => (length.0 <= default_us).then_some(time),
+            _ => (duration.0 <= default_us).then_some(screen_us),
         }
     }
 
     /// Whether several rounds have already been played between the last action and the phase at `index`.
     pub(crate) fn is_storm(&self, index: usize) -> bool {
-        let first = self.round_at(index).start;
-        let (start, earlier) = (self.all()[first].start, &self.all()[..first]);
+        let round_start_index = self.round_at(index).start;
+        let (start, earlier_phases) = (self.all()[round_start_index].start, &self.all()[..round_start_index]);
         let script = self.lookahead.script();
         let last_action = script[..script.partition_point(|entry| entry.at <= start)].last();
-        let since = last_action.map_or(Time::ZERO, |entry| entry.at);
-        let recent = &earlier[earlier.partition_point(|phase| phase.start < since)..];
-        let rounds = recent.chunk_by(|a, b| a.round == b.round);
+        let last_action_at = last_action.map_or(Time::ZERO, |entry| entry.at);
+        let recent_phases = &earlier_phases[earlier_phases.partition_point(|phase| phase.start < last_action_at)..];
+        let rounds = recent_phases.chunk_by(|a, b| a.round == b.round);
         rounds.filter(|round| !round[0].kind.is_steady()).nth(STORM_ROUNDS - 1).is_some()
     }
 
@@ -147,8 +148,14 @@ pub struct PhaseClock {
 impl PhaseClock {
     /// Plays for `real_us` microseconds at `speed_milli` thousandths of the usual pace. With a second run, the slower
     /// of their two phases sets the pace.
-    pub fn play(&mut self, real_us: u64, speed_milli: u32, first: PhasedRun<'_>, second: Option<PhasedRun<'_>>) {
-        self.play_phases(real_us * u64::from(speed_milli) / 1_000, usize::MAX, first, second);
+    pub fn play(
+        &mut self,
+        real_us: u64,
+        speed_milli: u32,
+        first_run: PhasedRun<'_>,
+        second_run: Option<PhasedRun<'_>>,
+    ) {
+        self.play_phases(real_us * u64::from(speed_milli) / 1_000, usize::MAX, first_run, second_run);
     }
 
     /// Plays for reduced motion: one frame per second, skipping no phase at normal speed.
@@ -159,15 +166,15 @@ impl PhaseClock {
         &mut self,
         real_us: u64,
         speed_milli: u32,
-        first: PhasedRun<'_>,
-        second: Option<PhasedRun<'_>>,
+        first_run: PhasedRun<'_>,
+        second_run: Option<PhasedRun<'_>>,
     ) -> bool {
         self.frame_elapsed_us += real_us;
         let is_due = real_us == 0 || self.frame_elapsed_us >= FRAME_DURATION_US;
         if is_due {
             self.frame_elapsed_us = 0;
-            let phases = speed_milli.div_ceil(1_000) as usize;
-            self.play_phases(FRAME_DURATION_US * u64::from(speed_milli) / 1_000, phases, first, second);
+            let max_phases = speed_milli.div_ceil(1_000) as usize;
+            self.play_phases(FRAME_DURATION_US * u64::from(speed_milli) / 1_000, max_phases, first_run, second_run);
         }
         is_due
     }
@@ -176,48 +183,53 @@ impl PhaseClock {
         &mut self,
         screen_us: u64,
         max_phases: usize,
-        first: PhasedRun<'_>,
-        mut second: Option<PhasedRun<'_>>,
+        first_run: PhasedRun<'_>,
+        mut second_run: Option<PhasedRun<'_>>,
     ) {
-        let ((player, phases), mut remaining_us, mut step_budget) = (first, screen_us, MAX_STEPS);
+        let ((player, phases), mut remaining_us, mut step_budget) = (first_run, screen_us, MAX_STEPS_PER_CALL);
         for _ in 0..max_phases {
             phases.update(player);
             let index = phases.current(player);
-            let (phase, next) = (phases.all()[index], phases.all().get(index + 1).copied());
-            let (mut rate, mut limit) = (self.rate(phases, index), phase.end);
-            if let Some((player, phases)) = &mut second {
+            let (phase, next_phase) = (phases.all()[index], phases.all().get(index + 1).copied());
+            let (mut rate, mut phase_end) = (self.playback_rate(phases, index), phase.end);
+            if let Some((player, phases)) = &mut second_run {
                 phases.update(player);
                 let index = phases.current(player);
                 // Ignore zero-length phases of the second run: it is advanced by time, which skips them.
-                if let other @ Rate { simulated_us: 1.., .. } = self.rate(phases, index) {
-                    rate = if other.is_slower_than(rate) { other } else { rate };
-                    limit = limit.into_iter().chain(phases.all()[index].end).min();
+                if let second_rate @ PlaybackRate { simulated_us: 1.., .. } = self.playback_rate(phases, index) {
+                    rate = if second_rate.is_slower_than(rate) { second_rate } else { rate };
+                    phase_end = phase_end.into_iter().chain(phases.all()[index].end).min();
                 }
             }
             if self.carryover.1 == phase.first_event {
                 remaining_us += self.carryover.0;
             }
-            let needed_us = limit.map_or(u64::MAX, |limit| match rate.simulated_us {
+            let needed_us = phase_end.map_or(u64::MAX, |phase_end| match rate.simulated_us {
                 0 => rate.screen_us,
-                _ => scale(limit.since(player.now()).0, rate.screen_us, rate.simulated_us),
+                _ => mul_div(phase_end.since(player.now()).0, rate.screen_us, rate.simulated_us),
             });
-            let should_continue = match limit.filter(|_| remaining_us >= needed_us) {
-                Some(limit) => {
+            let should_continue = match phase_end.filter(|_| remaining_us >= needed_us) {
+                Some(phase_end) => {
                     (remaining_us, self.carryover.0) = (remaining_us - needed_us, 0);
-                    play_to(player, limit, next.filter(|next| next.start == limit), &mut step_budget)
+                    play_to(
+                        player,
+                        phase_end,
+                        next_phase.filter(|next_phase| next_phase.start == phase_end),
+                        &mut step_budget,
+                    )
                 }
                 None => {
-                    let span = scale(remaining_us, rate.simulated_us, rate.screen_us);
-                    let spent_us = scale(span, rate.screen_us, rate.simulated_us);
+                    let simulated_us = mul_div(remaining_us, rate.simulated_us, rate.screen_us);
+                    let spent_us = mul_div(simulated_us, rate.screen_us, rate.simulated_us);
                     self.carryover = (remaining_us - spent_us, phase.first_event);
-                    if span > 0 {
-                        play_to(player, player.now() + Span(span), None, &mut step_budget);
+                    if simulated_us > 0 {
+                        play_to(player, player.now() + Span(simulated_us), None, &mut step_budget);
                     }
                     false
                 }
             };
-            if let Some((second, _)) = &mut second {
-                second.advance_to(player.now());
+            if let Some((second_player, _)) = &mut second_run {
+                second_player.advance_to(player.now());
             }
             if !should_continue {
                 return;
@@ -225,32 +237,32 @@ impl PhaseClock {
         }
     }
 
-    fn rate(&self, phases: &Phases, index: usize) -> Rate {
+    fn playback_rate(&self, phases: &Phases, index: usize) -> PlaybackRate {
         let phase = phases.all()[index];
         match (phase.end, phases.screen_us(index)) {
-            (Some(end), Some(screen_us)) => Rate { simulated_us: end.since(phase.start).0, screen_us },
-            _ => Rate { simulated_us: if self.fast_forward { FAST_FORWARD_FACTOR } else { 1 }, screen_us: 1 },
+            (Some(end), Some(screen_us)) => PlaybackRate { simulated_us: end.since(phase.start).0, screen_us },
+            _ => PlaybackRate { simulated_us: if self.fast_forward { FAST_FORWARD_FACTOR } else { 1 }, screen_us: 1 },
         }
     }
 }
 
 /// Plays up to `until`, or only up to the first event of `next_phase`. Returns `false` if a note, question, breakpoint
 /// or the step budget stopped playback earlier.
-fn play_to(player: &mut Player, until: Time, next: Option<Phase>, step_budget: &mut usize) -> bool {
+fn play_to(player: &mut Player, until: Time, next_phase: Option<Phase>, step_budget: &mut usize) -> bool {
     while *step_budget > 0 {
         *step_budget -= 1;
         // Playback pauses at a note only after all events at the note's time, even those of the next phase.
         let is_at_note = player.stops.note_at.is_some_and(|note| note <= player.now());
-        if !is_at_note && next.is_some_and(|next| player.world.last_event() >= next.first_event) {
+        if !is_at_note && next_phase.is_some_and(|next| player.world.last_event() >= next.first_event) {
             return true;
         }
-        let at = player.next_at().filter(|at| *at <= until);
-        if player.advance_to_stop(at.unwrap_or(until)) {
+        let next_event_at = player.next_at().filter(|next_event_at| *next_event_at <= until);
+        if player.advance_to_stop(next_event_at.unwrap_or(until)) {
             return false;
         }
-        if at.is_none() {
+        if next_event_at.is_none() {
             player.advance_to(until);
-            return next.is_none() && player.now() == until;
+            return next_phase.is_none() && player.now() == until;
         }
         player.go_on();
         if player.stopped().is_some() {

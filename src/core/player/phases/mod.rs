@@ -14,7 +14,7 @@ use super::Player;
 use crate::mon::{MonId, Span, Time, Timer};
 use crate::sim::{Trace, World};
 pub(crate) use burst::is_notable;
-use reader::Reader;
+use reader::PhaseClassifier;
 
 /// How far the lookahead simulation runs ahead of the player, unless it reaches its event or phase limit first.
 const MAX_LOOKAHEAD: Span = Span::from_secs(120);
@@ -85,10 +85,10 @@ pub struct Focus {
 pub struct Phases {
     /// A copy of the simulation that runs ahead of the player.
     lookahead: Player,
-    reader: Reader,
+    reader: PhaseClassifier,
     phases: Vec<Phase>,
     /// The earliest event for which the phases are valid. They are rebuilt if the player moves before it.
-    valid_from: u32,
+    first_valid_event: u32,
     followed_mon: Option<MonId>,
 }
 
@@ -99,18 +99,19 @@ impl Phases {
 
     fn with_followed_mon(player: &Player, followed_mon: Option<MonId>) -> Self {
         let current_event = player.world.last_event();
-        let keyframe =
-            player.history.latest(|frame| frame.world.last_event().saturating_add(MIN_HISTORY_EVENTS) <= current_event);
+        let keyframe = player
+            .history
+            .latest_matching(|frame| frame.world.last_event().saturating_add(MIN_HISTORY_EVENTS) <= current_event);
         let lookahead = player.replay(keyframe, Trace::default());
         let first_event = lookahead.world.last_event();
         let mut phases = Self {
-            reader: Reader::new(&lookahead.world, followed_mon),
+            reader: PhaseClassifier::new(&lookahead.world, followed_mon),
             lookahead,
             phases: Vec::new(),
-            valid_from: if first_event == 0 { 0 } else { first_event + MIN_HISTORY_EVENTS / 2 },
+            first_valid_event: if first_event == 0 { 0 } else { first_event + MIN_HISTORY_EVENTS / 2 },
             followed_mon,
         };
-        phases.read_ahead(player);
+        phases.advance_lookahead(player);
         phases.phases = phases.reader.phases();
         phases
     }
@@ -124,16 +125,17 @@ impl Phases {
         }
         let current_event = player.world.last_event();
         let is_same_run = self.lookahead.timeline.revision == player.timeline.revision;
-        let valid_events = self.valid_from..=self.lookahead.world.last_event().saturating_add(MIN_HISTORY_EVENTS);
+        let valid_events =
+            self.first_valid_event..=self.lookahead.world.last_event().saturating_add(MIN_HISTORY_EVENTS);
         if !is_same_run || !valid_events.contains(&current_event) {
             *self = Self::with_followed_mon(player, self.followed_mon);
             return true;
         }
-        if !self.read_ahead(player) {
+        if !self.advance_lookahead(player) {
             return false;
         }
         if let Some(first_kept) = self.reader.evict_old_phases() {
-            self.valid_from = first_kept;
+            self.first_valid_event = first_kept;
         }
         let phases = self.reader.phases();
         std::mem::replace(&mut self.phases, phases) != self.phases
@@ -143,28 +145,28 @@ impl Phases {
     /// `None`. Takes effect at the next update.
     pub fn follow(&mut self, monitor: Option<MonId>) {
         if std::mem::replace(&mut self.followed_mon, monitor) != monitor {
-            self.valid_from = u32::MAX;
+            self.first_valid_event = u32::MAX;
         }
     }
 
     /// Advances the lookahead simulation, and returns whether it took any step.
-    fn read_ahead(&mut self, player: &Player) -> bool {
+    fn advance_lookahead(&mut self, player: &Player) -> bool {
         let (current_event, horizon) = (player.world.last_event(), player.now() + MAX_LOOKAHEAD);
-        let mut has_moved = false;
+        let mut has_advanced = false;
         while self.lookahead.next_at().is_some_and(|at| at <= horizon) {
-            let before = self.lookahead.world.last_event();
-            if before >= current_event.saturating_add(MAX_LOOKAHEAD_EVENTS)
+            let previous_event = self.lookahead.world.last_event();
+            if previous_event >= current_event.saturating_add(MAX_LOOKAHEAD_EVENTS)
                 || self.reader.has_phases_after(current_event, MAX_LOOKAHEAD_PHASES)
             {
                 break;
             }
             self.lookahead.go_on();
-            let after = self.lookahead.world.last_event();
-            self.reader.read(self.lookahead.trace.between(before, after), &self.lookahead.world);
+            let last_event = self.lookahead.world.last_event();
+            self.reader.read(self.lookahead.trace.between(previous_event, last_event), &self.lookahead.world);
             self.lookahead.trace = Trace::default();
-            has_moved = true;
+            has_advanced = true;
         }
-        has_moved
+        has_advanced
     }
 
     /// The known phases, in order and without gaps. There is at least one.

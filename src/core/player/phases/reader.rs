@@ -33,7 +33,7 @@ impl<'a> Side<'a> {
     }
 
     /// Returns the notable messages that this side has in flight, excluding those held by a cut.
-    fn flights(self) -> impl Iterator<Item = &'a Flight> {
+    fn notable_flights(self) -> impl Iterator<Item = &'a Flight> {
         let is_relevant =
             move |flight: &&Flight| is_notable(flight.message.body.kind()) && self.contains(flight.message.from);
         self.world.wire().flying().filter(|flight| flight.due.is_some()).filter(is_relevant)
@@ -42,7 +42,8 @@ impl<'a> Side<'a> {
     /// Returns whether notable messages are in flight, or the leader is writing an update to disk.
     fn is_busy(self) -> bool {
         let leader = self.world.serving().filter(|leader| self.contains(*leader));
-        self.flights().next().is_some() || leader.is_some_and(|mon| self.world.monitor(mon).paxos.phase.is_writing())
+        self.notable_flights().next().is_some()
+            || leader.is_some_and(|mon| self.world.monitor(mon).paxos.phase.is_writing())
     }
 
     fn is_serving(self) -> bool {
@@ -65,7 +66,7 @@ impl<'a> Side<'a> {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Reader {
+pub(super) struct PhaseClassifier {
     /// The phases that precede the burst in progress.
     phases: Vec<Phase>,
     burst: Option<Burst>,
@@ -74,17 +75,17 @@ pub(super) struct Reader {
     followed_mon: Option<MonId>,
 }
 
-impl Reader {
+impl PhaseClassifier {
     pub fn new(world: &World, followed_mon: Option<MonId>) -> Self {
         let start = Step { event: world.last_event(), at: world.now() };
-        let first = start.phase(Side::new(world, followed_mon).steady_kind());
-        Self { phases: vec![first], burst: None, last_action: None, followed_mon }
+        let initial_phase = start.to_phase(Side::new(world, followed_mon).steady_kind());
+        Self { phases: vec![initial_phase], burst: None, last_action: None, followed_mon }
     }
 
     /// Returns the phases so far, including provisional phases for the burst in progress.
     pub fn phases(&self) -> Vec<Phase> {
         let mut phases = self.phases.clone();
-        self.burst.iter().flat_map(Burst::phases).for_each(|phase| append(&mut phases, phase));
+        self.burst.iter().flat_map(Burst::phases).for_each(|phase| append_phase(&mut phases, phase));
         phases
     }
 
@@ -103,8 +104,8 @@ impl Reader {
 
     /// Reads the events of one step. `world` is the state after them.
     pub fn read(&mut self, events: &[Event], world: &World) {
-        let Some(first) = events.first() else { return };
-        let step = Step { event: first.id.get(), at: first.at };
+        let Some(first_event) = events.first() else { return };
+        let step = Step { event: first_event.id.get(), at: first_event.at };
         let side = Side::new(world, self.followed_mon);
         if self.burst.as_ref().is_some_and(|burst| step.at.since(burst.start.at) > MAX_BURST_DURATION) {
             self.close_burst();
@@ -113,14 +114,14 @@ impl Reader {
         let side_events = || events.iter().filter(|event| event.mon.is_some_and(|monitor| side.contains(monitor)));
         if self.burst.is_none() {
             // An isolated monitor retries forever. Its probes reach no other monitor, so they start no round.
-            let is_retry =
-                first.timer == Some(Timer::Probe) && self.phases.last().is_some_and(|phase| phase.kind.is_steady());
+            let is_retry = first_event.timer == Some(Timer::Probe)
+                && self.phases.last().is_some_and(|phase| phase.kind.is_steady());
             if !is_busy
                 && !side_events().any(|event| event.kind == EventKind::Victory || starts_round(event) && !is_retry)
             {
-                return self.read_idle_step(first, step, side);
+                return self.read_idle_step(first_event, step, side);
             }
-            self.open_burst(first, step, side);
+            self.open_burst(first_event, step, side);
         }
         side_events().for_each(|event| self.read_event(event, step, world));
         if !is_busy {
@@ -128,31 +129,31 @@ impl Reader {
             self.start_idle_phase(step, side);
         } else if let Some(victory) = self.burst.as_mut().and_then(|burst| burst.victory.as_mut())
             && victory.announced_at.is_none()
-            && side.flights().all(|flight| flight.message.body.kind() != Kind::Victory)
+            && side.notable_flights().all(|flight| flight.message.body.kind() != Kind::Victory)
         {
             victory.announced_at = Some(step).filter(|step| *step > victory.step);
         }
     }
 
     fn read_event(&mut self, event: &Event, step: Step, world: &World) {
-        let is_decided = self.burst.as_ref().is_some_and(|burst| burst.victory.is_some());
-        if is_decided && (event.kind == EventKind::Victory || starts_round(event)) {
+        let has_victory = self.burst.as_ref().is_some_and(|burst| burst.victory.is_some());
+        if has_victory && (event.kind == EventKind::Victory || starts_round(event)) {
             self.close_burst();
         }
         let burst = self.burst.get_or_insert_with(|| Burst::new(step));
         let Some(monitor) = event.mon else { return };
-        let rank = |monitor| world.monitor(monitor).rank.map_or(u8::MAX, |rank| rank.0);
+        let rank_of = |monitor| world.monitor(monitor).rank.map_or(u8::MAX, |rank_of| rank_of.0);
         match (event.kind, event.message, event.peer) {
             (EventKind::Victory, ..) => {
                 burst.victory = Some(Victory { step, winner: monitor, epoch: event.epoch, announced_at: None });
             }
             (EventKind::Send, Some(Kind::Ack), Some(candidate)) => {
-                burst.record_candidate(candidate, rank(candidate), event.message_epoch, Some(monitor), step);
+                burst.record_candidate(candidate, rank_of(candidate), event.message_epoch, Some(monitor), step);
             }
             (EventKind::Send, Some(kind), _) if burst.victory.is_none() => {
                 burst.record_message(kind, step);
                 if kind == Kind::Propose {
-                    burst.record_candidate(monitor, rank(monitor), event.message_epoch, None, step);
+                    burst.record_candidate(monitor, rank_of(monitor), event.message_epoch, None, step);
                 }
             }
             _ => {}
@@ -169,12 +170,12 @@ impl Reader {
         self.last_action = None;
         let burst = self.burst.insert(Burst::new(step));
         // A heal releases queued messages, which have no send event in this step.
-        side.flights().for_each(|flight| burst.record_message(flight.message.body.kind(), step));
+        side.notable_flights().for_each(|flight| burst.record_message(flight.message.body.kind(), step));
     }
 
     /// Records the time between a fault and its timeout as a Detect phase.
     fn mark_detection(&mut self, monitor: MonId, timer: Timer, timeout: Step) {
-        let fault = match self.phases.last() {
+        let fault_step = match self.phases.last() {
             Some(last) if last.kind == PhaseKind::Blocked => Some(Step { event: last.first_event, at: last.start }),
             // Some faults, such as packet loss, do not block map updates by themselves.
             Some(last) if last.kind == PhaseKind::Quorum => {
@@ -182,14 +183,17 @@ impl Reader {
             }
             _ => None,
         };
-        if let Some(fault) = fault {
-            append(&mut self.phases, Phase { timeout: Some((monitor, timer)), ..fault.phase(PhaseKind::Detect) });
+        if let Some(fault) = fault_step {
+            append_phase(
+                &mut self.phases,
+                Phase { timeout: Some((monitor, timer)), ..fault.to_phase(PhaseKind::Detect) },
+            );
         }
     }
 
     fn close_burst(&mut self) {
         let phases = self.burst.take().map(|burst| burst.phases());
-        phases.into_iter().flatten().for_each(|phase| append(&mut self.phases, phase));
+        phases.into_iter().flatten().for_each(|phase| append_phase(&mut self.phases, phase));
     }
 
     /// Handles a step without notable messages.
@@ -202,17 +206,18 @@ impl Reader {
 
     /// Starts a Wait or steady phase, unless it is already current.
     fn start_idle_phase(&mut self, step: Step, side: Side<'_>) {
-        let Some(&last) = self.phases.last() else { return };
-        let is_contested = matches!(last.kind, PhaseKind::Propose | PhaseKind::Vote | PhaseKind::Wait);
+        let Some(&last_phase) = self.phases.last() else { return };
+        let is_election_open = matches!(last_phase.kind, PhaseKind::Propose | PhaseKind::Vote | PhaseKind::Wait);
         // While a quorum is serving, a monitor that was left out or is only probing does not start a Wait phase.
-        let phase = if side.is_waiting() && (is_contested || !side.is_serving() && !last.kind.is_steady()) {
-            let (candidate, epoch) = if is_contested { (last.candidate, last.epoch) } else { (None, 0) };
-            Phase { candidate, epoch, ..step.phase(PhaseKind::Wait) }
+        let phase = if side.is_waiting() && (is_election_open || !side.is_serving() && !last_phase.kind.is_steady()) {
+            let (candidate, epoch) =
+                if is_election_open { (last_phase.candidate, last_phase.epoch) } else { (None, 0) };
+            Phase { candidate, epoch, ..step.to_phase(PhaseKind::Wait) }
         } else {
-            step.phase(side.steady_kind())
+            step.to_phase(side.steady_kind())
         };
-        if phase.kind != last.kind {
-            append(&mut self.phases, phase);
+        if phase.kind != last_phase.kind {
+            append_phase(&mut self.phases, phase);
         }
     }
 }
@@ -223,7 +228,7 @@ fn starts_round(event: &Event) -> bool {
 }
 
 /// Adds a phase, ends the previous one, and numbers the round.
-fn append(phases: &mut Vec<Phase>, mut phase: Phase) {
+fn append_phase(phases: &mut Vec<Phase>, mut phase: Phase) {
     // Drop phases that would start and end in the same step, because they could never be shown.
     while phases.last().is_some_and(|last| last.first_event >= phase.first_event) {
         phases.pop();

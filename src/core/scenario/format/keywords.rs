@@ -2,14 +2,14 @@
 
 use super::grammar::actions;
 use super::grammar::conditions::CONDITIONS;
-use super::text::statements;
+use super::text::statement_keywords;
 use crate::scenario::syntax::Number;
 
 /// The supported format version, as given in the `monscope` field.
-pub const VERSION: u64 = 1;
+pub const FORMAT_VERSION: u64 = 1;
 
 /// The actions that can introduce a monitor that the `monitors` line does not list.
-pub const NAMING_ACTIONS: &[&str] = &["add", "boot"];
+pub const MON_INTRODUCING_ACTIONS: &[&str] = &["add", "boot"];
 
 /// Words that end a list in an action.
 pub const STOP_WORDS: &[&str] = &["by", "how", "then", "after"];
@@ -51,7 +51,7 @@ pub const LEGACY_FIELD_COUNT: usize = 13;
 pub const NO_FEATURES: &str = "none";
 
 /// The commands whose output can be imported as a cluster, as [`crate::scenario::Origin`] names them.
-pub const COMMANDS: &[&str] = &[
+pub const IMPORT_COMMANDS: &[&str] = &[
     "ceph mon dump",
     "ceph quorum_status",
     "ceph tell mon.X mon_status",
@@ -60,29 +60,29 @@ pub const COMMANDS: &[&str] = &[
     STORED_MAP_COMMANDS[0],
     "rook-ceph-operator",
     STORED_MAP_COMMANDS[1],
-    OTHER_TOOLS,
+    UNKNOWN_COMMAND_LABEL,
 ];
 
 /// The commands that print a stored monmap, regardless of which monitors are running.
 pub const STORED_MAP_COMMANDS: [&str; 2] = ["monmaptool --print", "rook-ceph-mon-endpoints"];
 
 /// The label recorded as the origin when imported output comes from none of the named commands.
-pub const OTHER_TOOLS: &str = "Ceph's tools";
+pub const UNKNOWN_COMMAND_LABEL: &str = "Ceph's tools";
 
 /// Returns the default of `imported.quorum`: whether the output of `command` is known to have included the quorum.
 /// `ceph mon dump` includes it only in JSON output, so there the default is true only if the document lists monitors as
 /// out of quorum.
-pub(super) fn implies_quorum(command: &str, lists_outside: bool) -> bool {
+pub(super) fn implies_quorum(command: &str, has_out_of_quorum_mons: bool) -> bool {
     match command {
-        "ceph mon dump" => lists_outside,
-        _ => command != OTHER_TOOLS && !STORED_MAP_COMMANDS.contains(&command),
+        "ceph mon dump" => has_out_of_quorum_mons,
+        _ => command != UNKNOWN_COMMAND_LABEL && !STORED_MAP_COMMANDS.contains(&command),
     }
 }
 
 /// Returns the keywords of the text format.
 pub fn words() -> Vec<&'static str> {
     const CONNECTIVES: &[&str] = &["after", "all", "at", "by", "every", "from", "how", "never", "none", "then", "to"];
-    let mut words = statements();
+    let mut words = statement_keywords();
     words.extend(actions::names().into_iter().flat_map(|name| name.split('_')));
     words.extend([CONNECTIVES, CONDITIONS, MON_FIELDS].into_iter().flatten());
     words
@@ -108,6 +108,6 @@ pub fn escape_name(name: &str) -> String {
     [prefix, name].concat()
 }
 
-pub fn strip_mon(name: &str) -> &str {
+pub fn strip_mon_prefix(name: &str) -> &str {
     name.strip_prefix("mon.").unwrap_or(name)
 }

@@ -15,27 +15,27 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select, subsequence};
 
-fn micros(max: u64) -> impl Strategy<Value = u64> {
+fn arb_micros(max_us: u64) -> impl Strategy<Value = u64> {
     prop_oneof![
-        (0..=max / 1_000_000).prop_map(|s| s * 1_000_000),
-        (0..=max.min(100_000_000) / 1_000).prop_map(|ms| ms * 1_000),
-        0..=max,
+        (0..=max_us / 1_000_000).prop_map(|s| s * 1_000_000),
+        (0..=max_us.min(100_000_000) / 1_000).prop_map(|ms| ms * 1_000),
+        0..=max_us,
     ]
 }
 
-fn time() -> impl Strategy<Value = Time> {
-    micros(limits::TIME_MAX).prop_map(Time)
+fn arb_time() -> impl Strategy<Value = Time> {
+    arb_micros(limits::TIME_MAX).prop_map(Time)
 }
 
-fn span(max: u64) -> impl Strategy<Value = Span> {
-    micros(max).prop_map(Span)
+fn arb_span(max_us: u64) -> impl Strategy<Value = Span> {
+    arb_micros(max_us).prop_map(Span)
 }
 
-fn latency() -> impl Strategy<Value = (Span, Span)> {
-    (span(limits::LATENCY_MAX), span(limits::LATENCY_MAX)).prop_map(|(a, b)| (a.min(b), a.max(b)))
+fn arb_latency() -> impl Strategy<Value = (Span, Span)> {
+    (arb_span(limits::LATENCY_MAX), arb_span(limits::LATENCY_MAX)).prop_map(|(a, b)| (a.min(b), a.max(b)))
 }
 
-fn free_text() -> impl Strategy<Value = String> {
+fn arb_text() -> impl Strategy<Value = String> {
     prop_oneof![
         "[a-z]{1,8}( [a-z']{1,8}){0,3}",
         "\\PC{0,30}",
@@ -44,20 +44,20 @@ fn free_text() -> impl Strategy<Value = String> {
     ]
 }
 
-fn names(count: usize) -> impl Strategy<Value = Vec<String>> {
-    let tricky = "none leader by 2 07 1.5 1e3 user then never state all node-1.example.com how A+b";
-    let tricky = select(tricky.split(' ').collect::<Vec<_>>());
+fn arb_names(count: usize) -> impl Strategy<Value = Vec<String>> {
+    let ambiguous_names = "none leader by 2 07 1.5 1e3 user then never state all node-1.example.com how A+b";
+    let ambiguous_names = select(ambiguous_names.split(' ').collect::<Vec<_>>());
     let name = prop_oneof![
-        4 => "[a-z][a-z0-9._-]{0,9}".prop_map(|name| keywords::strip_mon(&name).to_owned()),
-        1 => tricky.prop_map(str::to_owned),
+        4 => "[a-z][a-z0-9._-]{0,9}".prop_map(|name| keywords::strip_mon_prefix(&name).to_owned()),
+        1 => ambiguous_names.prop_map(str::to_owned),
     ];
-    let custom = vec(name, count).prop_filter("names are unique", |names| {
+    let custom_names = vec(name, count).prop_filter("names are unique", |names| {
         (1..names.len()).all(|i| !names[..i].contains(&names[i])) && !names.iter().any(String::is_empty)
     });
-    prop_oneof![Just((0..count).map(default_name).collect()), custom]
+    prop_oneof![Just((0..count).map(default_name).collect()), custom_names]
 }
 
-fn addr(index: usize) -> impl Strategy<Value = String> {
+fn arb_addr(index: usize) -> impl Strategy<Value = String> {
     prop_oneof![
         3 => Just(default_addr(index)),
         1 => any::<u8>().prop_map(move |x| format!("10.{x}.1.{index}:3300")),
@@ -65,35 +65,40 @@ fn addr(index: usize) -> impl Strategy<Value = String> {
     ]
 }
 
-fn features() -> impl Strategy<Value = Option<Features>> {
+fn arb_features() -> impl Strategy<Value = Option<Features>> {
     let bits = (0..=Features::ALL.con, 0..=Features::ALL.mon);
     proptest::option::weighted(0.1, bits.prop_map(|(con, mon)| Features { con, mon }))
 }
 
-fn release() -> impl Strategy<Value = Release> {
+fn arb_release() -> impl Strategy<Value = Release> {
     select(RELEASES).prop_map(|name| Release::find(name).unwrap_or_default())
 }
 
 /// Generates the initial monmap members, followed by up to two non-members.
-fn monitors() -> impl Strategy<Value = Vec<MonSpec>> {
-    let names_and_counts = (1..=limits::MONS_MAX as usize, 0..=2_usize)
-        .prop_flat_map(|(count, others)| (names(count), Just(count.saturating_sub(others).max(1))));
+fn arb_monitors() -> impl Strategy<Value = Vec<MonSpec>> {
+    let names_and_counts = (1..=limits::MONS_MAX as usize, 0..=2_usize).prop_flat_map(|(count, non_member_count)| {
+        (arb_names(count), Just(count.saturating_sub(non_member_count).max(1)))
+    });
     names_and_counts.prop_flat_map(|(names, member_count)| {
         let count = names.len();
-        let to_monitor = |(index, name): (usize, String)| monitor(index, name, index < member_count, count);
+        let to_monitor = |(index, name): (usize, String)| arb_monitor(index, name, index < member_count, count);
         names.into_iter().enumerate().map(to_monitor).collect::<Vec<_>>()
     })
 }
 
-fn monitor(index: usize, name: String, is_member: bool, count: usize) -> impl Strategy<Value = MonSpec> {
+fn arb_monitor(index: usize, name: String, is_member: bool, count: usize) -> impl Strategy<Value = MonSpec> {
     let rarely_some = |strategy| proptest::option::weighted(0.1, strategy);
     let starts = prop_oneof![4 => Just(Starts::Up), 1 => Just(Starts::Down)];
-    let basics =
-        (addr(index), proptest::option::weighted(0.2, 0..=limits::EPOCH_MAX as u32), prop::bool::weighted(0.9), starts);
-    let disk = (
+    let basics = (
+        arb_addr(index),
+        proptest::option::weighted(0.2, 0..=limits::EPOCH_MAX as u32),
+        prop::bool::weighted(0.9),
+        starts,
+    );
+    let stored_state = (
         proptest::option::weighted(0.1, any::<bool>()),
         rarely_some(0..=limits::VERSION_MAX),
-        prop_oneof![9 => Just(Vec::new()), 1 => mons(count)],
+        prop_oneof![9 => Just(Vec::new()), 1 => arb_mons(count)],
         proptest::option::weighted(
             0.1,
             (0..=limits::EPOCH_MAX as u32, select(StateName::ALL.to_vec()), "[a-f0-9-]{1,36}"),
@@ -105,73 +110,73 @@ fn monitor(index: usize, name: String, is_member: bool, count: usize) -> impl St
         proptest::option::weighted(0.3, locations.prop_map(str::to_owned)),
         prop_oneof![9 => Just(0), 1 => any::<u16>()],
         prop_oneof![9 => Just(0), 1 => any::<u16>()],
-        proptest::option::weighted(0.1, release()),
+        proptest::option::weighted(0.1, arb_release()),
     );
-    (basics, disk, map_entry, features(), features()).prop_map(
-        move |((addr, epoch, capable, starts), disk, map, features, required_features)| MonSpec {
-            monmap_epoch: disk.3.as_ref().map(|stored| stored.0),
-            state: disk.3.as_ref().map(|stored| stored.1),
-            fsid: disk.3.as_ref().map(|stored| stored.2.clone()),
+    (basics, stored_state, map_entry, arb_features(), arb_features()).prop_map(
+        move |((addr, epoch, capable, starts), stored_state, map, features, required_features)| MonSpec {
+            monmap_epoch: stored_state.3.as_ref().map(|stored| stored.0),
+            state: stored_state.3.as_ref().map(|stored| stored.1),
+            fsid: stored_state.3.as_ref().map(|stored| stored.2.clone()),
             name: name.clone(),
             addr,
             epoch,
             capable,
             starts,
             seat: is_member,
-            joined: disk.0,
-            last_committed: disk.1,
+            joined: stored_state.0,
+            last_committed: stored_state.1,
             location: map.0,
             priority: map.1,
             weight: map.2,
             release: map.3,
             features,
             required_features,
-            own_map: disk.2,
-            public_addr: disk.4,
+            own_map: stored_state.2,
+            public_addr: stored_state.4,
         },
     )
 }
 
-fn mon(count: usize) -> impl Strategy<Value = MonId> {
+fn arb_mon(count: usize) -> impl Strategy<Value = MonId> {
     (0..count as u8).prop_map(MonId)
 }
 
-fn mons(count: usize) -> impl Strategy<Value = Vec<MonId>> {
+fn arb_mons(count: usize) -> impl Strategy<Value = Vec<MonId>> {
     subsequence((0..count as u8).map(MonId).collect::<Vec<_>>(), 1..=count)
 }
 
-fn mon_pair(count: usize) -> impl Strategy<Value = (MonId, MonId)> {
+fn arb_mon_pair(count: usize) -> impl Strategy<Value = (MonId, MonId)> {
     (0..count as u8, 1..count as u8).prop_map(move |(a, step)| (MonId(a), MonId((a + step) % count as u8)))
 }
 
-fn cut_mode() -> impl Strategy<Value = How> {
+fn arb_cut_mode() -> impl Strategy<Value = How> {
     select(vec![How::Drop, How::Reset])
 }
 
-fn share() -> impl Strategy<Value = Share> {
+fn arb_share() -> impl Strategy<Value = Share> {
     (0..=Share::ALL.0).prop_map(Share)
 }
 
-fn network() -> impl Strategy<Value = Network> {
-    (latency(), select(Session::ALL.as_slice()), share(), share()).prop_map(|(latency, session, loss, duplicate)| {
-        Network {
+fn arb_network() -> impl Strategy<Value = Network> {
+    (arb_latency(), select(Session::ALL.as_slice()), arb_share(), arb_share()).prop_map(
+        |(latency, session, loss, duplicate)| Network {
             latency,
             session,
             loss: if session.may_lose() { loss } else { Share::NONE },
             duplicate: if session == Session::Lossy { duplicate } else { Share::NONE },
-        }
-    })
+        },
+    )
 }
 
-fn message_action(count: usize) -> impl Strategy<Value = Action> {
+fn arb_message_action(count: usize) -> impl Strategy<Value = Action> {
     let operation = prop_oneof![
         Just(Deed::Drop),
         Just(Deed::Duplicate),
         Just(Deed::Deliver),
-        span(limits::LATENCY_MAX).prop_map(Deed::Delay),
+        arb_span(limits::LATENCY_MAX).prop_map(Deed::Delay),
     ];
     let ordinal = 1..=limits::ORDINAL_MAX as u32;
-    (mon_pair(count), select(Kind::ALL.as_slice()), ordinal, operation).prop_map(
+    (arb_mon_pair(count), select(Kind::ALL.as_slice()), ordinal, operation).prop_map(
         |((from, to), kind, ordinal, operation)| Action::Message {
             message: Address { kind, from, to, ordinal },
             deed: operation,
@@ -188,72 +193,79 @@ fn clear_loss(action: &mut Action) {
 pub(crate) fn action(count: usize) -> BoxedStrategy<Action> {
     let without_link = prop_oneof![
         Just(Action::Boot(Vec::new())),
-        mons(count).prop_map(Action::Boot),
-        mons(count).prop_map(Action::Kill),
-        mons(count).prop_map(Action::Restart),
-        mons(count).prop_map(Action::Pause),
-        mons(count).prop_map(Action::Resume),
-        mons(count).prop_map(Action::Wipe),
-        mons(count).prop_map(Action::Terminate),
-        mons(count).prop_map(Action::KillHost),
-        mon(count).prop_map(Action::Add),
-        mon(count).prop_map(Action::Remove),
+        arb_mons(count).prop_map(Action::Boot),
+        arb_mons(count).prop_map(Action::Kill),
+        arb_mons(count).prop_map(Action::Restart),
+        arb_mons(count).prop_map(Action::Pause),
+        arb_mons(count).prop_map(Action::Resume),
+        arb_mons(count).prop_map(Action::Wipe),
+        arb_mons(count).prop_map(Action::Terminate),
+        arb_mons(count).prop_map(Action::KillHost),
+        arb_mon(count).prop_map(Action::Add),
+        arb_mon(count).prop_map(Action::Remove),
         select(crate::scenario::Strategy::ALL.as_slice()).prop_map(Action::SetStrategy),
-        mon(count).prop_map(Action::Disallow),
-        mon(count).prop_map(Action::Allow),
-        mon(count).prop_map(Action::SetTiebreaker),
-        (mon(count), select(vec!["dc1", "by", "a"]))
+        arb_mon(count).prop_map(Action::Disallow),
+        arb_mon(count).prop_map(Action::Allow),
+        arb_mon(count).prop_map(Action::SetTiebreaker),
+        (arb_mon(count), select(vec!["dc1", "by", "a"]))
             .prop_map(|(mon, location)| Action::SetLocation { mon, location: location.to_owned() }),
         Just(Action::DisableStretch),
-        (1..=limits::COMMITS_MAX as u32, proptest::option::of(mon(count)))
+        (1..=limits::COMMITS_MAX as u32, proptest::option::of(arb_mon(count)))
             .prop_map(|(count, mon)| Action::Commit { count, mon }),
-        mon(count).prop_map(Action::QuorumExit),
-        mon(count).prop_map(Action::QuorumEnter),
+        arb_mon(count).prop_map(Action::QuorumExit),
+        arb_mon(count).prop_map(Action::QuorumEnter),
         Just(Action::Heal(None)),
-        latency().prop_map(|range| Action::Latency { link: None, range }),
-        share().prop_map(|share| Action::Loss { link: None, share }),
+        arb_latency().prop_map(|range| Action::Latency { link: None, range }),
+        arb_share().prop_map(|share| Action::Loss { link: None, share }),
     ];
     if count < 2 {
         return without_link.boxed();
     }
-    let groups = (mons(count), any::<Index>(), cut_mode()).prop_filter_map("two groups", |(ids, split, how)| {
-        let split = 1 + split.index(ids.len().max(2) - 1);
-        (split < ids.len())
-            .then(|| Action::Partition { groups: vec![ids[..split].to_vec(), ids[split..].to_vec()], how })
-    });
-    let link = (mon_pair(count), any::<bool>(), cut_mode());
+    let groups =
+        (arb_mons(count), any::<Index>(), arb_cut_mode()).prop_filter_map("two groups", |(ids, split_index, how)| {
+            let split_index = 1 + split_index.index(ids.len().max(2) - 1);
+            (split_index < ids.len()).then(|| Action::Partition {
+                groups: vec![ids[..split_index].to_vec(), ids[split_index..].to_vec()],
+                how,
+            })
+        });
+    let link = (arb_mon_pair(count), any::<bool>(), arb_cut_mode());
     prop_oneof![
         without_link,
-        message_action(count),
-        (mon(count), prop_oneof![Just(0), -999..999, -4_000_000..4_000_000])
+        arb_message_action(count),
+        (arb_mon(count), prop_oneof![Just(0), -999..999, -4_000_000..4_000_000])
             .prop_map(|(mon, ms)| Action::Clock { mon, offset: ClockOffset::from_ms(ms) }),
-        (mon_pair(count), share()).prop_map(|(link, share)| Action::Loss { link: Some(link), share }),
+        (arb_mon_pair(count), arb_share()).prop_map(|(link, share)| Action::Loss { link: Some(link), share }),
         link.prop_map(|((from, to), both, how)| Action::Cut { from, to, both, how }),
-        (mon_pair(count), any::<bool>(), subsequence(Kind::ALL.to_vec(), 1..4))
+        (arb_mon_pair(count), any::<bool>(), subsequence(Kind::ALL.to_vec(), 1..4))
             .prop_map(|((from, to), both, kinds)| Action::Filter { from, to, both, kinds }),
-        (mon_pair(count), any::<bool>()).prop_map(|((from, to), both)| Action::Heal(Some(HealLink { from, to, both }))),
-        (mon_pair(count), latency()).prop_map(|(link, range)| Action::Latency { link: Some(link), range }),
+        (arb_mon_pair(count), any::<bool>()).prop_map(|((from, to), both)| Action::Heal(Some(HealLink {
+            from,
+            to,
+            both
+        }))),
+        (arb_mon_pair(count), arb_latency()).prop_map(|(link, range)| Action::Latency { link: Some(link), range }),
         groups,
     ]
     .boxed()
 }
 
-fn every(count: usize) -> impl Strategy<Value = Every> {
-    let then = (span(limits::TIME_MAX), action(count)).prop_map(|(after, action)| Then { after, action });
-    let rounds = (micros(1_000_000_000), 0..50_u64, span(limits::TIME_MAX / 2));
-    (rounds, action(count), vec(then, 0..3)).prop_map(|((period, rounds, from), action, then)| {
+fn arb_repetition(count: usize) -> impl Strategy<Value = Every> {
+    let follow_up = (arb_span(limits::TIME_MAX), action(count)).prop_map(|(after, action)| Then { after, action });
+    let rounds = (arb_micros(1_000_000_000), 0..50_u64, arb_span(limits::TIME_MAX / 2));
+    (rounds, action(count), vec(follow_up, 0..3)).prop_map(|((period, rounds, from), action, then)| {
         let period = Span(period.max(limits::PERIOD_MIN));
         let from = Time(from.0);
         Every { period, from, to: Time((from.0 + period.0 * rounds).min(limits::TIME_MAX)), action, then }
     })
 }
 
-fn time_range() -> impl Strategy<Value = (Time, Time)> {
-    (time(), time()).prop_map(|(a, b)| (a.min(b), a.max(b)))
+fn arb_time_range() -> impl Strategy<Value = (Time, Time)> {
+    (arb_time(), arb_time()).prop_map(|(a, b)| (a.min(b), a.max(b)))
 }
 
 /// Generates conditions in table order, which is the order that the reader returns.
-fn conditions(count: usize) -> impl Strategy<Value = Vec<Condition>> {
+fn arb_conditions(count: usize) -> impl Strategy<Value = Vec<Condition>> {
     fn up_to<T: std::fmt::Debug + 'static>(
         max_count: usize,
         values: impl Strategy<Value = T> + 'static,
@@ -262,23 +274,23 @@ fn conditions(count: usize) -> impl Strategy<Value = Vec<Condition>> {
         vec(values.prop_map(condition), 0..=max_count).boxed()
     }
     use proptest::option::of;
-    let ranks = mons(count).prop_map(|ids| ids.into_iter().map(|id| Rank(id.0)).collect());
+    let ranks = arb_mons(count).prop_map(|ids| ids.into_iter().map(|id| Rank(id.0)).collect());
     let violation = select(vec![None, Some("SAFE-3"), Some("SAFE-6a"), Some("SAFE-11")]);
-    let message_limits = (select(&Kind::ALL[..]), 0..100_u32, time_range());
+    let message_limits = (select(&Kind::ALL[..]), 0..100_u32, arb_time_range());
     let epochs = || 0..=limits::EPOCH_MAX as u32;
     let lists = vec![
-        up_to(1, of(mon(count)), Condition::Leader),
+        up_to(1, of(arb_mon(count)), Condition::Leader),
         up_to(1, ranks, Condition::Quorum),
-        up_to(2, (mon(count), select(&StateName::ALL[..])), |(id, state)| Condition::State(id, state)),
+        up_to(2, (arb_mon(count), select(&StateName::ALL[..])), |(id, state)| Condition::State(id, state)),
         up_to(1, 0..1_000_u32, Condition::Epoch),
         up_to(1, 0..1_000_u32, Condition::Victories),
-        up_to(2, (select(BRANCHES), of(mon(count))), |(branch, id)| Condition::BranchTaken(branch, id)),
+        up_to(2, (select(BRANCHES), of(arb_mon(count))), |(branch, id)| Condition::BranchTaken(branch, id)),
         up_to(1, Just(()), |()| Condition::TwoLeaders),
         up_to(1, 0..31_u32, Condition::Leaders),
-        up_to(1, span(limits::TIME_MAX), Condition::Outage),
-        up_to(1, span(limits::TIME_MAX), Condition::Unwritable),
+        up_to(1, arb_span(limits::TIME_MAX), Condition::Outage),
+        up_to(1, arb_span(limits::TIME_MAX), Condition::Unwritable),
         up_to(1, Just(()), |()| Condition::Serving),
-        up_to(2, (0..100_u32, time_range()), |(count, (from, to))| Condition::Elections { count, from, to }),
+        up_to(2, (0..100_u32, arb_time_range()), |(count, (from, to))| Condition::Elections { count, from, to }),
         up_to(2, message_limits, |(kind, max_count, (from, to))| Condition::Messages {
             kind,
             most: max_count,
@@ -286,26 +298,28 @@ fn conditions(count: usize) -> impl Strategy<Value = Vec<Condition>> {
             to,
         }),
         up_to(2, violation, |id| Condition::Violation(id.map(str::to_owned))),
-        up_to(1, (mon(count), epochs()), |(id, epoch)| Condition::MonmapEpoch(id, epoch)),
-        up_to(1, (mon(count), 0..=limits::VERSION_MAX), |(id, v)| Condition::LastCommitted(id, v)),
-        up_to(2, (mon(count), select(&LeaseState::ALL[..])), |(id, state)| Condition::Lease(id, state)),
-        up_to(2, of(mon(count)), Condition::ClockWarning),
+        up_to(1, (arb_mon(count), epochs()), |(id, epoch)| Condition::MonmapEpoch(id, epoch)),
+        up_to(1, (arb_mon(count), 0..=limits::VERSION_MAX), |(id, v)| Condition::LastCommitted(id, v)),
+        up_to(2, (arb_mon(count), select(&LeaseState::ALL[..])), |(id, state)| Condition::Lease(id, state)),
+        up_to(2, of(arb_mon(count)), Condition::ClockWarning),
         up_to(1, Just(()), |()| Condition::AllUp),
         up_to(1, Just(()), |()| Condition::LeftOut),
-        up_to(2, (0..100_u32, time_range()), |(count, (from, to))| Condition::ElectionsAtLeast { count, from, to }),
+        up_to(2, (0..100_u32, arb_time_range()), |(count, (from, to))| Condition::ElectionsAtLeast { count, from, to }),
     ];
     lists.prop_map(|lists| lists.concat()).prop_filter("something is expected", |lists| !lists.is_empty())
 }
 
-fn expect(count: usize) -> impl Strategy<Value = Expect> {
-    (time(), any::<bool>(), any::<bool>(), conditions(count)).prop_map(|(at, is_deadline, never, conditions)| Expect {
-        when: if is_deadline { When::By(at) } else { When::At(at) },
-        never,
-        what: conditions,
-    })
+fn arb_expectation(count: usize) -> impl Strategy<Value = Expect> {
+    (arb_time(), any::<bool>(), any::<bool>(), arb_conditions(count)).prop_map(
+        |(at, is_deadline, never, conditions)| Expect {
+            when: if is_deadline { When::By(at) } else { When::At(at) },
+            never,
+            what: conditions,
+        },
+    )
 }
 
-fn options(count: usize) -> impl Strategy<Value = Options> {
+fn arb_options(count: usize) -> impl Strategy<Value = Options> {
     vec((select(OPTIONS), any::<u64>()), 0..3).prop_map(move |changes| {
         let mut options = Options::default();
         for (option, value) in changes {
@@ -319,13 +333,13 @@ fn options(count: usize) -> impl Strategy<Value = Options> {
     })
 }
 
-fn origin(count: usize) -> impl Strategy<Value = Origin> {
+fn arb_origin(count: usize) -> impl Strategy<Value = Origin> {
     let leadership =
-        prop_oneof![Just(Led::Unsaid), Just(Led::Unnamed), Just(Led::Nobody), mon(count).prop_map(Led::Mon)];
-    let ceph = (select(keywords::COMMANDS), mons(count), any::<bool>(), leadership);
+        prop_oneof![Just(Led::Unsaid), Just(Led::Unnamed), Just(Led::Nobody), arb_mon(count).prop_map(Led::Mon)];
+    let imported_origin = (select(keywords::IMPORT_COMMANDS), arb_mons(count), any::<bool>(), leadership);
     prop_oneof![
         4 => Just(Origin::Written),
-        1 => ceph.prop_map(|(command, down, has_down, leadership)| Origin::Ceph {
+        1 => imported_origin.prop_map(|(command, down, has_down, leadership)| Origin::Ceph {
             command,
             down: if has_down { down } else { Vec::new() },
             led: leadership,
@@ -334,15 +348,15 @@ fn origin(count: usize) -> impl Strategy<Value = Origin> {
 }
 
 pub(in crate::scenario) fn scenario() -> impl Strategy<Value = Scenario> {
-    monitors().prop_flat_map(|monitors| {
+    arb_monitors().prop_flat_map(|monitors| {
         let count = monitors.len();
         let order = prop_oneof![Just(RankOrder::ByAddress), Just(RankOrder::AsListed)];
         let by = prop_oneof![Just(By::Author), Just(By::User)];
-        let scripted = (time(), action(count), by).prop_map(|(at, action, by)| Scripted { at, action, by });
-        let note = (time(), free_text()).prop_map(|(at, text)| Note { at, text });
-        let answer = (free_text(), any::<bool>(), proptest::option::of(free_text()));
+        let scripted = (arb_time(), action(count), by).prop_map(|(at, action, by)| Scripted { at, action, by });
+        let note = (arb_time(), arb_text()).prop_map(|(at, text)| Note { at, text });
+        let answer = (arb_text(), any::<bool>(), proptest::option::of(arb_text()));
         let answer = answer.prop_map(|(text, right, because)| Answer { text, right, because });
-        let ask = (time(), free_text(), vec(answer, 1..4)).prop_map(|(at, question, mut answers)| {
+        let ask = (arb_time(), arb_text(), vec(answer, 1..4)).prop_map(|(at, question, mut answers)| {
             // Clear the explanations of duplicate answers: a `because` line always attaches to the first match.
             for index in 1..answers.len() {
                 let (before, rest) = answers.split_at_mut(index);
@@ -352,78 +366,78 @@ pub(in crate::scenario) fn scenario() -> impl Strategy<Value = Scenario> {
             }
             Ask { at, question, answers }
         });
-        let loops = time_range().prop_map(|(from, to)| Loop { from, to });
-        let head = (
-            free_text(),
+        let loops = arb_time_range().prop_map(|(from, to)| Loop { from, to });
+        let cluster = (
+            arb_text(),
             order,
             prop_oneof![Just(0), 1..=limits::EPOCH_MAX as u32],
             proptest::option::of("[0-9a-f-]{36}"),
             select(crate::scenario::Strategy::ALL.as_slice()),
-            prop_oneof![Just(Vec::new()), mons(count)],
+            prop_oneof![Just(Vec::new()), arb_mons(count)],
             (
-                proptest::option::of(mon(count)),
-                prop_oneof![Just(Vec::new()), mons(count)],
-                proptest::option::of(release()),
+                proptest::option::of(arb_mon(count)),
+                prop_oneof![Just(Vec::new()), arb_mons(count)],
+                proptest::option::of(arb_release()),
                 prop::bool::weighted(0.3),
             ),
         );
         let engine = proptest::option::of(1..u32::MAX);
         let overlays = subsequence(Overlay::ALL.to_vec(), 0..=Overlay::ALL.len());
-        let setting = (any::<u64>(), network(), options(count), origin(count), engine, overlays);
-        let script = (vec(scripted, 0..6), vec(every(count), 0..3));
-        let story = (vec(note, 0..4), vec(expect(count), 0..4), vec(ask, 0..3), vec(loops, 0..3));
-        (Just(monitors), head, setting, script, story).prop_map(|(monitors, head, setting, script, story)| {
-            let mut generated = Scenario {
-                title: head.0,
-                monitors,
-                rank_order: head.1,
-                monmap_epoch: head.2,
-                fsid: head.3,
-                edition: Edition::Modern,
-                strategy: head.4,
-                disallowed: head.5,
-                tiebreaker: head.6.0,
-                marked_down: head.6.1,
-                min_release: head.6.2,
-                seed: setting.0,
-                network: setting.1,
-                options: setting.2,
-                script: script.0,
-                every: script.1,
-                notes: story.0,
-                expects: story.1,
-                asks: story.2,
-                lesson: LessonSpec::default(),
-                loops: story.3,
-                overlays: setting.5.into_iter().collect(),
-                compare: Vec::new(),
-                origin: setting.3,
-                import_remarks: Vec::new(),
-                engine: setting.4,
-            };
-            if head.6.3 {
-                downgrade_to_luminous(&mut generated);
-            }
-            if !generated.network.session.may_lose() {
-                let script = generated.script.iter_mut().map(|scripted| &mut scripted.action);
-                let every = generated.every.iter_mut().flat_map(|every| {
-                    std::iter::once(&mut every.action).chain(every.then.iter_mut().map(|then| &mut then.action))
+        let run_settings = (any::<u64>(), arb_network(), arb_options(count), arb_origin(count), engine, overlays);
+        let script = (vec(scripted, 0..6), vec(arb_repetition(count), 0..3));
+        let story = (vec(note, 0..4), vec(arb_expectation(count), 0..4), vec(ask, 0..3), vec(loops, 0..3));
+        (Just(monitors), cluster, run_settings, script, story).prop_map(
+            |(monitors, cluster, run_settings, script, story)| {
+                let mut generated = Scenario {
+                    title: cluster.0,
+                    monitors,
+                    rank_order: cluster.1,
+                    monmap_epoch: cluster.2,
+                    fsid: cluster.3,
+                    edition: Edition::Modern,
+                    strategy: cluster.4,
+                    disallowed: cluster.5,
+                    tiebreaker: cluster.6.0,
+                    marked_down: cluster.6.1,
+                    min_release: cluster.6.2,
+                    seed: run_settings.0,
+                    network: run_settings.1,
+                    options: run_settings.2,
+                    script: script.0,
+                    every: script.1,
+                    notes: story.0,
+                    expects: story.1,
+                    asks: story.2,
+                    lesson: LessonSpec::default(),
+                    loops: story.3,
+                    overlays: run_settings.5.into_iter().collect(),
+                    compare: Vec::new(),
+                    origin: run_settings.3,
+                    import_remarks: Vec::new(),
+                    engine: run_settings.4,
+                };
+                if cluster.6.3 {
+                    downgrade_to_luminous(&mut generated);
+                }
+                if !generated.network.session.may_lose() {
+                    let script = generated.script.iter_mut().map(|scripted| &mut scripted.action);
+                    let every = generated.every.iter_mut().flat_map(|every| {
+                        std::iter::once(&mut every.action).chain(every.then.iter_mut().map(|then| &mut then.action))
+                    });
+                    script.chain(every).for_each(clear_loss);
+                }
+                // A non-member exists only if the document refers to it, so boot each one.
+                let boots = generated.monitors.iter().enumerate().filter(|(_, mon)| !mon.seat).map(|(index, _)| {
+                    Scripted { at: Time::ZERO, action: Action::Boot(vec![MonId(index as u8)]), by: By::Author }
                 });
-                script.chain(every).for_each(clear_loss);
-            }
-            // A non-member exists only if the document refers to it, so boot each one.
-            let boots = generated.monitors.iter().enumerate().filter(|(_, mon)| !mon.seat).map(|(index, _)| Scripted {
-                at: Time::ZERO,
-                action: Action::Boot(vec![MonId(index as u8)]),
-                by: By::Author,
-            });
-            generated.script.splice(0..0, boots.collect::<Vec<_>>());
-            generated.script.sort_by_key(|scripted| scripted.at);
-            generated.notes.sort_by_key(|note| note.at);
-            generated.expects.sort_by_key(|expect| expect.when.time());
-            generated.asks.sort_by_key(|ask| ask.at);
-            generated
-        })
+                generated.script.splice(0..0, boots.collect::<Vec<_>>());
+                generated.script.sort_by_key(|scripted| scripted.at);
+                generated.notes.sort_by_key(|note| note.at);
+                generated.expects.sort_by_key(|expect| expect.when.time());
+                generated.asks.sort_by_key(|ask| ask.at);
+                generated
+            },
+        )
     })
 }
 
@@ -445,7 +459,7 @@ fn downgrade_to_luminous(scenario: &mut Scenario) {
         .retain(|every| is_supported(&every.action) && every.then.iter().all(|then| is_supported(&then.action)));
 }
 
-fn fail(error: &DocError, document: &str) -> TestCaseError {
+fn to_test_error(error: &DocError, document: &str) -> TestCaseError {
     TestCaseError::fail(format!("{error}\n{document}"))
 }
 
@@ -455,14 +469,14 @@ proptest! {
     #[test]
     fn text_format_round_trips(scenario in scenario()) {
         let text = scenario.to_text();
-        prop_assert_eq!(read(&text).map_err(|error| fail(&error, &text))?, scenario);
+        prop_assert_eq!(read(&text).map_err(|error| to_test_error(&error, &text))?, scenario);
     }
 
     #[test]
     fn json_format_round_trips(scenario in scenario()) {
         let json = scenario.to_json();
-        prop_assert_eq!(read(&json).map_err(|error| fail(&error, &json))?, scenario.clone());
-        prop_assert_eq!(read_value(&scenario.to_value()).map_err(|error| fail(&error, ""))?, scenario);
+        prop_assert_eq!(read(&json).map_err(|error| to_test_error(&error, &json))?, scenario.clone());
+        prop_assert_eq!(read_value(&scenario.to_value()).map_err(|error| to_test_error(&error, ""))?, scenario);
     }
 
     #[test]
@@ -488,14 +502,14 @@ proptest! {
 #[test]
 fn newer_condition_keywords_are_valid_monitor_names() {
     for name in keywords::NEWER_CONDITIONS {
-        let old = format!("monitors a {name} c\nexpect by 60s leader a quorum a {name} epoch 8\n");
-        let scenario = read(&old).expect("a document without mistakes");
+        let legacy_text = format!("monitors a {name} c\nexpect by 60s leader a quorum a {name} epoch 8\n");
+        let scenario = read(&legacy_text).expect("a document without mistakes");
         let expected = [Condition::Leader(Some(MonId(0))), Condition::Quorum(RankSet(0b11)), Condition::Epoch(8)];
         assert_eq!(scenario.expects[0].what, expected, "{name}");
         assert_eq!(read(&scenario.to_text()), Ok(scenario));
     }
-    let new = "monitors a mon.serving c\nexpect by 60s quorum a mon.serving serving\n";
-    let scenario = read(new).expect("a document without mistakes");
+    let current_text = "monitors a mon.serving c\nexpect by 60s quorum a mon.serving serving\n";
+    let scenario = read(current_text).expect("a document without mistakes");
     assert_eq!(scenario.expects[0].what, [Condition::Quorum(RankSet(0b11)), Condition::Serving]);
-    assert_eq!(scenario.to_text(), new);
+    assert_eq!(scenario.to_text(), current_text);
 }

@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::grammar::actions;
-use super::text::statements;
+use super::text::statement_keywords;
 use crate::scenario::read_value;
 use crate::scenario::syntax::{Data, Field, json};
 use crate::text::{Lang, Said};
@@ -18,16 +18,16 @@ const MANUAL: &str = include_str!("../../../../docs/scenarios.md");
 const OUTER_FIELDS: &[&str] = &["at_ms", "by", "every_ms", "from_ms", "to_ms", "then", "after_ms", "without_ms"];
 
 #[derive(Default)]
-struct Table {
+struct NameCoverage {
     known: BTreeSet<String>,
     used: BTreeSet<String>,
 }
 
 thread_local! {
-    static TABLES: RefCell<BTreeMap<String, Table>> = RefCell::default();
+    static TABLES: RefCell<BTreeMap<String, NameCoverage>> = RefCell::default();
 }
 
-fn record<'a>(kind: &Said, known: &[&str], used: impl Iterator<Item = &'a str>) {
+fn record_coverage<'a>(kind: &Said, known: &[&str], used: impl Iterator<Item = &'a str>) {
     TABLES.with_borrow_mut(|tables| {
         let table = tables.entry(kind.text(Lang::En)).or_default();
         table.known.extend(known.iter().map(|name| (*name).to_owned()));
@@ -36,11 +36,11 @@ fn record<'a>(kind: &Said, known: &[&str], used: impl Iterator<Item = &'a str>) 
 }
 
 pub(in crate::scenario) fn record_fields(kind: &Said, known: &[&str], fields: &[Field]) {
-    record(kind, known, fields.iter().map(|field| field.name.as_str()));
+    record_coverage(kind, known, fields.iter().map(|field| field.name.as_str()));
 }
 
 pub(in crate::scenario) fn record_word(kind: &Said, known: &[&str], word: &str) {
-    record(kind, known, std::iter::once(word));
+    record_coverage(kind, known, std::iter::once(word));
 }
 
 #[test]
@@ -67,10 +67,10 @@ fn samples_and_manual_cover_every_field_and_keyword() {
             missing.push(format!("an action: {action}"));
         }
     }
-    let code = MANUAL.split('`').skip(1).step_by(2);
+    let code_spans = MANUAL.split('`').skip(1).step_by(2);
     let manual_words: BTreeSet<&str> =
-        code.flat_map(|code| code.split(|c: char| !c.is_alphanumeric() && !"_-".contains(c))).collect();
-    for name in tables.values().flat_map(|table| &table.known).map(String::as_str).chain(statements()) {
+        code_spans.flat_map(|code| code.split(|c: char| !c.is_alphanumeric() && !"_-".contains(c))).collect();
+    for name in tables.values().flat_map(|table| &table.known).map(String::as_str).chain(statement_keywords()) {
         // Also search the manual's full text, because Ceph commands contain spaces and are not in `manual_words`.
         if !manual_words.contains(name) && !MANUAL.contains(&format!("`{name}`")) {
             missing.push(format!("docs/scenarios.md: {name}"));

@@ -4,18 +4,19 @@ use super::grammar::{actions, conditions};
 
 /// Returns a usage line for each action, such as `kill MON [how HOW]`.
 pub fn action_usages() -> Vec<String> {
-    let mut usages: Vec<String> = actions::forms().map(|(name, form)| usage(&actions::text_name(name), form)).collect();
+    let mut usages: Vec<String> =
+        actions::forms().map(|(name, form)| format_usage(&actions::text_name(name), form)).collect();
     usages.dedup();
     usages
 }
 
 /// Returns a usage line for each condition, such as `state MON STATE`.
 pub fn condition_usages() -> Vec<String> {
-    conditions::forms().map(|(name, form)| usage(name, form)).collect()
+    conditions::forms().map(|(name, form)| format_usage(name, form)).collect()
 }
 
-fn usage(name: &str, form: &str) -> String {
-    let words = form.split_whitespace().map(|word| match word.strip_prefix('{') {
+fn format_usage(name: &str, template: &str) -> String {
+    let words = template.split_whitespace().map(|word| match word.strip_prefix('{') {
         Some(field) if field.contains("_ms") => "TIME".to_owned(),
         Some(field) => field.replace('}', "").to_ascii_uppercase(),
         None => word.to_owned(),

@@ -7,7 +7,7 @@ use crate::text::Lang;
 /// language.
 ///
 /// A query matches word prefixes, so only the longest form of a term needs to be listed.
-const TOPICS: &[(&str, &[&str])] = &[
+const SEARCH_TOPICS: &[(&str, &[&str])] = &[
     (
         "network partitions partitioned partitioning netsplit net split isolated isolation 网络分区 网络隔离",
         &["even-split", "minority-cut-off", "leader-cut-off", "two-sites", "timer-while-probing"],
@@ -76,7 +76,7 @@ impl Entry {
     /// case.
     pub fn speaks_of(&self, query: &str, lang: Lang) -> bool {
         let texts = self.notes().chain([self.headline(), self.title(), self.line]).map(|text| lang.told(text));
-        let terms = TOPICS.iter().filter(|(_, slugs)| slugs.contains(&self.slug)).map(|(terms, _)| *terms);
+        let terms = SEARCH_TOPICS.iter().filter(|(_, slugs)| slugs.contains(&self.slug)).map(|(terms, _)| *terms);
         matches_query(&texts.chain(terms).chain([self.slug]).collect::<Vec<_>>().join(" "), query)
     }
 }
@@ -124,7 +124,7 @@ mod tests {
 
     #[test]
     fn topics_name_existing_scenarios() {
-        for slug in TOPICS.iter().flat_map(|(_, slugs)| *slugs) {
+        for slug in SEARCH_TOPICS.iter().flat_map(|(_, slugs)| *slugs) {
             assert!(find(slug).is_some(), "{slug}");
         }
     }

@@ -9,12 +9,12 @@ use crate::text::Lang;
 /// Maps the English wording of each built-in text to its id in the translation catalog. Documents store only the
 /// English text, so translating one requires this lookup. The ids do not depend on the wording, so a reworded text
 /// keeps its translation.
-static IDS: LazyLock<BTreeMap<&str, String>> =
-    LazyLock::new(|| GALLERY.iter().flat_map(Entry::texts).map(|(id, english)| (english, id)).collect());
+static IDS_BY_ENGLISH_TEXT: LazyLock<BTreeMap<&str, String>> =
+    LazyLock::new(|| GALLERY.iter().flat_map(Entry::translatable_texts).map(|(id, english)| (english, id)).collect());
 
 impl Entry {
     /// Returns the id and English wording of each translatable text. A note is identified by its time.
-    pub(crate) fn texts(&self) -> Vec<(String, &'static str)> {
+    pub(crate) fn translatable_texts(&self) -> Vec<(String, &'static str)> {
         let slug = self.slug;
         let mut texts = vec![(format!("{slug}.title"), self.headline()), (format!("{slug}.summary"), self.line)];
         texts.extend(self.timed_notes().map(|(time, note)| (format!("{slug}.note.{time}"), note)));
@@ -26,7 +26,7 @@ impl Lang {
     /// Translates a title, summary or note of a built-in scenario. Any other text is returned unchanged.
     pub fn told(self, text: &str) -> &str {
         let text = display_title(text);
-        self.translate(IDS.get(text).map_or("", String::as_str), text)
+        self.translate(IDS_BY_ENGLISH_TEXT.get(text).map_or("", String::as_str), text)
     }
 }
 

@@ -15,12 +15,12 @@ pub enum Host {
 
 /// Returns the embed code for `host`. `assets_url` is the URL of monscope's files, with a trailing `/`. `page_url` is
 /// the URL of the page with these options, and is used only for an iframe.
-pub fn snippet(host: Host, folder: &str, link: &str, options: &PageOptions) -> String {
+pub fn snippet(host: Host, assets_url: &str, page_url: &str, options: &PageOptions) -> String {
     if host == Host::Frame {
-        let link = escape_markup(link);
-        return format!("<iframe src=\"{link}\" title=\"monscope\" width=\"100%\" height=\"440\"></iframe>\n");
+        let page_url = escape_markup(page_url);
+        return format!("<iframe src=\"{page_url}\" title=\"monscope\" width=\"100%\" height=\"440\"></iframe>\n");
     }
-    Snippet { element: &MON_SCOPE, attributes: options.told(), options }.render(host, folder, true)
+    Snippet { element: &MON_SCOPE, attributes: options.told(), options }.render(host, assets_url, true)
 }
 
 #[cfg(test)]
@@ -31,19 +31,20 @@ mod tests {
     #[test]
     fn a_built_in_scenario_is_embedded_by_name() {
         let options = PageOptions { scenario: Some("leader-dies"), autoplay: Some(true), ..PageOptions::default() };
-        let html = "<link rel=\"preload\" as=\"fetch\" crossorigin href=\"monscope-0.1.0/monscope-page_bg.wasm\">\n\
+        let expected_html = "<link rel=\"preload\" as=\"fetch\" crossorigin \
+                    href=\"monscope-0.1.0/monscope-page_bg.wasm\">\n\
                     <script type=\"module\" blocking=\"render\" src=\"monscope-0.1.0/monscope-element.js\"></script>\n\
                     <mon-scope scenario=\"leader-dies\" autoplay>\n  \
                     <img src=\"monscope-0.1.0/stills/leader-dies.svg\" alt=\"The leader dies\" \
                     width=\"100%\" loading=\"lazy\">\n\
                     </mon-scope>\n";
         let render = |host| snippet(host, "monscope-0.1.0/", "index.html#t=5&embed", &options);
-        assert_eq!(render(Host::Html), html);
+        assert_eq!(render(Host::Html), expected_html);
         assert_eq!(render(Host::Sphinx), ".. monscope:: leader-dies\n   :autoplay:\n");
         assert_eq!(render(Host::MdBook), "<mon-scope scenario=\"leader-dies\" autoplay></mon-scope>\n");
-        let frame = "<iframe src=\"index.html#t=5&amp;embed\" title=\"monscope\" width=\"100%\" \
+        let expected_iframe = "<iframe src=\"index.html#t=5&amp;embed\" title=\"monscope\" width=\"100%\" \
                      height=\"440\"></iframe>\n";
-        assert_eq!(render(Host::Frame), frame);
+        assert_eq!(render(Host::Frame), expected_iframe);
     }
 
     #[test]
@@ -70,8 +71,8 @@ mod tests {
         let element = "<mon-scope t=\"12000\">\nmonitors 3\n\
                       note 1s &quot;&lt;/mon-scope> &amp; ``` &lt;b>&quot;\n</mon-scope>\n";
         assert!(html.ends_with(element), "{html}");
-        let sphinx = ".. monscope::\n   :t: 12000\n\n   monitors 3\n   note 1s \"</mon-scope> & ``` <b>\"\n";
-        assert_eq!(render(Host::Sphinx), sphinx);
+        let expected_sphinx = ".. monscope::\n   :t: 12000\n\n   monitors 3\n   note 1s \"</mon-scope> & ``` <b>\"\n";
+        assert_eq!(render(Host::Sphinx), expected_sphinx);
         assert_eq!(
             render(Host::MdBook),
             "````monscope,t=12000\nmonitors 3\nnote 1s \"</mon-scope> & ``` <b>\"\n````\n"

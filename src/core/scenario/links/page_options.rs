@@ -5,7 +5,7 @@
 
 use super::share_link;
 use crate::mon::{MonId, Time, named};
-use crate::scenario::format::keywords::strip_mon;
+use crate::scenario::format::keywords::strip_mon_prefix;
 use crate::scenario::format::read::check_name;
 use crate::scenario::syntax::{DocError, Number, Place, quoted, shorten};
 use crate::scenario::{Scenario, gallery, limits};
@@ -68,7 +68,7 @@ impl Named {
             }
         };
         let names: Vec<&str> = scenario.monitors.iter().map(|mon| mon.name.as_str()).collect();
-        id.ok_or_else(|| unknown_error("mon", Phrase::DocMonHere, &label, &names))
+        id.ok_or_else(|| unknown_value_error("mon", Phrase::DocMonHere, &label, &names))
     }
 }
 
@@ -99,7 +99,7 @@ pub struct PageOptions {
 /// for each invalid one.
 pub fn read_url(query: &str, fragment: &str) -> (PageOptions, Vec<DocError>) {
     let mut options = PageOptions::default();
-    let mut problems = Vec::new();
+    let mut errors = Vec::new();
     let query = query.strip_prefix('?').unwrap_or(query);
     let fragment = fragment.strip_prefix('#').unwrap_or(fragment);
     for (part, in_fragment) in [(query, false), (fragment, true)] {
@@ -117,13 +117,13 @@ pub fn read_url(query: &str, fragment: &str) -> (PageOptions, Vec<DocError>) {
                     Err(_) => Err(option_error(name, Phrase::LinkDamaged)),
                 }
             };
-            problems.extend(result.err());
+            errors.extend(result.err());
         }
     }
     if options.text.is_some() && options.scenario.take().is_some() {
-        problems.push(option_error("scenario", Phrase::LinkTwo));
+        errors.push(option_error("scenario", Phrase::LinkTwo));
     }
-    (options, problems)
+    (options, errors)
 }
 
 impl PageOptions {
@@ -132,17 +132,17 @@ impl PageOptions {
         let decoded = if is_compressed(value) {
             share_link::decompress(value)
         } else {
-            percent_decode(value, plus_is_space).map_err(share_link::complete_lines)
+            percent_decode(value, plus_is_space).map_err(share_link::keep_complete_lines)
         };
         let is_corrupt = decoded.is_err();
-        let text = decoded.unwrap_or_else(|rest| rest);
+        let text = decoded.unwrap_or_else(|partial_text| partial_text);
         let message = if text.is_empty() { Phrase::LinkNothingRead } else { Phrase::LinkPartRead };
         self.text = (!text.is_empty()).then_some(text);
         if is_corrupt { Err(option_error("s", message)) } else { Ok(()) }
     }
 
-    fn set_time(&mut self, value: &str, max_time: u64) -> Result<(), DocError> {
-        let micros = parse_number("t", value, 1_000, (0, max_time), Phrase::LinkTime)?;
+    fn set_time(&mut self, value: &str, max_time_us: u64) -> Result<(), DocError> {
+        let micros = parse_number("t", value, 1_000, (0, max_time_us), Phrase::LinkTime)?;
         self.at = Some(Time(micros));
         Ok(())
     }
@@ -177,24 +177,24 @@ impl PageOptions {
                 parse_choice(name, Phrase::LinkMode, value, &["learn", "stories", "sandbox", "troubleshoot"])?;
             }
             "lang" | "open" | "example" => {}
-            "show" => return self.set_show(value),
-            _ => return Err(unknown_error(name, Phrase::LinkOption, name, OPTION_NAMES)),
+            "show" => return self.set_visible_panels(value),
+            _ => return Err(unknown_value_error(name, Phrase::LinkOption, name, OPTION_NAMES)),
         }
         Ok(())
     }
 
     /// Sets the panels to show. Keeps the valid names, and returns an error for the first unknown one.
-    fn set_show(&mut self, value: &str) -> Result<(), DocError> {
+    fn set_visible_panels(&mut self, value: &str) -> Result<(), DocError> {
         // Exclude the editor, the last entry of `PANELS`, because it is available only in the full page.
-        let parts = &PANELS[..PANELS.len() - 1];
+        let selectable_panels = &PANELS[..PANELS.len() - 1];
         let mut selected = [false; PANELS.len()];
         let mut result = Ok(());
         for word in value.split(',').map(str::trim).filter(|word| !word.is_empty()) {
-            if let Some(index) = parts.iter().position(|(name, _)| *name == word) {
+            if let Some(index) = selectable_panels.iter().position(|(name, _)| *name == word) {
                 selected[index] = true;
             } else if result.is_ok() {
-                let known: Vec<&str> = parts.iter().map(|(name, _)| *name).collect();
-                result = Err(unknown_error("show", Phrase::LinkPart, word, &known));
+                let known: Vec<&str> = selectable_panels.iter().map(|(name, _)| *name).collect();
+                result = Err(unknown_value_error("show", Phrase::LinkPart, word, &known));
             }
         }
         if selected.contains(&true) {
@@ -210,18 +210,18 @@ fn find_built_in(slug: &str) -> Result<&'static str, DocError> {
         Some(entry) => Ok(entry.slug),
         None => {
             let slugs: Vec<&str> = gallery::GALLERY.iter().map(|entry| entry.slug).collect();
-            Err(unknown_error("scenario", Phrase::LinkScenario, slug, &slugs))
+            Err(unknown_value_error("scenario", Phrase::LinkScenario, slug, &slugs))
         }
     }
 }
 
 /// Parses a monitor reference. A number is an initial rank, and anything else is a name.
 pub(crate) fn parse_monitor(value: &str) -> Result<Named, DocError> {
-    let name = strip_mon(value);
+    let name = strip_mon_prefix(value);
     if Number::parse(value).is_none() && check_name(name).is_ok() {
         return Ok(Named::Name(name.to_owned()));
     }
-    value.parse().ok().map(Named::Rank).ok_or_else(|| expected_error("mon", value, Phrase::DocMon))
+    value.parse().ok().map(Named::Rank).ok_or_else(|| invalid_value_error("mon", value, Phrase::DocMon))
 }
 
 fn parse_count(name: &str, value: &str) -> Result<u32, DocError> {
@@ -231,11 +231,11 @@ fn parse_count(name: &str, value: &str) -> Result<u32, DocError> {
 /// Parses a number, multiplies it by `scale`, and checks that the result is in the inclusive range.
 fn parse_number(name: &str, value: &str, scale: u32, (min, max): (u64, u64), label: Phrase) -> Result<u64, DocError> {
     let number = Number::parse(value).and_then(|number| number.scaled(scale));
-    number.filter(|number| (min..=max).contains(number)).ok_or_else(|| expected_error(name, value, label))
+    number.filter(|number| (min..=max).contains(number)).ok_or_else(|| invalid_value_error(name, value, label))
 }
 
 pub(crate) fn parse_choice(name: &str, kind: Phrase, value: &str, known: &[&str]) -> Result<usize, DocError> {
-    known.iter().position(|choice| *choice == value).ok_or_else(|| unknown_error(name, kind, value, known))
+    known.iter().position(|choice| *choice == value).ok_or_else(|| unknown_value_error(name, kind, value, known))
 }
 
 /// Parses a boolean option. A flag without a value is on; `0` and `false` turn it off.
@@ -244,7 +244,7 @@ pub(crate) fn parse_flag(name: &str, value: &str) -> Result<bool, DocError> {
         "" | "1" | "true" => Ok(true),
         "0" | "false" => Ok(false),
         _ if value == name => Ok(true),
-        _ => Err(expected_error(name, value, Phrase::DocFlag)),
+        _ => Err(invalid_value_error(name, value, Phrase::DocFlag)),
     }
 }
 
@@ -252,11 +252,11 @@ fn option_error(name: &str, message: Phrase) -> DocError {
     with_option_name(name, DocError::new(Place::NOWHERE, message))
 }
 
-fn expected_error(name: &str, value: &str, label: Phrase) -> DocError {
+fn invalid_value_error(name: &str, value: &str, label: Phrase) -> DocError {
     with_option_name(name, DocError::expected(Place::NOWHERE, quoted(value), label))
 }
 
-fn unknown_error(name: &str, kind: Phrase, value: &str, known: &[&str]) -> DocError {
+fn unknown_value_error(name: &str, kind: Phrase, value: &str, known: &[&str]) -> DocError {
     with_option_name(name, DocError::unknown(Place::NOWHERE, kind, value, known))
 }
 
@@ -277,8 +277,8 @@ fn percent_decode(text: &str, plus_is_space: bool) -> Result<String, Vec<u8>> {
     while let Some(byte) = rest.next() {
         bytes.push(match byte {
             b'%' => {
-                let mut digit = || char::from(rest.next()?).to_digit(16);
-                match digit().zip(digit()) {
+                let mut next_hex_digit = || char::from(rest.next()?).to_digit(16);
+                match next_hex_digit().zip(next_hex_digit()) {
                     Some((high, low)) => (high * 16 + low) as u8,
                     None => return Err(bytes),
                 }
@@ -294,7 +294,7 @@ fn percent_decode(text: &str, plus_is_space: bool) -> Result<String, Vec<u8>> {
 mod tests {
     use super::*;
 
-    fn problems(query: &str, fragment: &str) -> Vec<String> {
+    fn error_messages(query: &str, fragment: &str) -> Vec<String> {
         let (_, problems) = read_url(query, fragment);
         problems.iter().map(ToString::to_string).collect()
     }
@@ -337,8 +337,8 @@ mod tests {
         let text = "title a + b\nmonitors 3\nnote 1s \"一&\"";
         assert_eq!(options.text.as_deref(), Some(text));
         assert_eq!((options.seed, options.theme), (Some(9), Theme::Light));
-        let (both, problems) = read_url("?scenario=cold-start", fragment);
-        assert_eq!((both.scenario, both.text.is_some()), (None, true));
+        let (combined_options, problems) = read_url("?scenario=cold-start", fragment);
+        assert_eq!((combined_options.scenario, combined_options.text.is_some()), (None, true));
         assert_eq!(problems.len(), 1);
     }
 
@@ -357,7 +357,7 @@ mod tests {
         assert_eq!(resolve("?mon=3"), Err(unknown("3")));
         assert_eq!(resolve("?mon=mon.x"), Err(unknown("x")));
         assert_eq!(
-            problems("?mon=-1&mon=a%20b", ""),
+            error_messages("?mon=-1&mon=a%20b", ""),
             ["-1", "a b"].map(|value| { format!("mon: expected a monitor's name or initial rank, found `{value}`") })
         );
     }
@@ -365,14 +365,14 @@ mod tests {
     #[test]
     fn query_and_fragment_decode_to_same_document() {
         let json = r#"{ "monscope": 1, "title": "a + b", "monitors": 3 }"#;
-        let plain = "%7B%20%22monscope%22%3A%201%2C%20%22title%22%3A%20%22a%20%2B%20b%22%2C%20\
+        let percent_encoded = "%7B%20%22monscope%22%3A%201%2C%20%22title%22%3A%20%22a%20%2B%20b%22%2C%20\
                      %22monitors%22%3A%203%20%7D";
         // The same document, compressed.
         let compressed = "eNqrVlDKzc8rTs4vSFWyUjDUUVAqySzJAbGVEhW0FZKUdMAKMkvyi4qBgsYKtQB6eA6C";
         for (query, fragment) in [
-            (["?s=", plain].concat(), String::new()),
+            (["?s=", percent_encoded].concat(), String::new()),
             (["?s=", compressed].concat(), String::new()),
-            (String::new(), ["#s=", plain].concat()),
+            (String::new(), ["#s=", percent_encoded].concat()),
             (String::new(), ["#s=", compressed].concat()),
         ] {
             let (options, problems) = read_url(&query, &fragment);
@@ -388,7 +388,7 @@ mod tests {
         let query = "?scenario=leader-dise&seed=-1&t=yes&speed=1e9&show=stage,lgo,lesson&theme=blue\
                      &lang=zh&embed=maybe&sped=2&autoplay=0";
         assert_eq!(
-            problems(query, "#s=eJwrycxJVUgsSgUAF3wD-Q"),
+            error_messages(query, "#s=eJwrycxJVUgsSgUAF3wD-Q"),
             [
                 "scenario: `leader-dise` is not a built-in scenario; did you mean `leader-dies`?",
                 "seed: expected a whole number, found `-1`",
@@ -405,7 +405,7 @@ mod tests {
         assert_eq!(options.show, Some(vec![Panel::Stage]));
         assert_eq!(options.autoplay, Some(false));
         for (query, fragment) in [("?seed=%E4%B8", ""), ("?seed=%4", ""), ("", "t=%zz")] {
-            let problems = problems(query, fragment);
+            let problems = error_messages(query, fragment);
             assert!(
                 problems[0].ends_with("this part of the URL is corrupt; copy the complete URL again"),
                 "{problems:?}"

@@ -6,7 +6,7 @@ use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 
 use super::page_options::{Named, PANELS, PageOptions, Panel, Theme};
 use crate::scenario::Scenario;
-use crate::scenario::recovery::{Recovered, recover};
+use crate::scenario::recovery::{PartialParse, parse_with_recovery};
 use crate::scenario::syntax::{DocError, Number, Place};
 use crate::text::Phrase;
 
@@ -22,14 +22,14 @@ impl PageOptions {
         let number = |number: Option<u32>| number.map(|number| number.to_string());
         let panel = |panel: Panel| PANELS.iter().find(|(_, other)| *other == panel).map_or("", |(name, _)| *name);
         let show = self.show.as_ref().map(|show| show.iter().map(|item| panel(*item)).collect::<Vec<_>>().join(","));
-        let notes = |waits: bool| String::from(if waits { "wait" } else { "run" });
-        let flag = |is_on: bool| String::from(if is_on { "" } else { "0" });
+        let format_notes = |waits: bool| String::from(if waits { "wait" } else { "run" });
+        let format_flag = |is_on: bool| String::from(if is_on { "" } else { "0" });
         let pairs = [
             ("scenario", self.scenario.map(str::to_owned)),
             ("seed", self.seed.map(|seed| seed.to_string())),
             ("t", self.at.map(|at| Number::thousandths(at.0).to_string())),
             ("events", number(self.events)),
-            ("autoplay", self.autoplay.map(flag)),
+            ("autoplay", self.autoplay.map(format_flag)),
             ("speed", self.speed_milli.map(|speed| Number::thousandths(speed.into()).to_string())),
             ("show", show),
             ("panel", self.panel.map(|item| panel(item).to_owned())),
@@ -37,7 +37,7 @@ impl PageOptions {
             ("event", number(self.event)),
             ("theme", (self.theme != Theme::Auto).then(|| self.theme.name().to_owned())),
             ("embed", self.embed.then(String::new)),
-            ("notes", self.waits_at_notes.map(notes)),
+            ("notes", self.waits_at_notes.map(format_notes)),
             ("present", self.presents.then(String::new)),
         ];
         pairs.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()
@@ -56,9 +56,12 @@ impl PageOptions {
             push(name, &value);
         }
         if let Some(text) = &self.text {
-            let plain = percent_encode(text);
+            let percent_encoded = percent_encode(text);
             let compressed = compressed.map(encode_base64url);
-            push("s", &compressed.filter(|compressed| compressed.len() < plain.len()).unwrap_or(plain));
+            push(
+                "s",
+                &compressed.filter(|compressed| compressed.len() < percent_encoded.len()).unwrap_or(percent_encoded),
+            );
         }
         fragment
     }
@@ -80,8 +83,8 @@ fn percent_encode(text: &str) -> String {
         if byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_') {
             encoded.push(byte.into());
         } else {
-            let digit = |value: u8| char::from(b"0123456789ABCDEF"[usize::from(value)]);
-            encoded.extend(['%', digit(byte >> 4), digit(byte & 15)]);
+            let hex_digit = |value: u8| char::from(b"0123456789ABCDEF"[usize::from(value)]);
+            encoded.extend(['%', hex_digit(byte >> 4), hex_digit(byte & 15)]);
         }
     }
     encoded
@@ -91,10 +94,10 @@ fn percent_encode(text: &str) -> String {
 fn encode_base64url(bytes: &[u8]) -> String {
     let mut encoded = String::new();
     for chunk in bytes.chunks(3) {
-        let byte = |index: usize| u32::from(chunk.get(index).copied().unwrap_or_default());
-        let bits = byte(0) << 16 | byte(1) << 8 | byte(2);
-        let symbol = |index: usize| char::from(BASE64URL_ALPHABET[(bits >> (18 - 6 * index) & 63) as usize]);
-        encoded.extend((0..=chunk.len()).map(symbol));
+        let byte_at = |index: usize| u32::from(chunk.get(index).copied().unwrap_or_default());
+        let bits = byte_at(0) << 16 | byte_at(1) << 8 | byte_at(2);
+        let symbol_at = |index: usize| char::from(BASE64URL_ALPHABET[(bits >> (18 - 6 * index) & 63) as usize]);
+        encoded.extend((0..=chunk.len()).map(symbol_at));
     }
     encoded
 }
@@ -120,22 +123,22 @@ fn decode_base64url(encoded: &str) -> Vec<u8> {
 /// Decompresses a link's document. If it is corrupt, the error holds the complete lines that could be decoded.
 pub(in crate::scenario) fn decompress(encoded: &str) -> Result<String, String> {
     match decompress_to_vec_zlib_with_limit(&decode_base64url(encoded), crate::scenario::SAVED_MAX) {
-        Ok(bytes) => String::from_utf8(bytes).map_err(|error| complete_lines(error.into_bytes())),
-        Err(error) => Err(complete_lines(error.output)),
+        Ok(bytes) => String::from_utf8(bytes).map_err(|error| keep_complete_lines(error.into_bytes())),
+        Err(error) => Err(keep_complete_lines(error.output)),
     }
 }
 
-pub(in crate::scenario) fn complete_lines(mut bytes: Vec<u8>) -> String {
+pub(in crate::scenario) fn keep_complete_lines(mut bytes: Vec<u8>) -> String {
     let valid_len = std::str::from_utf8(&bytes).map_or_else(|error| error.valid_up_to(), str::len);
-    let end = bytes[..valid_len].iter().rposition(|byte| *byte == b'\n');
-    bytes.truncate(end.map_or(0, |end| end + 1));
+    let last_newline = bytes[..valid_len].iter().rposition(|byte| *byte == b'\n');
+    bytes.truncate(last_newline.map_or(0, |last_newline| last_newline + 1));
     String::from_utf8(bytes).unwrap_or_default()
 }
 
 /// Parses a link's document. Skips and reports invalid lines, which may be corrupt or from a newer version. The
 /// scenario is `None` if the remaining lines do not form one.
 pub fn read_in_part(text: &str) -> (Option<Scenario>, Vec<DocError>) {
-    let Recovered { scenario, mut errors, .. } = recover(text);
+    let PartialParse { scenario, mut errors, .. } = parse_with_recovery(text);
     if !errors.is_empty() {
         let (max_errors, outcome) = if scenario.is_some() {
             (MAX_REPORTED_LINES, Phrase::LinkPartShown)

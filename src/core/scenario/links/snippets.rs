@@ -6,19 +6,23 @@ use crate::scenario::gallery;
 use crate::scenario::syntax::Number;
 use crate::text::xml::escape_markup;
 
-pub(super) struct Element {
+pub(super) struct ElementSpec {
     tag: &'static str,
     /// The name of the element's Sphinx directive and Markdown code block.
-    block: &'static str,
+    block_name: &'static str,
     script: &'static str,
     wasm: &'static str,
 }
 
-pub(super) const MON_SCOPE: Element =
-    Element { tag: "mon-scope", block: "monscope", script: "monscope-element.js", wasm: "monscope-page_bg.wasm" };
-const MON_FIGURE: Element = Element {
+pub(super) const MON_SCOPE: ElementSpec = ElementSpec {
+    tag: "mon-scope",
+    block_name: "monscope",
+    script: "monscope-element.js",
+    wasm: "monscope-page_bg.wasm",
+};
+const MON_FIGURE: ElementSpec = ElementSpec {
     tag: "mon-figure",
-    block: "mon-figure",
+    block_name: "mon-figure",
     script: "monscope-figure.js",
     wasm: "monscope-figure-app_bg.wasm",
 };
@@ -37,7 +41,7 @@ pub fn figure_snippet(host: Host, folder: &str, options: &PageOptions, has_image
 }
 
 pub(super) struct Snippet<'a> {
-    pub element: &'a Element,
+    pub element: &'a ElementSpec,
     pub attributes: Vec<(&'static str, String)>,
     pub options: &'a PageOptions,
 }
@@ -45,19 +49,19 @@ pub(super) struct Snippet<'a> {
 impl Snippet<'_> {
     pub fn render(&self, host: Host, folder: &str, has_images: bool) -> String {
         match host {
-            Host::Html | Host::Frame => self.html(&escape_markup(folder), has_images),
-            Host::Sphinx => self.directive(),
-            Host::MdBook if self.text().is_empty() => self.tag(""),
-            Host::MdBook => self.fenced_block(),
+            Host::Html | Host::Frame => self.render_html(&escape_markup(folder), has_images),
+            Host::Sphinx => self.render_sphinx_directive(),
+            Host::MdBook if self.scenario_text().is_empty() => self.render_element(""),
+            Host::MdBook => self.render_fenced_block(),
         }
     }
 
-    fn text(&self) -> &str {
+    fn scenario_text(&self) -> &str {
         self.options.text.as_deref().unwrap_or_default()
     }
 
-    fn html(&self, folder: &str, has_images: bool) -> String {
-        let Element { script, wasm, .. } = self.element;
+    fn render_html(&self, folder: &str, has_images: bool) -> String {
+        let ElementSpec { script, wasm, .. } = self.element;
         let fallback = self.options.scenario.and_then(gallery::find).filter(|_| has_images).map(|entry| {
             let (slug, title) = (entry.slug, escape_markup(entry.headline()));
             // Set the width with an attribute, because a strict Content Security Policy blocks inline styles.
@@ -67,11 +71,11 @@ impl Snippet<'_> {
         format!(
             "<link rel=\"preload\" as=\"fetch\" crossorigin href=\"{folder}{wasm}\">\n\
              <script type=\"module\" blocking=\"render\" src=\"{folder}{script}\"></script>\n{}",
-            self.tag(&fallback.unwrap_or_default())
+            self.render_element(&fallback.unwrap_or_default())
         )
     }
 
-    fn tag(&self, fallback: &str) -> String {
+    fn render_element(&self, fallback: &str) -> String {
         let mut tag = ["<", self.element.tag].concat();
         for (name, value) in &self.attributes {
             tag.extend([" ", name]);
@@ -79,41 +83,41 @@ impl Snippet<'_> {
                 tag.extend(["=\"", value, "\""]);
             }
         }
-        let line_break = if self.text().is_empty() { "" } else { "\n" };
-        tag.extend([">", line_break, &escape_markup(self.text()), fallback, "</", self.element.tag, ">\n"]);
+        let line_break = if self.scenario_text().is_empty() { "" } else { "\n" };
+        tag.extend([">", line_break, &escape_markup(self.scenario_text()), fallback, "</", self.element.tag, ">\n"]);
         tag
     }
 
-    fn directive(&self) -> String {
-        let mut lines = [".. ", self.element.block, "::"].concat();
+    fn render_sphinx_directive(&self) -> String {
+        let mut output = [".. ", self.element.block_name, "::"].concat();
         if let Some(scenario) = self.options.scenario {
-            lines.extend([" ", scenario]);
+            output.extend([" ", scenario]);
         }
-        lines.push('\n');
+        output.push('\n');
         for (name, value) in self.attributes.iter().filter(|(name, _)| *name != "scenario") {
             let space = if value.is_empty() { "" } else { " " };
-            lines.extend(["   :", name, ":", space, value, "\n"]);
+            output.extend(["   :", name, ":", space, value, "\n"]);
         }
-        if !self.text().is_empty() {
-            lines.push('\n');
+        if !self.scenario_text().is_empty() {
+            output.push('\n');
         }
-        for line in self.text().lines() {
-            lines.extend(["   ", &replace_line_breaks(line), "\n"]);
+        for line in self.scenario_text().lines() {
+            output.extend(["   ", &replace_line_breaks(line), "\n"]);
         }
-        lines
+        output
     }
 
-    fn fenced_block(&self) -> String {
+    fn render_fenced_block(&self) -> String {
         let mut fence = String::from("```");
-        while self.text().contains(&fence) {
+        while self.scenario_text().contains(&fence) {
             fence.push('`');
         }
-        let mut block = [&fence, self.element.block].concat();
+        let mut block = [&fence, self.element.block_name].concat();
         for (name, value) in &self.attributes {
             let equals = if value.is_empty() { "" } else { "=" };
             block.extend([",", name, equals, value]);
         }
-        block.extend(["\n", self.text(), &fence, "\n"]);
+        block.extend(["\n", self.scenario_text(), &fence, "\n"]);
         block
     }
 }

@@ -1,6 +1,6 @@
 //! Applies changed settings to a scenario, and adapts its script, story and comparison.
 
-use super::members::Members;
+use super::members::MonitorRemapping;
 use super::{Setting, Settings, split_names};
 use crate::mon::release::options::{OPTIONS, Unit};
 use crate::mon::{Edition, MonId, Span, Time};
@@ -35,7 +35,7 @@ impl Settings {
         if self.all_wrong().next().is_some() {
             return None;
         }
-        let members = Members::new(original, &self.names());
+        let members = MonitorRemapping::new(original, &self.names());
         let mut dropped = Left::default();
         let mut scenario = Scenario {
             monitors: members.monitors.clone(),
@@ -58,23 +58,23 @@ impl Settings {
             }
         }
         self.apply_election_rules(&mut scenario, &mut dropped);
-        let span = |setting| self.stored_value(setting).map(Span);
-        let share = |setting| Some(Share(self.stored_value(setting)? as u32));
-        scenario.network.latency = (span(Setting::Shortest)?, span(Setting::Longest)?);
+        let read_span = |setting| self.stored_value(setting).map(Span);
+        let read_fraction = |setting| Some(Share(self.stored_value(setting)? as u32));
+        scenario.network.latency = (read_span(Setting::Shortest)?, read_span(Setting::Longest)?);
         scenario.network.session = self.session();
-        scenario.network.loss = share(Setting::Loss)?;
-        scenario.network.duplicate = share(Setting::Duplicate)?;
+        scenario.network.loss = read_fraction(Setting::Loss)?;
+        scenario.network.duplicate = read_fraction(Setting::Duplicate)?;
         for (index, option) in OPTIONS.iter().enumerate() {
             let setting = Setting::Option(index as u8);
-            let stored = match option.unit {
+            let raw_value = match option.unit {
                 Unit::Flag => u64::from(self.text(setting) == "true"),
                 Unit::Names => members.name_mask(split_names(self.text(setting))),
                 _ => self.stored_value(setting)?,
             };
-            option.set(&mut scenario.options, stored);
+            option.set(&mut scenario.options, raw_value);
         }
         adapt_script(&mut scenario, &members, &mut dropped);
-        boot_added(&mut scenario, &members);
+        boot_added_monitors(&mut scenario, &members);
         adapt_story(&mut scenario, &members, &mut dropped);
         adapt_comparison(&mut scenario, &members);
         Some((scenario, dropped))
@@ -107,14 +107,14 @@ impl Settings {
 }
 
 /// Adapts an action to the new monitors and settings. Returns `None` if it no longer applies.
-fn adapt_action(action: &Action, scenario: &Scenario, members: &Members) -> Option<Action> {
+fn adapt_action(action: &Action, scenario: &Scenario, members: &MonitorRemapping) -> Option<Action> {
     let is_supported = scenario.edition == Edition::Modern || !MODERN_ACTIONS.contains(&action.name());
     let action = remap_action(action, members).filter(|_| is_supported)?;
     action.check(scenario.monitors.len(), scenario.network.session).ok()?;
     Some(action)
 }
 
-fn adapt_script(scenario: &mut Scenario, members: &Members, dropped: &mut Left) {
+fn adapt_script(scenario: &mut Scenario, members: &MonitorRemapping, dropped: &mut Left) {
     let adapt = |action: &Action| adapt_action(action, scenario, members);
     let mut script = Vec::new();
     for scripted in &scenario.script {
@@ -123,44 +123,44 @@ fn adapt_script(scenario: &mut Scenario, members: &Members, dropped: &mut Left) 
             None => dropped.script.push(scripted.clone()),
         }
     }
-    let mut repeated = Vec::new();
+    let mut repeated_actions = Vec::new();
     for every in &scenario.every {
-        repeated.extend(adapt_every(every, &adapt, &mut dropped.script));
+        repeated_actions.extend(adapt_every(every, &adapt, &mut dropped.script));
     }
-    (scenario.script, scenario.every) = (script, repeated);
+    (scenario.script, scenario.every) = (script, repeated_actions);
 }
 
 /// Adds new monitors to the script's first `boot` action, if it lists monitors by name. They would otherwise never
 /// start.
-fn boot_added(scenario: &mut Scenario, members: &Members) {
+fn boot_added_monitors(scenario: &mut Scenario, members: &MonitorRemapping) {
     let is_member = |mon: &MonId| scenario.monitors[mon.index()].seat;
     let first_boot = scenario.script.iter_mut().find_map(|scripted| match &mut scripted.action {
         Action::Boot(mons) if mons.is_empty() || mons.iter().any(is_member) => Some(mons),
         _ => None,
     });
     if let Some(mons) = first_boot.filter(|mons| !mons.is_empty()) {
-        mons.extend(members.added());
+        mons.extend(members.added_mons());
     }
 }
 
 /// Drops the steps of a repeated action that no longer apply. The remaining steps keep their times.
 fn adapt_every(every: &Every, adapt: &dyn Fn(&Action) -> Option<Action>, dropped: &mut Vec<Scripted>) -> Option<Every> {
-    let mut kept: Option<Every> = None;
+    let mut adapted_every: Option<Every> = None;
     let mut delay = Span::ZERO;
-    let first = (Span::ZERO, &every.action);
+    let first_step = (Span::ZERO, &every.action);
     let then = every.then.iter().map(|then| (then.after, &then.action));
-    for (after, action) in std::iter::once(first).chain(then) {
+    for (after, action) in std::iter::once(first_step).chain(then) {
         delay = Span(delay.0.saturating_add(after.0));
         let Some(action) = adapt(action) else {
             dropped.push(Scripted { at: every.from + delay, action: action.clone(), by: By::Author });
             continue;
         };
         let after = std::mem::take(&mut delay);
-        match &mut kept {
-            Some(kept) => kept.then.push(Then { after, action }),
+        match &mut adapted_every {
+            Some(adapted_every) => adapted_every.then.push(Then { after, action }),
             None => {
                 let shift = |at: Time| Time((at + after).0.min(limits::TIME_MAX));
-                kept = Some(Every {
+                adapted_every = Some(Every {
                     period: every.period,
                     from: shift(every.from),
                     to: shift(every.to),
@@ -170,11 +170,11 @@ fn adapt_every(every: &Every, adapt: &dyn Fn(&Action) -> Option<Action>, dropped
             }
         }
     }
-    kept
+    adapted_every
 }
 
 /// Maps an action to the new monitor ids. Returns `None` if too few of its monitors remain.
-fn remap_action(action: &Action, members: &Members) -> Option<Action> {
+fn remap_action(action: &Action, members: &MonitorRemapping) -> Option<Action> {
     let mut action = action.clone();
     match &mut action {
         Action::Boot(mons)
@@ -213,8 +213,8 @@ fn remap_action(action: &Action, members: &Members) -> Option<Action> {
 }
 
 /// Removes the `compare` lines if any of them is invalid under the new settings.
-fn adapt_comparison(scenario: &mut Scenario, members: &Members) {
-    let applies = |change: &Change| match change {
+fn adapt_comparison(scenario: &mut Scenario, members: &MonitorRemapping) {
+    let is_still_valid = |change: &Change| match change {
         Change::Strategy(_) => scenario.edition == Edition::Modern,
         Change::Loss(_) => scenario.network.session.may_lose(),
         Change::With(_, action) | Change::Without(_, action) => {
@@ -222,14 +222,14 @@ fn adapt_comparison(scenario: &mut Scenario, members: &Members) {
         }
         _ => true,
     };
-    if !scenario.compare.iter().all(applies) {
+    if !scenario.compare.iter().all(is_still_valid) {
         scenario.compare.clear();
     }
     scenario.drop_invalid_comparison();
 }
 
 /// Drops expectations about removed monitors. If any is dropped, or a lesson's action changes, drops the story too.
-fn adapt_story(scenario: &mut Scenario, members: &Members, dropped: &mut Left) {
+fn adapt_story(scenario: &mut Scenario, members: &MonitorRemapping, dropped: &mut Left) {
     let adapt = |condition: &mut Condition| match condition {
         Condition::Leader(Some(mon))
         | Condition::State(mon, _)

@@ -6,42 +6,42 @@ use super::{Setting, Settings};
 use crate::mon::{MonId, Rank, RankSet};
 use crate::scenario::{MonSpec, Scenario, Starts, default_addr, default_name, limits};
 
-pub(super) struct Members {
+pub(super) struct MonitorRemapping {
     pub(super) monitors: Vec<MonSpec>,
     /// The new id of each original monitor, or `None` if it was removed.
     pub(super) new_ids: Vec<Option<MonId>>,
 }
 
-impl Members {
+impl MonitorRemapping {
     /// Matches `names` to the original monitors. An existing name keeps its monitor, and a new name at the index of a
     /// removed monitor renames it. Any other name adds a monitor with the stored state of the last original member.
     pub(super) fn new(original: &Scenario, names: &[&str]) -> Self {
-        let old = &original.monitors;
+        let old_monitors = &original.monitors;
         let member_count = original.seats();
         let mut old_indices: Vec<Option<usize>> =
-            names.iter().map(|name| old.iter().position(|mon| mon.name == *name)).collect();
+            names.iter().map(|name| old_monitors.iter().position(|mon| mon.name == *name)).collect();
         for index in 0..names.len().min(member_count) {
             if old_indices[index].is_none() && !old_indices.contains(&Some(index)) {
                 old_indices[index] = Some(index);
             }
         }
         let non_members: Vec<usize> =
-            (member_count..old.len()).filter(|index| !old_indices.contains(&Some(*index))).collect();
-        let mut new_ids = vec![None; old.len()];
-        let mut indexed = old.iter().enumerate();
-        let has_default_addrs = indexed.all(|(index, mon)| mon.addr == default_addr(index));
+            (member_count..old_monitors.len()).filter(|index| !old_indices.contains(&Some(*index))).collect();
+        let mut new_ids = vec![None; old_monitors.len()];
+        let mut indexed_monitors = old_monitors.iter().enumerate();
+        let has_default_addrs = indexed_monitors.all(|(index, mon)| mon.addr == default_addr(index));
         let mut monitors: Vec<MonSpec> = Vec::new();
         for (index, name) in names.iter().enumerate() {
             let mut monitor = match old_indices[index] {
-                Some(old_index) => old[old_index].clone(),
-                None => new_monitor(old.get(member_count.saturating_sub(1)), index),
+                Some(old_index) => old_monitors[old_index].clone(),
+                None => new_monitor(old_monitors.get(member_count.saturating_sub(1)), index),
             };
             (*name).clone_into(&mut monitor.name);
             monitor.seat = true;
             if has_default_addrs {
                 monitor.addr = default_addr(index);
             } else if old_indices[index].is_none() {
-                monitor.addr = next_addr(&[old, &monitors[..]].concat());
+                monitor.addr = next_addr(&[old_monitors, &monitors[..]].concat());
             }
             monitors.push(monitor);
             if let Some(old_index) = old_indices[index] {
@@ -49,7 +49,7 @@ impl Members {
             }
         }
         for old_index in non_members {
-            let (index, mut monitor) = (monitors.len(), old[old_index].clone());
+            let (index, mut monitor) = (monitors.len(), old_monitors[old_index].clone());
             if has_default_addrs {
                 monitor.addr = default_addr(index);
             }
@@ -80,7 +80,7 @@ impl Members {
     }
 
     /// Returns the monitors that are not in the original scenario.
-    pub(super) fn added(&self) -> impl Iterator<Item = MonId> {
+    pub(super) fn added_mons(&self) -> impl Iterator<Item = MonId> {
         (0..self.monitors.len()).map(|index| MonId(index as u8)).filter(|mon| !self.new_ids.contains(&Some(*mon)))
     }
 
@@ -153,7 +153,7 @@ impl Settings {
             };
             names.push(name);
         }
-        self.texts[Setting::Names.place()] = names.join(" ");
+        self.field_texts[Setting::Names.place()] = names.join(" ");
     }
 }
 
@@ -163,8 +163,8 @@ fn next_name(last: Option<&String>, is_taken: &dyn Fn(&String) -> bool) -> Strin
     let stem = last.trim_end_matches(|c: char| c.is_ascii_digit());
     let with_number = |n: u64| {
         let digits = n.to_string();
-        let zeros = (last.len() - stem.len()).saturating_sub(digits.len());
-        [stem, &"0".repeat(zeros), &digits].concat()
+        let padding_len = (last.len() - stem.len()).saturating_sub(digits.len());
+        [stem, &"0".repeat(padding_len), &digits].concat()
     };
     let last_number: Option<u64> = last[stem.len()..].parse().ok();
     let numbers = last_number.filter(|_| !stem.is_empty()).into_iter();

@@ -13,7 +13,7 @@ mod tests;
 pub use change::Left;
 pub use groups::Group;
 
-use super::format::keywords::strip_mon;
+use super::format::keywords::strip_mon_prefix;
 use super::format::read::check_name;
 use crate::mon::RankSet;
 use crate::mon::release::options::{OPTIONS, OptionInfo, Unit};
@@ -88,14 +88,14 @@ impl Setting {
     /// Returns the default value as text, or `None` if the setting has no default.
     pub fn usual(self) -> Option<String> {
         let lacks_default = matches!(self, Self::Monitors | Self::Names | Self::Seed);
-        (!lacks_default).then(|| self.text(&Scenario::of(0)))
+        (!lacks_default).then(|| self.format_value(&Scenario::of(0)))
     }
 
-    fn text(self, scenario: &Scenario) -> String {
+    fn format_value(self, scenario: &Scenario) -> String {
         let network = &scenario.network;
-        let stored = match self {
+        let raw_value = match self {
             Self::Monitors => scenario.seats() as u64,
-            Self::Names => return names(&scenario.monitors[..scenario.seats()]).join(" "),
+            Self::Names => return monitor_names(&scenario.monitors[..scenario.seats()]).join(" "),
             Self::Edition => return scenario.edition.name().to_owned(),
             Self::Strategy => return scenario.strategy.name().to_owned(),
             Self::Seed => scenario.seed,
@@ -107,12 +107,12 @@ impl Setting {
             Self::Option(_) => self.option().map_or(0, |option| option.get(&scenario.options)),
         };
         match self.option().map(|option| option.unit) {
-            Some(Unit::Flag) => String::from(if stored == 0 { "false" } else { "true" }),
+            Some(Unit::Flag) => String::from(if raw_value == 0 { "false" } else { "true" }),
             Some(Unit::Names) => {
-                let monitors = RankSet(stored).iter().filter_map(|bit| scenario.monitors.get(bit.index()));
+                let monitors = RankSet(raw_value).iter().filter_map(|bit| scenario.monitors.get(bit.index()));
                 monitors.map(|mon| mon.name.as_str()).collect::<Vec<_>>().join(" ")
             }
-            _ => self.format_number(stored),
+            _ => self.format_number(raw_value),
         }
     }
 
@@ -133,10 +133,13 @@ impl Setting {
         }
     }
 
-    fn format_number(self, stored: u64) -> String {
+    fn format_number(self, raw_value: u64) -> String {
         let (scale, _) = self.scale_and_range();
-        let number =
-            if scale == 1 { Number::whole(stored) } else { Number::millionths(stored * u64::from(1_000_000 / scale)) };
+        let number = if scale == 1 {
+            Number::whole(raw_value)
+        } else {
+            Number::millionths(raw_value * u64::from(1_000_000 / scale))
+        };
         number.to_string()
     }
 
@@ -145,12 +148,12 @@ impl Setting {
         let (scale, (min, max)) = self.scale_and_range();
         let digits = text.strip_suffix('%').unwrap_or(text).trim_end();
         let in_seconds = self.option().is_some_and(|option| option.unit == Unit::Seconds);
-        let stored = match Number::parse(digits) {
+        let raw_value = match Number::parse(digits) {
             Some(number) => number.scaled(scale),
             None if in_seconds || matches!(self, Self::Shortest | Self::Longest) => parse_time(&text.replace(' ', "")),
             None => None,
         };
-        stored.filter(|stored| (min..=max).contains(stored))
+        raw_value.filter(|raw_value| (min..=max).contains(raw_value))
     }
 }
 
@@ -174,7 +177,7 @@ pub enum Wrong {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
-    texts: Vec<String>,
+    field_texts: Vec<String>,
     /// Names that were removed by lowering the monitor count. Raising the count restores them.
     spare_names: Vec<String>,
     non_members: Vec<String>,
@@ -183,9 +186,9 @@ pub struct Settings {
 impl Settings {
     pub fn of(scenario: &Scenario) -> Self {
         Self {
-            texts: Setting::all().map(|setting| setting.text(scenario)).collect(),
+            field_texts: Setting::all().map(|setting| setting.format_value(scenario)).collect(),
             spare_names: Vec::new(),
-            non_members: names(&scenario.monitors[scenario.seats()..]),
+            non_members: monitor_names(&scenario.monitors[scenario.seats()..]),
         }
     }
 
@@ -193,14 +196,14 @@ impl Settings {
         match setting {
             // Strategies other than classic require the modern edition.
             Setting::Edition if self.text(Setting::Strategy) != Strategy::Classic.name() => Edition::Modern.name(),
-            _ => self.texts.get(setting.place()).map_or("", String::as_str),
+            _ => self.field_texts.get(setting.place()).map_or("", String::as_str),
         }
     }
 
     /// Changes a setting and those that depend on it. The monitor count and names stay in sync, and selecting Luminous
     /// resets the strategy to classic.
     pub fn set(&mut self, setting: Setting, text: &str) {
-        text.clone_into(&mut self.texts[setting.place()]);
+        text.clone_into(&mut self.field_texts[setting.place()]);
         match setting {
             Setting::Monitors => {
                 if let Some(count) = setting.parse(text) {
@@ -208,7 +211,8 @@ impl Settings {
                 }
             }
             Setting::Names => {
-                self.texts[Setting::Monitors.place()] = Setting::Monitors.format_number(self.names().len() as u64);
+                self.field_texts[Setting::Monitors.place()] =
+                    Setting::Monitors.format_number(self.names().len() as u64);
             }
             Setting::Edition if text == Edition::Luminous.name() => {
                 self.set(Setting::Strategy, Strategy::Classic.name());
@@ -227,7 +231,7 @@ impl Settings {
             Kind::Choice(_) | Kind::Flag => None,
             Kind::Words => self.validate_names(setting),
             Kind::Number => {
-                let Some(stored) = self.stored_value(setting) else {
+                let Some(raw_value) = self.stored_value(setting) else {
                     let (scale, (min, max)) = setting.scale_and_range();
                     return Some(Wrong::Number(
                         setting.format_number(min),
@@ -239,10 +243,10 @@ impl Settings {
                 match setting {
                     Setting::Longest => self
                         .stored_value(Setting::Shortest)
-                        .is_some_and(|shortest| shortest > stored)
+                        .is_some_and(|shortest| shortest > raw_value)
                         .then_some(Wrong::Order),
-                    Setting::Loss if stored > 0 && !session.may_lose() => Some(Wrong::LosesNothing),
-                    Setting::Duplicate if stored > 0 && session != Session::Lossy => Some(Wrong::ComesOnce),
+                    Setting::Loss if raw_value > 0 && !session.may_lose() => Some(Wrong::LosesNothing),
+                    Setting::Duplicate if raw_value > 0 && session != Session::Lossy => Some(Wrong::ComesOnce),
                     _ => None,
                 }
             }
@@ -255,9 +259,9 @@ impl Settings {
 
     fn validate_names(&self, setting: Setting) -> Option<Wrong> {
         let names = self.names();
-        let others = || self.non_members.iter().map(String::as_str).filter(|name| !names.contains(name));
+        let non_member_names = || self.non_members.iter().map(String::as_str).filter(|name| !names.contains(name));
         if setting != Setting::Names {
-            let is_unknown = |name: &&str| !names.contains(name) && !others().any(|other| other == *name);
+            let is_unknown = |name: &&str| !names.contains(name) && !non_member_names().any(|other| other == *name);
             return Some(Wrong::Nobody(split_names(self.text(setting)).find(is_unknown)?.to_owned()));
         }
         if let Some(name) = names.iter().find(|name| check_name(name).is_err()) {
@@ -270,7 +274,7 @@ impl Settings {
         if names.is_empty() {
             return Some(Wrong::Name(String::new()));
         }
-        (names.len() + others().count() > limits::MONS_MAX as usize).then_some(Wrong::TooMany)
+        (names.len() + non_member_names().count() > limits::MONS_MAX as usize).then_some(Wrong::TooMany)
     }
 
     /// Parses a setting into its stored value. An empty field uses the default, if there is one.
@@ -290,10 +294,10 @@ impl Settings {
     }
 }
 
-fn names(monitors: &[MonSpec]) -> Vec<String> {
+fn monitor_names(monitors: &[MonSpec]) -> Vec<String> {
     monitors.iter().map(|mon| mon.name.clone()).collect()
 }
 
 fn split_names(text: &str) -> impl Iterator<Item = &str> {
-    text.split(|c: char| c == ',' || c.is_whitespace()).filter(|word| !word.is_empty()).map(strip_mon)
+    text.split(|c: char| c == ',' || c.is_whitespace()).filter(|word| !word.is_empty()).map(strip_mon_prefix)
 }

@@ -28,9 +28,9 @@ fn apply_changes(scenario: &Scenario, changes: &[(Setting, &str)]) -> (Scenario,
 
 #[test]
 fn applies_several_settings_together() {
-    let before = read("monitors 5\nseed 42\nat 12s kill 0");
+    let original = read("monitors 5\nseed 42\nat 12s kill 0");
     let (scenario, dropped) = apply_changes(
-        &before,
+        &original,
         &[
             (Setting::Monitors, "7"),
             (Setting::Strategy, "connectivity"),
@@ -52,30 +52,30 @@ fn applies_several_settings_together() {
 fn invalid_input_reports_allowed_values() {
     let mut settings = Settings::of(&Scenario::of(3));
     let mut validate = |setting: Setting, text: &str| {
-        let before = settings.clone();
+        let original = settings.clone();
         settings.set(setting, text);
         let error = settings.wrong(setting);
         assert_eq!(settings.text(setting), text, "nothing typed is lost");
         assert_eq!(error.is_some(), settings.apply(&Scenario::of(3)).is_none());
-        settings = before;
+        settings = original;
         error
     };
-    let number = |min: &str, max: &str, decimals| Some(Wrong::Number(min.to_owned(), max.to_owned(), decimals));
+    let range_error = |min: &str, max: &str, decimals| Some(Wrong::Number(min.to_owned(), max.to_owned(), decimals));
     let name = |name: &str| Some(Wrong::Name(name.to_owned()));
-    assert_eq!(validate(Setting::Monitors, "32"), number("1", "31", 0));
-    assert_eq!(validate(Setting::Monitors, "0"), number("1", "31", 0));
-    assert_eq!(validate(Setting::Monitors, "three"), number("1", "31", 0));
+    assert_eq!(validate(Setting::Monitors, "32"), range_error("1", "31", 0));
+    assert_eq!(validate(Setting::Monitors, "0"), range_error("1", "31", 0));
+    assert_eq!(validate(Setting::Monitors, "three"), range_error("1", "31", 0));
     assert_eq!(validate(Setting::Names, "a b/c"), name("b/c"));
     assert_eq!(validate(Setting::Names, " "), name(""));
     assert_eq!(validate(Setting::Names, "a, mon.b, a"), Some(Wrong::Twice("a".into())));
-    assert_eq!(validate(Setting::Seed, "-1"), number("0", "18446744073709551615", 0));
-    assert_eq!(validate(Setting::Shortest, "soon"), number("0", "3600000", 3));
+    assert_eq!(validate(Setting::Seed, "-1"), range_error("0", "18446744073709551615", 0));
+    assert_eq!(validate(Setting::Shortest, "soon"), range_error("0", "3600000", 3));
     assert_eq!(validate(Setting::Longest, "0.5"), Some(Wrong::Order));
-    assert_eq!(validate(Setting::Loss, "101"), number("0", "100", 4));
+    assert_eq!(validate(Setting::Loss, "101"), range_error("0", "100", 4));
     assert_eq!(validate(Setting::Loss, "2"), Some(Wrong::LosesNothing));
     assert_eq!(validate(Setting::Duplicate, "2"), Some(Wrong::ComesOnce));
-    assert_eq!(validate(option("mon_lease"), "0"), number("0.01", "86400", 6));
-    assert_eq!(validate(option("paxos_min"), "1.5"), number("0", "1000000000", 0));
+    assert_eq!(validate(option("mon_lease"), "0"), range_error("0.01", "86400", 6));
+    assert_eq!(validate(option("paxos_min"), "1.5"), range_error("0", "1000000000", 0));
     assert_eq!(validate(option("mon_initial_members"), "a x"), Some(Wrong::Nobody("x".into())));
     // An empty field uses the default, and units are accepted.
     assert_eq!(validate(option("mon_lease"), ""), None);
@@ -103,34 +103,35 @@ fn names_and_count_stay_in_sync() {
 
 #[test]
 fn monitor_keeps_state_when_membership_changes() {
-    let before = read(
+    let original = read(
         "monitors 5\nmon c epoch 9\nat 1s kill 2\nat 2s partition 0 1 | 2 3 4\nat 3s kill 3 4\nat 4s quorum exit 4\n\
          at 5s boot f\nevery 10s from 10s to 30s kill 4 then restart 2 after 5s",
     );
-    let (scenario, dropped) = apply_changes(&before, &[(Setting::Names, "a b sea d")]);
+    let (scenario, dropped) = apply_changes(&original, &[(Setting::Names, "a b sea d")]);
     assert_eq!(scenario.monitors[2].epoch, Some(9), "a new name in its place is a new name");
     let expected = read(
         "monitors a b sea d\nmon sea epoch 9\nat 1s kill sea\nat 2s partition a b | sea d\nat 3s kill d\n\
          at 5s boot f\nevery 10s from 15s to 35s restart sea",
     );
     assert_eq!(scenario, expected);
-    let actions: Vec<_> = dropped.script.iter().map(|scripted| before.action_words(&scripted.action)).collect();
+    let actions: Vec<_> = dropped.script.iter().map(|scripted| original.action_words(&scripted.action)).collect();
     assert_eq!(actions, ["quorum exit 4", "kill 4"]);
     assert_eq!(dropped.script[0].at, Time(4_000_000));
 
-    let (scenario, _) = apply_changes(&before, &[(Setting::Names, "c a f")]);
+    let (scenario, _) = apply_changes(&original, &[(Setting::Names, "c a f")]);
     assert_eq!(scenario.monitors[0].epoch, Some(9), "with its name it moves");
     assert!(scenario.monitors[2].seat, "who has a name here has a seat");
 }
 
 #[test]
 fn luminous_drops_unsupported_settings() {
-    let sites = GALLERY.iter().find(|entry| entry.slug == "two-sites");
-    let (scenario, dropped) = apply_changes(&read(sites.expect("it is there").text), &[(Setting::Edition, "luminous")]);
+    let two_sites = GALLERY.iter().find(|entry| entry.slug == "two-sites");
+    let (scenario, dropped) =
+        apply_changes(&read(two_sites.expect("it is there").text), &[(Setting::Edition, "luminous")]);
     assert_eq!((scenario.strategy, scenario.tiebreaker), (Strategy::Classic, None));
     assert!(dropped.tiebreaker && !dropped.rules);
-    let rules = read("monitors 3\nedition modern\ndisallowed 0\nat 9s allow 0\nat 10s kill 1");
-    let (scenario, dropped) = apply_changes(&rules, &[(Setting::Edition, "luminous")]);
+    let scenario_with_rules = read("monitors 3\nedition modern\ndisallowed 0\nat 9s allow 0\nat 10s kill 1");
+    let (scenario, dropped) = apply_changes(&scenario_with_rules, &[(Setting::Edition, "luminous")]);
     assert!(dropped.rules && scenario.disallowed.is_empty());
     assert_eq!((dropped.script.len(), scenario.script.len()), (1, 1));
     // Selecting a strategy other than classic also selects the modern edition.
@@ -143,12 +144,12 @@ fn luminous_drops_unsupported_settings() {
 
 #[test]
 fn added_monitor_follows_existing_names_and_addresses() {
-    let map = "monitors stor1 stor2\nmon stor1 addr 10.1.0.9:6789\nmon stor2 addr 10.1.0.10:6789\n\
+    let document = "monitors stor1 stor2\nmon stor1 addr 10.1.0.9:6789\nmon stor2 addr 10.1.0.10:6789\n\
         mon stor1 epoch 40\nmon stor2 epoch 40";
-    let (scenario, _) = apply_changes(&read(map), &[(Setting::Monitors, "3")]);
-    let new = &scenario.monitors[2];
-    assert_eq!((new.name.as_str(), new.addr.as_str()), ("stor3", "10.1.0.11:6789"));
-    assert_eq!(new.epoch, Some(40));
+    let (scenario, _) = apply_changes(&read(document), &[(Setting::Monitors, "3")]);
+    let added_monitor = &scenario.monitors[2];
+    assert_eq!((added_monitor.name.as_str(), added_monitor.addr.as_str()), ("stor3", "10.1.0.11:6789"));
+    assert_eq!(added_monitor.epoch, Some(40));
 }
 
 #[test]
@@ -211,14 +212,14 @@ proptest! {
 }
 
 fn field_input() -> impl PropStrategy<Value = String> {
-    let typical =
+    let typical_inputs =
         select(vec!["", "0", "1", "2", "3", "5", "7", "31", "32", "0.5", "10 s", "a b c", "c b a x", "x y", "2 %"]);
-    prop_oneof![3 => typical.prop_map(str::to_owned), 1 => "\\PC{0,12}"]
+    prop_oneof![3 => typical_inputs.prop_map(str::to_owned), 1 => "\\PC{0,12}"]
 }
 
 #[test]
 fn reordering_names_remaps_ids() {
-    let before = read("monitors 3\nedition modern\ndisallowed c\nat 1s kill c");
-    let (scenario, _) = apply_changes(&before, &[(Setting::Names, "c a b")]);
+    let original = read("monitors 3\nedition modern\ndisallowed c\nat 1s kill c");
+    let (scenario, _) = apply_changes(&original, &[(Setting::Names, "c a b")]);
     assert_eq!(scenario.disallowed, [MonId(0)]);
 }

@@ -124,8 +124,8 @@ pub(crate) fn closest_match<'a>(word: &str, known: &[&'a str]) -> Option<&'a str
         5..=8 => 2,
         _ => 3,
     };
-    let lower = word.to_ascii_lowercase();
-    let distance = |candidate: &&str| strsim::osa_distance(&lower, &candidate.to_ascii_lowercase());
+    let lowercase_word = word.to_ascii_lowercase();
+    let distance = |candidate: &&str| strsim::osa_distance(&lowercase_word, &candidate.to_ascii_lowercase());
     let best = known
         .iter()
         .filter(|candidate| candidate.len().abs_diff(word.len()) <= max_distance)
@@ -161,8 +161,14 @@ mod tests {
         let position = Place { line: 4, column: 9 };
         let error = DocError::unknown(position, Phrase::DocAction, "kil", &["boot", "kill"]);
         assert_eq!(error.to_string(), "line 4, column 9: `kil` is not an action; did you mean `kill`?");
-        let json = error.with_path("script[3].do".to_owned());
-        assert_eq!(json.to_string(), "script[3].do (line 4, column 9): `kil` is not an action; did you mean `kill`?");
-        assert_eq!(json.at(Place::NOWHERE).to_string(), "script[3].do: `kil` is not an action; did you mean `kill`?");
+        let json_error = error.with_path("script[3].do".to_owned());
+        assert_eq!(
+            json_error.to_string(),
+            "script[3].do (line 4, column 9): `kil` is not an action; did you mean `kill`?"
+        );
+        assert_eq!(
+            json_error.at(Place::NOWHERE).to_string(),
+            "script[3].do: `kil` is not an action; did you mean `kill`?"
+        );
     }
 }

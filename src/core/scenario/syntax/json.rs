@@ -25,12 +25,12 @@ fn parse_nested(cursor: &mut Cursor<'_>, depth: usize) -> Result<Value, DocError
     }
     let data = match cursor.peek() {
         Some('{') => {
-            let field = |cursor: &mut Cursor<'_>| parse_field(cursor, depth + 1);
-            Data::Object(parse_sequence(cursor, '}', Phrase::DocCommaOrBrace, field)?)
+            let parse_member = |cursor: &mut Cursor<'_>| parse_field(cursor, depth + 1);
+            Data::Object(parse_sequence(cursor, '}', Phrase::DocCommaOrBrace, parse_member)?)
         }
         Some('[') => {
-            let item = |cursor: &mut Cursor<'_>| parse_nested(cursor, depth + 1);
-            Data::List(parse_sequence(cursor, ']', Phrase::DocCommaOrBracket, item)?)
+            let parse_element = |cursor: &mut Cursor<'_>| parse_nested(cursor, depth + 1);
+            Data::List(parse_sequence(cursor, ']', Phrase::DocCommaOrBracket, parse_element)?)
         }
         Some('"') => Data::Text(parse_string(cursor)?),
         Some('-' | '0'..='9') => parse_number(cursor)?,
@@ -56,14 +56,14 @@ fn parse_field(cursor: &mut Cursor<'_>, depth: usize) -> Result<Field, DocError>
 
 fn parse_sequence<T>(
     cursor: &mut Cursor<'_>,
-    close: char,
+    closing_delimiter: char,
     expected_separator: Phrase,
     parse_item: impl Fn(&mut Cursor<'_>) -> Result<T, DocError>,
 ) -> Result<Vec<T>, DocError> {
     let mut items = Vec::new();
     cursor.next();
     cursor.skip_whitespace();
-    while !cursor.eat(close) {
+    while !cursor.eat(closing_delimiter) {
         if !items.is_empty() && !cursor.eat(',') {
             return Err(expected_error(cursor, expected_separator));
         }
@@ -127,16 +127,16 @@ fn parse_string(cursor: &mut Cursor<'_>) -> Result<String, DocError> {
 }
 
 fn parse_unicode_escape(cursor: &mut Cursor<'_>) -> Result<char, DocError> {
-    let first = parse_hex4(cursor)?;
+    let first_code_unit = parse_hex4(cursor)?;
     let mut lookahead = cursor.clone();
-    if (0xd800..0xdc00).contains(&first) && lookahead.eat('\\') && lookahead.eat('u') {
-        let pair = [first, parse_hex4(&mut lookahead)?];
-        if let Some(Ok(c)) = char::decode_utf16(pair).next() {
+    if (0xd800..0xdc00).contains(&first_code_unit) && lookahead.eat('\\') && lookahead.eat('u') {
+        let surrogate_pair = [first_code_unit, parse_hex4(&mut lookahead)?];
+        if let Some(Ok(c)) = char::decode_utf16(surrogate_pair).next() {
             *cursor = lookahead;
             return Ok(c);
         }
     }
-    Ok(char::from_u32(first.into()).unwrap_or(char::REPLACEMENT_CHARACTER))
+    Ok(char::from_u32(first_code_unit.into()).unwrap_or(char::REPLACEMENT_CHARACTER))
 }
 
 fn parse_hex4(cursor: &mut Cursor<'_>) -> Result<u16, DocError> {
@@ -167,13 +167,13 @@ pub fn print(value: &Value) -> String {
         Data::Number(number) => number.to_string(),
         Data::Digits(text) => text.clone(),
         Data::Text(text) => print_string(text),
-        Data::List(items) => ["[", &print_all(items, ", "), "]"].concat(),
+        Data::List(items) => ["[", &print_joined(items, ", "), "]"].concat(),
         Data::Object(fields) if fields.is_empty() => "{}".to_owned(),
         Data::Object(fields) => ["{ ", &fields.iter().map(print_field).collect::<Vec<_>>().join(", "), " }"].concat(),
     }
 }
 
-fn print_all(items: &[Value], separator: &str) -> String {
+fn print_joined(items: &[Value], separator: &str) -> String {
     items.iter().map(print).collect::<Vec<_>>().join(separator)
 }
 
@@ -189,7 +189,7 @@ pub fn print_document(value: &Value) -> String {
         if !items.iter().any(is_object) {
             return print_field(field);
         }
-        let (name, items) = (print_string(&field.name), print_all(items, ",\n    "));
+        let (name, items) = (print_string(&field.name), print_joined(items, ",\n    "));
         format!("{name}: [\n    {items}\n  ]")
     });
     ["{\n  ", &fields.collect::<Vec<_>>().join(",\n  "), "\n}\n"].concat()

@@ -44,24 +44,28 @@ impl<'a> Node<'a> {
         path
     }
 
-    pub(crate) fn locate(&self, error: DocError) -> DocError {
+    pub(crate) fn attach_location(&self, error: DocError) -> DocError {
         error.at(self.value.at).with_path(self.path())
     }
 
     pub(crate) fn error(&self, message: impl Into<Said>) -> DocError {
-        self.locate(DocError::new(self.value.at, message))
+        self.attach_location(DocError::new(self.value.at, message))
     }
 
-    pub(crate) fn expected(&self, label: impl Into<Said>) -> DocError {
-        self.locate(DocError::expected(self.value.at, self.value.describe(), label))
+    pub(crate) fn expected_error(&self, label: impl Into<Said>) -> DocError {
+        self.attach_location(DocError::expected(self.value.at, self.value.describe(), label))
     }
 
-    pub(crate) fn unknown(&self, kind: impl Into<Said>, word: &str, known: &[&str]) -> DocError {
-        self.locate(DocError::unknown(self.value.at, kind, word, known))
+    pub(crate) fn unknown_word_error(&self, kind: impl Into<Said>, word: &str, known: &[&str]) -> DocError {
+        self.attach_location(DocError::unknown(self.value.at, kind, word, known))
     }
 
     pub(crate) fn fields(&self) -> Result<&'a [Field], DocError> {
-        if let Data::Object(fields) = &self.value.data { Ok(fields) } else { Err(self.expected(Phrase::DocObject)) }
+        if let Data::Object(fields) = &self.value.data {
+            Ok(fields)
+        } else {
+            Err(self.expected_error(Phrase::DocObject))
+        }
     }
 
     /// Checks that this is an object whose fields are all known, each at most once.
@@ -74,14 +78,14 @@ impl<'a> Node<'a> {
         self.check_known_fields(Phrase::DocFieldOf, name, known)
     }
 
-    fn check_known_fields(&self, kind: Phrase, owner: &str, known: &[&str]) -> Result<(), DocError> {
+    fn check_known_fields(&self, kind: Phrase, object_name: &str, known: &[&str]) -> Result<(), DocError> {
         let fields = self.fields()?;
         #[cfg(test)]
-        crate::scenario::format::samples_test::record_fields(&kind.with("name", owner), known, fields);
+        crate::scenario::format::samples_test::record_fields(&kind.with("name", object_name), known, fields);
         for (i, field) in fields.iter().enumerate() {
             let node = self.child(field);
             if !known.contains(&field.name.as_str()) {
-                return Err(node.unknown(kind.with("name", owner), &field.name, known).at(field.at));
+                return Err(node.unknown_word_error(kind.with("name", object_name), &field.name, known).at(field.at));
             }
             if fields[..i].iter().any(|other| other.name == field.name) {
                 return Err(node.error(Phrase::DocTwice.with("name", field.name.as_str())).at(field.at));
@@ -95,10 +99,10 @@ impl<'a> Node<'a> {
     }
 
     pub(crate) fn get<'b>(&'b self, name: &str) -> Option<Node<'b>> {
-        self.get_or_null(name).filter(|node| node.value.data != Data::Null)
+        self.get_including_null(name).filter(|node| node.value.data != Data::Null)
     }
 
-    pub(crate) fn get_or_null<'b>(&'b self, name: &str) -> Option<Node<'b>> {
+    pub(crate) fn get_including_null<'b>(&'b self, name: &str) -> Option<Node<'b>> {
         let Data::Object(fields) = &self.value.data else {
             return None;
         };
@@ -117,20 +121,20 @@ impl<'a> Node<'a> {
 
     pub(crate) fn items<'b>(&'b self) -> Result<impl Iterator<Item = Node<'b>>, DocError> {
         let Data::List(items) = &self.value.data else {
-            return Err(self.expected(Phrase::DocList));
+            return Err(self.expected_error(Phrase::DocList));
         };
-        Ok(self.nodes(items))
+        Ok(self.item_nodes(items))
     }
 
-    pub(crate) fn items_or_one<'b>(&'b self) -> impl Iterator<Item = Node<'b>> {
+    pub(crate) fn items_or_self<'b>(&'b self) -> impl Iterator<Item = Node<'b>> {
         let (items, single): (&[Value], _) = match &self.value.data {
             Data::List(items) => (items, None),
             _ => (&[], Some(*self)),
         };
-        self.nodes(items).chain(single)
+        self.item_nodes(items).chain(single)
     }
 
-    fn nodes<'b>(&'b self, items: &'b [Value]) -> impl Iterator<Item = Node<'b>> {
+    fn item_nodes<'b>(&'b self, items: &'b [Value]) -> impl Iterator<Item = Node<'b>> {
         items.iter().enumerate().map(move |(index, value)| Node {
             value,
             parent: Some(self),
@@ -139,7 +143,7 @@ impl<'a> Node<'a> {
     }
 
     pub(crate) fn text(&self) -> Result<&'a str, DocError> {
-        self.as_text().ok_or_else(|| self.expected(Phrase::DocText))
+        self.as_text().ok_or_else(|| self.expected_error(Phrase::DocText))
     }
 
     pub(crate) fn as_text(&self) -> Option<&'a str> {
@@ -147,11 +151,11 @@ impl<'a> Node<'a> {
     }
 
     pub(crate) fn bool(&self) -> Result<bool, DocError> {
-        if let Data::Bool(flag) = self.value.data { Ok(flag) } else { Err(self.expected(Phrase::DocFlag)) }
+        if let Data::Bool(flag) = self.value.data { Ok(flag) } else { Err(self.expected_error(Phrase::DocFlag)) }
     }
 
     /// Reads an optional boolean field, which defaults to false.
-    pub(crate) fn flag(&self, name: &str) -> Result<bool, DocError> {
+    pub(crate) fn read_flag(&self, name: &str) -> Result<bool, DocError> {
         self.get(name).map_or(Ok(false), |field| field.bool())
     }
 
@@ -160,21 +164,23 @@ impl<'a> Node<'a> {
     }
 
     pub(crate) fn integer(&self, label: Phrase, min: u64, max: u64) -> Result<u64, DocError> {
-        self.as_number()
-            .and_then(Number::as_whole)
-            .filter(|n| (min..=max).contains(n))
-            .ok_or_else(|| self.expected(Phrase::DocWhole.with("what", label).with("lowest", min).with("highest", max)))
+        self.as_number().and_then(Number::as_whole).filter(|n| (min..=max).contains(n)).ok_or_else(|| {
+            self.expected_error(Phrase::DocWhole.with("what", label).with("lowest", min).with("highest", max))
+        })
     }
 
     /// Reads a number of milliseconds, and returns it in microseconds. Fails if the result exceeds `max_us`.
-    pub(crate) fn micros(&self, label: Phrase, max: u64) -> Result<u64, DocError> {
+    pub(crate) fn read_micros(&self, label: Phrase, max_us: u64) -> Result<u64, DocError> {
         let Some(number) = self.as_number() else {
-            return Err(self.expected(Phrase::DocMillis.with("what", label)));
+            return Err(self.expected_error(Phrase::DocMillis.with("what", label)));
         };
         match number.scaled(1_000) {
-            Some(micros) if micros <= max => Ok(micros),
-            Some(_) => Err(self.expected(Phrase::DocAtMost.with("what", label).with("most", describe_time_limit(max)))),
-            None => Err(self.expected(Phrase::DocMillisFine.with("what", label))),
+            Some(micros) if micros <= max_us => Ok(micros),
+            Some(_) => {
+                Err(self
+                    .expected_error(Phrase::DocAtMost.with("what", label).with("most", describe_time_limit(max_us))))
+            }
+            None => Err(self.expected_error(Phrase::DocMillisFine.with("what", label))),
         }
     }
 
@@ -183,6 +189,6 @@ impl<'a> Node<'a> {
         let text = self.text()?;
         #[cfg(test)]
         crate::scenario::format::samples_test::record_word(&kind.into(), known, text);
-        known.iter().position(|choice| *choice == text).ok_or_else(|| self.unknown(kind, text, known))
+        known.iter().position(|choice| *choice == text).ok_or_else(|| self.unknown_word_error(kind, text, known))
     }
 }

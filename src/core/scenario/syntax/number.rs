@@ -8,7 +8,7 @@ use serde::{Serialize, Serializer};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Number {
     /// Whether the number is below zero. There is no negative zero.
-    negative: bool,
+    is_negative: bool,
     integer: u64,
     /// The fractional part in millionths; less than a million.
     millionths: u32,
@@ -17,7 +17,7 @@ pub struct Number {
 const MILLION: u32 = 1_000_000;
 
 impl Number {
-    pub const MINUS_ONE: Self = Self { negative: true, integer: 1, millionths: 0 };
+    pub const MINUS_ONE: Self = Self { is_negative: true, integer: 1, millionths: 0 };
 
     pub const fn whole(integer: u64) -> Self {
         Self::from_parts(integer, 0)
@@ -32,21 +32,21 @@ impl Number {
     }
 
     pub(crate) const fn negated(self) -> Self {
-        Self { negative: !self.negative && (self.integer > 0 || self.millionths > 0), ..self }
+        Self { is_negative: !self.is_negative && (self.integer > 0 || self.millionths > 0), ..self }
     }
 
     /// Returns whether the number is negative, and its absolute value.
     pub(crate) const fn split_sign(self) -> (bool, Self) {
-        (self.negative, Self { negative: false, ..self })
+        (self.is_negative, Self { is_negative: false, ..self })
     }
 
     const fn from_parts(integer: u64, millionths: u32) -> Self {
-        Self { negative: false, integer, millionths }
+        Self { is_negative: false, integer, millionths }
     }
 
     /// Parses a JSON number. Returns `None` if it is invalid or cannot be represented exactly.
     pub fn parse(text: &str) -> Option<Self> {
-        let negative = text.starts_with('-');
+        let is_negative = text.starts_with('-');
         let digits = text.strip_prefix('-').unwrap_or(text);
         let (mantissa, exponent) = match digits.find(['e', 'E']) {
             Some(index) => (&digits[..index], digits[index + 1..].parse().ok()?),
@@ -83,7 +83,7 @@ impl Number {
             magnitude = magnitude.checked_mul(10)?;
         }
         Some(Self {
-            negative,
+            is_negative,
             integer: u64::try_from(magnitude / u128::from(MILLION)).ok()?,
             millionths: (magnitude % u128::from(MILLION)) as u32,
         })
@@ -92,7 +92,7 @@ impl Number {
     /// Multiplies by `unit`, such as 1,000. Returns `None` unless the result is an integer that fits in a `u64`.
     pub fn scaled(self, unit: u32) -> Option<u64> {
         let divisor = MILLION / unit.clamp(1, MILLION);
-        if self.negative || !self.millionths.is_multiple_of(divisor) {
+        if self.is_negative || !self.millionths.is_multiple_of(divisor) {
             return None;
         }
         self.integer.checked_mul(u64::from(unit))?.checked_add(u64::from(self.millionths / divisor))
@@ -110,7 +110,7 @@ impl Number {
 /// Formats the number without trailing zeros: `12000.5`.
 impl fmt::Display for Number {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.negative {
+        if self.is_negative {
             f.write_str("-")?;
         }
         write!(f, "{}", self.integer)?;
@@ -150,12 +150,12 @@ impl Serialize for Number {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         if self.millionths == 0 && self.integer < 1 << 53 {
             let integer = self.integer as i64;
-            return serializer.serialize_i64(if self.negative { -integer } else { integer });
+            return serializer.serialize_i64(if self.is_negative { -integer } else { integer });
         }
         // Divide last so that the result is rounded only once. Adding the fraction to the integer part would round
         // twice, turning 1.128 into 1.1280000000000001.
         let magnitude = (self.integer as f64 * f64::from(MILLION) + f64::from(self.millionths)) / f64::from(MILLION);
-        serializer.serialize_f64(if self.negative { -magnitude } else { magnitude })
+        serializer.serialize_f64(if self.is_negative { -magnitude } else { magnitude })
     }
 }
 

@@ -17,7 +17,7 @@ struct StoreState {
 }
 
 #[derive(Clone, Debug)]
-struct Version {
+struct CommittedVersion {
     number: u64,
     value: Value,
     event: EventId,
@@ -35,17 +35,17 @@ pub(super) struct History {
     stores: Vec<StoreState>,
     /// The highest version ever committed.
     newest_version: u64,
-    versions: VecDeque<Version>,
+    versions: VecDeque<CommittedVersion>,
     quorums: VecDeque<Quorum>,
 }
 
 impl History {
     /// Creates the history of a cluster in which a majority has all versions up to `newest_version`.
-    pub(super) fn new(monitors: usize, newest_version: u64) -> Self {
-        Self { stores: vec![StoreState::default(); monitors], newest_version, ..Self::default() }
+    pub(super) fn new(monitor_count: usize, newest_version: u64) -> Self {
+        Self { stores: vec![StoreState::default(); monitor_count], newest_version, ..Self::default() }
     }
 
-    pub(super) fn forget(&mut self, mon: MonId) {
+    pub(super) fn forget_store(&mut self, mon: MonId) {
         self.stores[mon.index()] = StoreState::default();
     }
 
@@ -53,13 +53,13 @@ impl History {
         &mut self,
         observation: &Observation<'_>,
         has_wiped_store: bool,
-        owner: impl Fn(Addr) -> Option<MonId>,
+        mon_by_addr: impl Fn(Addr) -> Option<MonId>,
         reporter: &mut Reporter<'_>,
     ) {
         let mut violations = Vec::new();
         let collector = &mut Reporter(&mut violations);
         self.check_durability(observation, collector);
-        self.check_commits(observation, owner, collector);
+        self.check_commits(observation, mon_by_addr, collector);
         self.check_quorums_intersect(observation, collector);
         if !has_wiped_store {
             reporter.0.append(collector.0);
@@ -92,14 +92,14 @@ impl History {
     fn check_commits(
         &mut self,
         observation: &Observation<'_>,
-        owner: impl Fn(Addr) -> Option<MonId>,
+        mon_by_addr: impl Fn(Addr) -> Option<MonId>,
         reporter: &mut Reporter<'_>,
     ) {
         for effect in observation.effects_if(observation.has_commit) {
             let Effect::Committed { version, value, by } = effect else {
                 continue;
             };
-            for peer in by.iter().filter(|addr| *addr != observation.monitor.addr).filter_map(&owner) {
+            for peer in by.iter().filter(|addr| *addr != observation.monitor.addr).filter_map(&mon_by_addr) {
                 let store = &self.stores[peer.index()];
                 reporter.ensure(has_accepted(store, *version, value), Property::Committed, store.changed_by);
             }
@@ -108,19 +108,21 @@ impl History {
     }
 
     fn check_version_unchanged(&mut self, number: u64, value: &Value, event: EventId, reporter: &mut Reporter<'_>) {
-        let known = self.versions.iter().find(|known| known.number == number);
-        if let Some(known) = known {
-            reporter.ensure(known.value == *value, Property::Committed, Some(known.event));
+        let recorded_version = self.versions.iter().find(|recorded_version| recorded_version.number == number);
+        if let Some(recorded_version) = recorded_version {
+            reporter.ensure(recorded_version.value == *value, Property::Committed, Some(recorded_version.event));
             return;
         }
         // A paused leader can finish writing a version that was already evicted from `versions`, so there is no value
         // to compare with.
-        if self.versions.len() == MAX_RECENT_ENTRIES && self.versions.iter().all(|known| number < known.number) {
+        if self.versions.len() == MAX_RECENT_ENTRIES
+            && self.versions.iter().all(|recorded_version| number < recorded_version.number)
+        {
             return;
         }
         reporter.ensure(number > self.newest_version, Property::Committed, None);
         self.newest_version = self.newest_version.max(number);
-        push_bounded(&mut self.versions, Version { number, value: value.clone(), event });
+        push_bounded(&mut self.versions, CommittedVersion { number, value: value.clone(), event });
     }
 
     fn check_quorums_intersect(&mut self, observation: &Observation<'_>, reporter: &mut Reporter<'_>) {
@@ -162,16 +164,16 @@ pub(super) fn check_proposal_numbers(
     if paxos.last_pn == last_pn && paxos.accepted_pn == previous.accepted_pn {
         return;
     }
-    let mut holds = paxos.last_pn >= last_pn && paxos.accepted_pn >= previous.accepted_pn;
+    let mut is_valid = paxos.last_pn >= last_pn && paxos.accepted_pn >= previous.accepted_pn;
     // Accept both the old and the new rank, because handling the input may have changed it.
     let ranks = [observation.monitor.rank, previous.rank].map(|rank| rank.map(|rank| u64::from(rank.0)));
     for effect in observation.effects {
         if let Effect::Persist(Write::LastPn(pn)) = effect {
-            holds &= *pn > last_pn && ranks.contains(&Some(pn % 100));
+            is_valid &= *pn > last_pn && ranks.contains(&Some(pn % 100));
             last_pn = *pn;
         }
     }
-    reporter.ensure(holds || observation.monitor.store.sync.in_sync, Property::ProposalNumbers, changed_by);
+    reporter.ensure(is_valid || observation.monitor.store.sync.in_sync, Property::ProposalNumbers, changed_by);
 }
 
 fn has_accepted(peer: &StoreState, version: u64, value: &Value) -> bool {

@@ -31,17 +31,21 @@ pub(super) struct Leadership {
     followed_leaders: Vec<Option<(u32, Rank, EventId)>>,
     activations: VecDeque<EpochEvent>,
     victories: VecDeque<EpochEvent>,
-    rounds: VecDeque<EpochEvent>,
+    round_starts: VecDeque<EpochEvent>,
     /// The latest event that may have prevented the delivery of an election message.
     last_disturbance: Option<EventId>,
 }
 
 impl Leadership {
-    pub(super) fn new(monitors: usize) -> Self {
-        Self { roles: vec![INITIAL_ROLE; monitors], followed_leaders: vec![None; monitors], ..Self::default() }
+    pub(super) fn new(monitor_count: usize) -> Self {
+        Self {
+            roles: vec![INITIAL_ROLE; monitor_count],
+            followed_leaders: vec![None; monitor_count],
+            ..Self::default()
+        }
     }
 
-    pub(super) fn forget(&mut self, mon: MonId) {
+    pub(super) fn forget_followed_leader(&mut self, mon: MonId) {
         self.followed_leaders[mon.index()] = None;
     }
 
@@ -51,27 +55,27 @@ impl Leadership {
 
     pub(super) fn check(&self, observation: &Observation<'_>, has_wiped_store: bool, reporter: &mut Reporter<'_>) {
         let (monitor, epoch) = (observation.monitor, observation.epoch());
-        for (epoch, _) in observation.victories().filter(|_| !observation.is_alone()) {
+        for (epoch, _) in observation.victories().filter(|_| !observation.is_sole_member()) {
             self.check_single_victory(monitor, epoch, reporter);
         }
         if observation.has_exited || !monitor.state.in_quorum() {
             return;
         }
         let i = monitor.id.index();
-        if let (State::Peon, Some((followed_epoch, leader, since))) = (monitor.state, self.followed_leaders[i]) {
+        if let (State::Peon, Some((followed_epoch, leader, follow_event))) = (monitor.state, self.followed_leaders[i]) {
             reporter.ensure(
                 followed_epoch != epoch || Some(leader) == monitor.leader,
                 Property::OneLeaderFollowed,
-                Some(since),
+                Some(follow_event),
             );
         }
         if is_active_leader(monitor)
             && !has_wiped_store
-            && let Some(other) = find_rival(&self.activations, epoch, monitor.id)
+            && let Some(rival) = find_rival(&self.activations, epoch, monitor.id)
         {
-            reporter.ensure(false, Property::OneLeaderActive, Some(other.event));
+            reporter.ensure(false, Property::OneLeaderActive, Some(rival.event));
         }
-        if role_of(monitor) != self.roles[i] && !observation.is_alone() {
+        if role_of(monitor) != self.roles[i] && !observation.is_sole_member() {
             reporter.ensure(has_valid_leader(monitor), Property::RankOrder, None);
         }
     }
@@ -79,26 +83,26 @@ impl Leadership {
     /// Checks SAFE-6c: at most one monitor wins an undisturbed round. `World` discards the violation if a fault is
     /// still in effect.
     fn check_single_victory(&self, monitor: &Monitor, epoch: u32, reporter: &mut Reporter<'_>) {
-        let Some(other) = find_rival(&self.victories, epoch, monitor.id) else {
+        let Some(rival) = find_rival(&self.victories, epoch, monitor.id) else {
             return;
         };
-        let round = epoch.wrapping_sub(1);
-        let first = self.rounds.iter().find(|entry| entry.epoch == round);
+        let round_epoch = epoch.wrapping_sub(1);
+        let round_start = self.round_starts.iter().find(|entry| entry.epoch == round_epoch);
         // A round that was evicted from `round_starts` is treated as disturbed.
-        let undisturbed = first.is_some_and(|first| Some(first.event) > self.last_disturbance);
-        reporter.ensure(!undisturbed, Property::OneVictory, Some(other.event));
+        let is_undisturbed = round_start.is_some_and(|round_start| Some(round_start.event) > self.last_disturbance);
+        reporter.ensure(!is_undisturbed, Property::OneVictory, Some(rival.event));
     }
 
     pub(super) fn record(&mut self, observation: &Observation<'_>) {
         let (monitor, event) = (observation.monitor, observation.event.id);
-        let entry = |epoch| EpochEvent { epoch, mon: monitor.id, event };
+        let entry_for_epoch = |epoch| EpochEvent { epoch, mon: monitor.id, event };
         for (epoch, _) in observation.victories() {
-            push_bounded(&mut self.victories, entry(epoch));
+            push_bounded(&mut self.victories, entry_for_epoch(epoch));
         }
         // Record only the first proposal in each epoch.
         let epoch = observation.epoch();
-        if monitor.elector.electing_me() && !self.rounds.iter().any(|round| round.epoch == epoch) {
-            push_bounded(&mut self.rounds, entry(epoch));
+        if monitor.elector.electing_me() && !self.round_starts.iter().any(|round| round.epoch == epoch) {
+            push_bounded(&mut self.round_starts, entry_for_epoch(epoch));
         }
         let role = role_of(monitor);
         if role != self.roles[monitor.id.index()] {
@@ -109,7 +113,7 @@ impl Leadership {
         }
         let is_duplicate = |entry: &EpochEvent| entry.epoch == epoch && entry.mon == monitor.id;
         if is_active_leader(monitor) && !self.activations.iter().any(is_duplicate) {
-            push_bounded(&mut self.activations, entry(epoch));
+            push_bounded(&mut self.activations, entry_for_epoch(epoch));
         }
     }
 }

@@ -20,7 +20,7 @@ use std::collections::VecDeque;
 
 use history::History;
 use leadership::Leadership;
-use scores::Reports;
+use scores::ScoreChecker;
 
 use crate::mon::decision::Step;
 use crate::mon::effect::{Effect, Outcome};
@@ -91,12 +91,12 @@ struct PreviousState {
     accepted_pn: u64,
     rank: Option<Rank>,
     monmap_size: usize,
-    reports: Reports,
+    reports: ScoreChecker,
 }
 
 #[derive(Clone, Debug, Default)]
 pub struct Checker {
-    owners: Vec<MonId>,
+    mons_by_addr: Vec<MonId>,
     previous: Vec<PreviousState>,
     leadership: Leadership,
     history: History,
@@ -104,7 +104,7 @@ pub struct Checker {
     /// properties that depend on durable storage are no longer checked.
     has_wiped_store: bool,
     /// Whether a monitor was ever removed from a monmap.
-    has_shrunk: bool,
+    has_monmap_shrunk: bool,
     /// Whether messages can be duplicated, reordered or lost. Ceph's assertions assume that they cannot.
     has_unreliable_sessions: bool,
 }
@@ -156,7 +156,7 @@ impl<'a> Observation<'a> {
     }
 
     /// Returns whether the monmap has no other member. Such a monitor wins without a normal election.
-    fn is_alone(&self) -> bool {
+    fn is_sole_member(&self) -> bool {
         self.monitor.monmap.len() < 2
     }
 
@@ -204,13 +204,13 @@ impl Checker {
     /// Creates a checker. `owners` maps addresses to monitors, and `last_committed` is the highest Paxos version that a
     /// majority has.
     pub fn new(owners: &[MonId], last_committed: u64) -> Self {
-        let monitors = owners.len();
-        let previous = PreviousState { acks: vec![(0, None); monitors], ..PreviousState::default() };
+        let monitor_count = owners.len();
+        let previous = PreviousState { acks: vec![(0, None); monitor_count], ..PreviousState::default() };
         Self {
-            owners: owners.to_vec(),
-            previous: vec![previous; monitors],
-            leadership: Leadership::new(monitors),
-            history: History::new(monitors, last_committed),
+            mons_by_addr: owners.to_vec(),
+            previous: vec![previous; monitor_count],
+            leadership: Leadership::new(monitor_count),
+            history: History::new(monitor_count, last_committed),
             ..Self::default()
         }
     }
@@ -221,7 +221,7 @@ impl Checker {
         *previous = PreviousState {
             stored_epoch: previous.stored_epoch,
             epoch: (0, previous.epoch.1),
-            acks: vec![(0, None); self.owners.len()],
+            acks: vec![(0, None); self.mons_by_addr.len()],
             last_pn: previous.last_pn,
             accepted_pn: previous.accepted_pn,
             rank: previous.rank,
@@ -232,9 +232,9 @@ impl Checker {
     pub fn disk_wiped(&mut self, mon: MonId) {
         self.has_wiped_store = true;
         self.previous[mon.index()] =
-            PreviousState { acks: vec![(0, None); self.owners.len()], ..PreviousState::default() };
-        self.leadership.forget(mon);
-        self.history.forget(mon);
+            PreviousState { acks: vec![(0, None); self.mons_by_addr.len()], ..PreviousState::default() };
+        self.leadership.forget_followed_leader(mon);
+        self.history.forget_store(mon);
     }
 
     /// Stops checking Ceph's assertions, because messages can now be lost, duplicated or reordered.
@@ -254,17 +254,17 @@ impl Checker {
         let observation = Observation::new(monitor, event, outcome);
         let reporter = &mut Reporter(violations);
         if !self.has_unreliable_sessions {
-            check_assertions(&observation, self.has_shrunk, reporter);
+            check_assertions(&observation, self.has_monmap_shrunk, reporter);
         }
-        let owners = &self.owners;
-        let owner = |addr: Addr| owners.get(addr.0 as usize).copied();
+        let owners = &self.mons_by_addr;
+        let mon_by_addr = |addr: Addr| owners.get(addr.0 as usize).copied();
         let previous = &mut self.previous[monitor.id.index()];
-        round::check(&observation, previous, owner, reporter);
+        round::check(&observation, previous, mon_by_addr, reporter);
         self.leadership.check(&observation, self.has_wiped_store, reporter);
         history::check_proposal_numbers(&observation, previous, reporter);
-        self.history.check(&observation, self.has_wiped_store, owner, reporter);
-        self.has_shrunk |= monitor.monmap.len() < previous.monmap_size;
-        previous.reports.check(&observation, self.has_shrunk, reporter);
+        self.history.check(&observation, self.has_wiped_store, mon_by_addr, reporter);
+        self.has_monmap_shrunk |= monitor.monmap.len() < previous.monmap_size;
+        previous.reports.check(&observation, self.has_monmap_shrunk, reporter);
         update_previous_state(&observation, previous);
         self.leadership.record(&observation);
         self.history.record(&observation);
@@ -272,15 +272,15 @@ impl Checker {
 }
 
 /// Reports failed Ceph assertions, except those that a change of ranks explains.
-fn check_assertions(observation: &Observation<'_>, has_shrunk: bool, reporter: &mut Reporter<'_>) {
+fn check_assertions(observation: &Observation<'_>, has_monmap_shrunk: bool, reporter: &mut Reporter<'_>) {
     for effect in observation.effects_if(observation.has_exited) {
         if let Effect::Abort(branch) = effect {
             // As in Ceph, a monitor that missed a removal still uses its old rank. Acks for that rank go to its new
             // holder, which also generates the same proposal numbers, and so mistakes promises made to the stale
             // monitor for its own.
             let uses_stale_rank = matches!(branch, Branch::B5Epoch | Branch::HandleBegin2);
-            let ranks_moved = *branch == Branch::C3 || has_shrunk && uses_stale_rank;
-            reporter.ensure(ranks_moved, Property::Assertion, None);
+            let is_due_to_rank_change = *branch == Branch::C3 || has_monmap_shrunk && uses_stale_rank;
+            reporter.ensure(is_due_to_rank_change, Property::Assertion, None);
         }
     }
 }
@@ -298,7 +298,7 @@ fn update_previous_state(observation: &Observation<'_>, previous: &mut PreviousS
         previous.leader_acked = elector.leader_acked().map(|rank| (rank, event));
     }
     if round::may_change_vote(observation) {
-        let leader_tracker = elector.modern().map(|owner| &owner.logic.leader_tracker);
+        let leader_tracker = elector.modern().map(|modern_elector| &modern_elector.logic.leader_tracker);
         previous.leader_tracker.clone_from(leader_tracker.unwrap_or(&None));
     }
     if monitor.store.paxos.last_pn != previous.last_pn.0 {

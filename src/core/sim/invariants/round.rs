@@ -9,14 +9,14 @@ use crate::sim::Property;
 pub(super) fn check(
     observation: &Observation<'_>,
     previous: &mut PreviousState,
-    owner: impl Fn(Addr) -> Option<MonId>,
+    mon_by_addr: impl Fn(Addr) -> Option<MonId>,
     reporter: &mut Reporter<'_>,
 ) {
     record_ack(observation, previous);
     check_epochs(observation, previous, reporter);
-    if !observation.is_alone() {
+    if !observation.is_sole_member() {
         check_parity(observation, previous, reporter);
-        check_acks(observation, previous, owner, reporter);
+        check_acks(observation, previous, mon_by_addr, reporter);
     }
     check_majority(observation, previous, reporter);
     if !observation.has_exited {
@@ -81,28 +81,30 @@ fn check_majority(observation: &Observation<'_>, previous: &PreviousState, repor
         let includes_self = monitor.rank.is_some_and(|rank| quorum.contains(rank));
         // The quorum must be exactly the earlier voters, plus the sender if this input is an ack.
         let new_voters = RankSet(quorum.0 & !previous.voters.0);
-        let new_acks = usize::from(observation.event.message == Some(Kind::Ack));
-        let matches_voters = new_voters.len() <= new_acks && RankSet(previous.voters.0 & !quorum.0).is_empty();
+        let new_ack_count = usize::from(observation.event.message == Some(Kind::Ack));
+        let matches_voters = new_voters.len() <= new_ack_count && RankSet(previous.voters.0 & !quorum.0).is_empty();
         // Without acks from every member, the candidate must wait for the election timer.
-        let may_declare = observation.event.timer == Some(Timer::Election) || quorum.len() == monitor.monmap.len();
-        let holds = is_majority && includes_self && (observation.is_alone() || matches_voters && may_declare);
-        reporter.ensure(holds, Property::Majority, previous.epoch.1);
+        let may_declare_victory =
+            observation.event.timer == Some(Timer::Election) || quorum.len() == monitor.monmap.len();
+        let is_valid =
+            is_majority && includes_self && (observation.is_sole_member() || matches_voters && may_declare_victory);
+        reporter.ensure(is_valid, Property::Majority, previous.epoch.1);
     }
 }
 
 fn check_acks(
     observation: &Observation<'_>,
     previous: &PreviousState,
-    owner: impl Fn(Addr) -> Option<MonId>,
+    mon_by_addr: impl Fn(Addr) -> Option<MonId>,
     reporter: &mut Reporter<'_>,
 ) {
     let monitor = observation.monitor;
     // Skip the monitor's own ack, which has its previous rank if a new monmap triggered the election.
-    let mut check_voters = |voters: RankSet, round: u32| {
+    let mut check_voters = |voters: RankSet, round_epoch: u32| {
         for voter in voters.iter().filter(|voter| ![monitor.rank, previous.rank].contains(&Some(*voter))) {
-            let id = monitor.monmap.addr(voter).and_then(&owner);
+            let id = monitor.monmap.addr(voter).and_then(&mon_by_addr);
             let (epoch, ack_event) = id.and_then(|id| previous.acks.get(id.index())).copied().unwrap_or((0, None));
-            reporter.ensure(epoch == round, Property::AcksOfTheRound, ack_event);
+            reporter.ensure(epoch == round_epoch, Property::AcksOfTheRound, ack_event);
         }
     };
     for (epoch, quorum) in observation.victories() {
@@ -152,8 +154,8 @@ fn is_better_vote(
         Strategy::Disallow => new_vote < old_vote && !monitor.monmap.disallowed_leaders().contains(new_vote),
         // The old candidate must itself prefer the new one, according to the scores that it sent.
         Strategy::Connectivity => leader_tracker.is_some_and(|scores| {
-            let total = |rank| scores.total(Some(rank)).0;
-            let (new_score, old_score) = (total(new_vote), total(old_vote));
+            let total_score = |rank| scores.total(Some(rank)).0;
+            let (new_score, old_score) = (total_score(new_vote), total_score(old_vote));
             new_score > old_score || new_vote < old_vote && new_score >= old_score
         }),
     }

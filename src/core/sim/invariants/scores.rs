@@ -9,41 +9,46 @@ use crate::sim::{EventId, EventKind, Property};
 type ReportVersion = (u32, u64);
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Reports {
+pub(super) struct ScoreChecker {
     tracker_version: ReportVersion,
     /// The last version seen of each peer's report, indexed by rank.
-    versions: Vec<Option<ReportVersion>>,
+    versions_by_rank: Vec<Option<ReportVersion>>,
     /// The event of the previous check, or `None` after a boot or a change of ranks.
     last_checked: Option<EventId>,
 }
 
-impl Reports {
+impl ScoreChecker {
     /// Checks the monitor's connectivity scores. After a monitor is removed (`has_monmap_shrunk`), total scores have no
     /// upper bound: as in Ceph, reports for ranks that no longer exist can keep circulating.
-    pub(super) fn check(&mut self, observation: &Observation<'_>, has_shrunk: bool, reporter: &mut Reporter<'_>) {
+    pub(super) fn check(
+        &mut self,
+        observation: &Observation<'_>,
+        has_monmap_shrunk: bool,
+        reporter: &mut Reporter<'_>,
+    ) {
         let Some(elector) = observation.monitor.elector.modern() else {
             return;
         };
         let peer_count = observation.monitor.monmap.others(observation.monitor.rank).len() as i64;
-        let max_total = if has_shrunk { i64::MAX } else { peer_count * Real::ONE.billionths() };
-        let mut renumbered = observation.event.kind == EventKind::Boot;
+        let max_total = if has_monmap_shrunk { i64::MAX } else { peer_count * Real::ONE.billionths() };
+        let mut is_rank_state_reset = observation.event.kind == EventKind::Boot;
         for step in observation.steps {
             match step.branch {
                 // Each peer contributes at most 1 to a total score.
                 Branch::AScore => {
                     let total = step.values[1];
-                    let holds = (0..=max_total).contains(&total) || total == Real::DISALLOWED.billionths();
-                    reporter.ensure(holds, Property::Scores, None);
+                    let is_valid = (0..=max_total).contains(&total) || total == Real::DISALLOWED.billionths();
+                    reporter.ensure(is_valid, Property::Scores, None);
                 }
                 // These branches renumber ranks or clear per-rank state.
-                Branch::C2 | Branch::C3 | Branch::Dispatch6 | Branch::Reply2 => renumbered = true,
+                Branch::C2 | Branch::C3 | Branch::Dispatch6 | Branch::Reply2 => is_rank_state_reset = true,
                 _ => {}
             }
         }
-        if renumbered {
+        if is_rank_state_reset {
             *self = Self::default();
         }
-        if (renumbered || may_change_tracker(observation)) && !observation.has_exited {
+        if (is_rank_state_reset || may_change_tracker(observation)) && !observation.has_exited {
             self.check_tracker(&elector.logic.peer_tracker, observation.event.id, reporter);
         }
     }
@@ -51,25 +56,25 @@ impl Reports {
     fn check_tracker(&mut self, tracker: &ConnectionTracker, event: EventId, reporter: &mut Reporter<'_>) {
         let tracker_version = (tracker.epoch, tracker.version);
         let has_baseline = self.last_checked.is_some();
-        let mut holds = true;
+        let mut is_valid = true;
         for (rank, report) in tracker.peer_reports.iter() {
-            if self.versions.len() <= rank.index() {
-                self.versions.resize(rank.index() + 1, None);
+            if self.versions_by_rank.len() <= rank.index() {
+                self.versions_by_rank.resize(rank.index() + 1, None);
             }
-            let (previous, version) = (self.versions[rank.index()], (report.epoch, report.version));
+            let (previous, version) = (self.versions_by_rank[rank.index()], (report.epoch, report.version));
             if let Some(previous) = previous.filter(|_| has_baseline) {
                 // A monitor's own report may only change together with its tracker's version.
                 let is_own = tracker.rank == Some(rank);
-                holds &=
+                is_valid &=
                     version >= previous && (!is_own || tracker_version != self.tracker_version || version == previous);
             }
             if !has_baseline || previous != Some(version) {
-                holds &= has_valid_scores(report);
-                self.versions[rank.index()] = Some(version);
+                is_valid &= has_valid_scores(report);
+                self.versions_by_rank[rank.index()] = Some(version);
             }
         }
         self.tracker_version = tracker_version;
-        reporter.ensure(holds, Property::Scores, self.last_checked);
+        reporter.ensure(is_valid, Property::Scores, self.last_checked);
         self.last_checked = Some(event);
     }
 }

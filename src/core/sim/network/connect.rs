@@ -10,7 +10,7 @@
 
 use super::Wire;
 use super::messenger::{ConnectAttempt, MAX_CONSECUTIVE_LOSSES, SessionState};
-use super::retries::{MAX_BACKOFF, next_backoff, packet_latency, sample_timeout};
+use super::retries::{MAX_BACKOFF, next_backoff, packet_latency, sample_retransmit_timeout};
 use crate::mon::{MonId, Span, Time};
 use crate::sim::{Due, How, Queue};
 
@@ -41,29 +41,29 @@ impl Wire {
             self.begin_retransmission(now, from, to, false);
         }
         let endpoint = self.endpoint_mut(from, to);
-        let at = match &mut endpoint.retries {
+        let attempt_at = match &mut endpoint.retries {
             Some(retries) if endpoint.is_half_open => retries.advance_to(now),
             _ => now,
         };
-        self.schedule_connect(at, from, to, None, queue);
+        self.schedule_connect(attempt_at, from, to, None, queue);
     }
 
-    fn schedule_connect(&mut self, at: Time, from: MonId, to: MonId, seq: Option<u32>, queue: &mut Queue) {
+    fn schedule_connect(&mut self, attempt_at: Time, from: MonId, to: MonId, seq: Option<u32>, queue: &mut Queue) {
         let token = self.next_token;
         self.next_token = token.wrapping_add(1);
-        self.endpoint_mut(from, to).attempt = Some(ConnectAttempt { at, token, seq, is_blocked: false });
-        queue.push(at, Due::Call { from, to, token });
+        self.endpoint_mut(from, to).attempt = Some(ConnectAttempt { at: attempt_at, token, seq, is_blocked: false });
+        queue.push(attempt_at, Due::Call { from, to, token });
     }
 
     pub fn is_called(&self, from: MonId, to: MonId, token: u32) -> bool {
-        let attempt = self.messenger.endpoints[self.index(from, to)].attempt;
+        let attempt = self.messenger.endpoints[self.link_index(from, to)].attempt;
         attempt.is_some_and(|attempt| attempt.token == token && !attempt.is_blocked)
     }
 
     /// Starts a scheduled connection attempt, or handles the reply to its handshake.
     pub fn connect(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
         self.clear_finished_retries(now, from, to);
-        let link = self.index(from, to);
+        let link = self.link_index(from, to);
         let Some(attempt) = &mut self.messenger.endpoints[link].attempt else {
             return;
         };
@@ -76,7 +76,7 @@ impl Wire {
         match self.connect_outcome(from, to, seq) {
             _ if self.session_state(from, to) == SessionState::Open => self.messenger.endpoints[link].attempt = None,
             ConnectOutcome::Accepted => match seq {
-                Some(seq) => self.open(now, from, to, seq, queue),
+                Some(seq) => self.open_session(now, from, to, seq, queue),
                 None => {
                     let initiator = &mut self.messenger.hosts[from.index()];
                     initiator.seq += 1;
@@ -103,18 +103,18 @@ impl Wire {
 
     /// Returns the outcome of a connection attempt, or of its first packet if `seq` is `None`.
     fn connect_outcome(&self, from: MonId, to: MonId, seq: Option<u32>) -> ConnectOutcome {
-        let (link, reverse) = (self.index(from, to), self.index(to, from));
+        let (link, reverse) = (self.link_index(from, to), self.link_index(to, from));
         let cuts = [link, reverse].map(|link| self.is_cut(link).then_some(self.links[link].how));
         if cuts.contains(&Some(How::Drop)) {
             return ConnectOutcome::Lost;
         }
-        let [initiator, host] = [from, to].map(|mon| self.messenger.hosts[mon.index()]);
-        if cuts.contains(&Some(How::Reset)) || !host.up {
+        let [initiator, acceptor] = [from, to].map(|mon| self.messenger.hosts[mon.index()]);
+        if cuts.contains(&Some(How::Reset)) || !acceptor.up {
             return ConnectOutcome::Refused;
         }
         let (endpoint, peer) = (&self.messenger.endpoints[link], &self.messenger.endpoints[reverse]);
         let is_reconnect =
-            (endpoint.peer_incarnation, peer.peer_incarnation) == (host.incarnation, initiator.incarnation);
+            (endpoint.peer_incarnation, peer.peer_incarnation) == (acceptor.incarnation, initiator.incarnation);
         match seq {
             Some(seq) if !is_reconnect && peer.peer_incarnation > 0 && seq < peer.peer_seq => ConnectOutcome::Refused,
             Some(_) if peer.peer_incarnation == 0 && peer.attempt.is_some() && to < from => ConnectOutcome::Wait,
@@ -124,23 +124,24 @@ impl Wire {
 
     fn retry_connect(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
         let endpoint = self.endpoint_mut(from, to);
-        let at = match &mut endpoint.retries {
+        let attempt_at = match &mut endpoint.retries {
             Some(retries) if endpoint.is_half_open => retries.back_off(),
             _ => {
                 endpoint.backoff = next_backoff(endpoint.backoff);
                 now + endpoint.backoff
             }
         };
-        self.schedule_connect(at, from, to, None, queue);
+        self.schedule_connect(attempt_at, from, to, None, queue);
     }
 
     /// Opens the connection after an accepted attempt, and sends the queued messages.
-    fn open(&mut self, now: Time, from: MonId, to: MonId, seq: u32, queue: &mut Queue) {
+    fn open_session(&mut self, now: Time, from: MonId, to: MonId, seq: u32, queue: &mut Queue) {
         let acceptor = &mut self.messenger.hosts[to.index()];
         acceptor.seq += 1;
         let (acceptor_seq, incarnation) = (acceptor.seq, acceptor.incarnation);
-        let initiator = self.messenger.hosts[from.index()].incarnation;
-        for (a, b, incarnation, seq) in [(from, to, incarnation, acceptor_seq), (to, from, initiator, seq)] {
+        let initiator_incarnation = self.messenger.hosts[from.index()].incarnation;
+        for (a, b, incarnation, seq) in [(from, to, incarnation, acceptor_seq), (to, from, initiator_incarnation, seq)]
+        {
             let endpoint = self.endpoint_mut(a, b);
             endpoint.clear_pending();
             endpoint.peer_incarnation = incarnation;
@@ -158,7 +159,7 @@ impl Wire {
     /// Reschedules the connection attempts between two monitors that a pause had blocked.
     pub(super) fn resume_connects(&mut self, now: Time, a: MonId, b: MonId, queue: &mut Queue) {
         for (from, to) in [(a, b), (b, a)] {
-            let attempt = self.messenger.endpoints[self.index(from, to)].attempt;
+            let attempt = self.messenger.endpoints[self.link_index(from, to)].attempt;
             if let Some(attempt) = attempt.filter(|attempt| attempt.is_blocked) {
                 self.schedule_connect(now, from, to, attempt.seq, queue);
             }
@@ -170,7 +171,7 @@ impl Wire {
         if self.session_state(a, b) == SessionState::Broken {
             return;
         }
-        for link in [self.index(a, b), self.index(b, a)] {
+        for link in [self.link_index(a, b), self.link_index(b, a)] {
             let endpoint = &mut self.messenger.endpoints[link];
             if endpoint.resumes_at.is_some_and(|at| at <= now) {
                 endpoint.clear_pending();
@@ -179,19 +180,20 @@ impl Wire {
     }
 
     fn sample_handshake_time(&mut self, from: MonId, to: MonId) -> Span {
-        let links = [self.index(from, to), self.index(to, from)];
+        let links = [self.link_index(from, to), self.link_index(to, from)];
         let latencies = [self.latency_of(from, to), self.latency_of(to, from)];
-        let losses = links.map(|link| self.links[link].loss);
+        let loss_rates = links.map(|link| self.links[link].loss);
         let rng = &mut self.messenger.rngs[links[0]];
         let mut total = Span::ZERO;
         for round_trip in 0..HANDSHAKE_ROUND_TRIPS {
-            let mut wait = if round_trip == 0 { CONNECT_TIMEOUT } else { sample_timeout(latencies[0], rng) };
+            let mut retry_timeout =
+                if round_trip == 0 { CONNECT_TIMEOUT } else { sample_retransmit_timeout(latencies[0], rng) };
             for _ in 0..MAX_CONSECUTIVE_LOSSES {
-                if losses.iter().filter(|loss| rng.hits(**loss)).count() == 0 {
+                if loss_rates.iter().filter(|loss| rng.hits(**loss)).count() == 0 {
                     break;
                 }
-                total = total + wait;
-                wait = Span(wait.0 * 2);
+                total = total + retry_timeout;
+                retry_timeout = Span(retry_timeout.0 * 2);
             }
             for latency in latencies {
                 let (min, max) = packet_latency(latency);

@@ -5,34 +5,34 @@ use crate::mon::{MonId, Time};
 use crate::sim::{Chance, Loss, Network, Purpose, Queue, Session, Share};
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Lossy {
+pub(super) struct LossyModel {
     duplicate_rate: Share,
     rngs: Vec<Chance>,
 }
 
-impl Lossy {
-    pub(super) fn new(monitors: usize, network: &Network, seed: u64) -> Self {
+impl LossyModel {
+    pub(super) fn new(monitor_count: usize, network: &Network, seed: u64) -> Self {
         if network.session != Session::Lossy {
             return Self::default();
         }
-        Self { duplicate_rate: network.duplicate, rngs: Chance::of_links(seed, Purpose::Loss, monitors) }
+        Self { duplicate_rate: network.duplicate, rngs: Chance::of_links(seed, Purpose::Loss, monitor_count) }
     }
 }
 
 impl Wire {
     pub(super) fn send_lossy(&mut self, now: Time, slot: u32, queue: &mut Queue) -> LostAtOnce {
         let flight = self.flights[slot as usize].as_ref()?;
-        let link = self.index(flight.message.from, flight.to);
-        let Link { cut_by, loss, loss_by, .. } = self.links[link];
+        let link_index = self.link_index(flight.message.from, flight.to);
+        let Link { cut_by, loss, loss_by, .. } = self.links[link_index];
         if cut_by.is_some() {
             return Some((Loss::Cut, cut_by));
         }
-        if self.lossy.rngs[link].hits(loss) {
+        if self.lossy.rngs[link_index].hits(loss) {
             return Some((Loss::Network, loss_by));
         }
-        if self.lossy.rngs[link].hits(self.lossy.duplicate_rate) {
-            let copy = self.insert_flight(flight.clone());
-            self.transmit(now, copy, queue);
+        if self.lossy.rngs[link_index].hits(self.lossy.duplicate_rate) {
+            let duplicate_slot = self.insert_flight(flight.clone());
+            self.transmit(now, duplicate_slot, queue);
         }
         self.transmit(now, slot, queue);
         None

@@ -7,7 +7,7 @@
 //! A *broken* session has no connection: it was reset, or a process died. An endpoint with messages to send keeps
 //! reconnecting (see `connect`). Queued messages survive, unless they were addressed to a process that has ended.
 
-use super::retries::{RetrySchedule, sample_timeout};
+use super::retries::{RetrySchedule, sample_retransmit_timeout};
 use super::{End, LostAtOnce, Wire};
 use crate::mon::{MonId, Span, Time};
 use crate::sim::{Chance, How, Loss, Network, Purpose, Queue, Session};
@@ -89,15 +89,15 @@ pub enum LinkState {
 }
 
 impl Messenger {
-    pub(super) fn new(monitors: usize, network: &Network, seed: u64) -> Self {
+    pub(super) fn new(monitor_count: usize, network: &Network, seed: u64) -> Self {
         if network.session != Session::Messenger {
             return Self::default();
         }
         Self {
-            hosts: vec![Host::default(); monitors],
-            endpoints: vec![Endpoint::default(); monitors * monitors],
-            rngs: Chance::of_links(seed, Purpose::Session, monitors),
-            states: vec![SessionState::Broken; monitors * monitors],
+            hosts: vec![Host::default(); monitor_count],
+            endpoints: vec![Endpoint::default(); monitor_count * monitor_count],
+            rngs: Chance::of_links(seed, Purpose::Session, monitor_count),
+            states: vec![SessionState::Broken; monitor_count * monitor_count],
         }
     }
 }
@@ -139,15 +139,15 @@ impl Wire {
     pub(super) fn end_messenger_sessions(&mut self, now: Time, mon: MonId, end: End) {
         for peer in self.peers(mon) {
             self.clear_finished_retries(now, mon, peer);
-            let (outgoing, reverse) = (self.index(mon, peer), self.index(peer, mon));
-            let is_notified = end != End::Silent && self.links[outgoing].cut_by.is_none();
+            let (outgoing, reverse) = (self.link_index(mon, peer), self.link_index(peer, mon));
+            let is_peer_notified = end != End::Silent && self.links[outgoing].cut_by.is_none();
             let was_open = self.session_state(mon, peer) == SessionState::Open;
             self.set_session_state(mon, peer, SessionState::Broken);
             let endpoints = &mut self.messenger.endpoints;
             endpoints[outgoing] = Endpoint::default();
             endpoints[reverse].resumes_at = None;
             endpoints[reverse].stalls_at = None;
-            match (was_open, is_notified) {
+            match (was_open, is_peer_notified) {
                 (true, true) => endpoints[reverse].clear_pending(),
                 (true, false) => endpoints[reverse].is_half_open = true,
                 (false, _) => {}
@@ -163,14 +163,14 @@ impl Wire {
     }
 
     fn peers(&self, mon: MonId) -> impl Iterator<Item = MonId> + use<> {
-        (0..self.monitors).map(|i| MonId(i as u8)).filter(move |peer| *peer != mon)
+        (0..self.monitor_count).map(|i| MonId(i as u8)).filter(move |peer| *peer != mon)
     }
 
     pub(super) fn send_in_session(&mut self, now: Time, slot: u32, queue: &mut Queue) -> LostAtOnce {
         let flight = self.flights[slot as usize].as_ref()?;
         let (from, to) = (flight.message.from, flight.to);
         self.clear_finished_retries(now, from, to);
-        let (forward, reverse) = (self.index(from, to), self.index(to, from));
+        let (forward, reverse) = (self.link_index(from, to), self.link_index(to, from));
         if self.session_state(from, to) != SessionState::Open {
             self.ensure_connecting(now, from, to, queue);
             let (peer_incarnation, host) =
@@ -208,13 +208,13 @@ impl Wire {
             return;
         };
         let (from, to) = (flight.message.from, flight.to);
-        let link = self.index(from, to);
-        let loss = self.links[link].loss;
+        let link_index = self.link_index(from, to);
+        let loss = self.links[link_index].loss;
         let latency = self.latency_of(from, to);
-        let rng = &mut self.messenger.rngs[link];
+        let rng = &mut self.messenger.rngs[link_index];
         let mut at = at;
         if rng.hits(loss) {
-            let mut retries = RetrySchedule::new(at, sample_timeout(latency, rng));
+            let mut retries = RetrySchedule::new(at, sample_retransmit_timeout(latency, rng));
             for _ in 0..MAX_CONSECUTIVE_LOSSES {
                 if !rng.hits(loss) {
                     break;
@@ -232,26 +232,26 @@ impl Wire {
         if self.session_state(from, to) != SessionState::Open {
             return;
         }
-        let link = self.index(from, to);
-        if self.links[link].how == How::Reset {
+        let link_index = self.link_index(from, to);
+        if self.links[link_index].how == How::Reset {
             self.set_session_state(from, to, SessionState::Broken);
             for (a, b) in [(from, to), (to, from)] {
-                self.hold(now, a, b, &|_| true);
-                let link = self.index(a, b);
-                self.messenger.endpoints[link].clear_pending();
-                if !self.links[link].held.is_empty() {
+                self.hold_matching(now, a, b, &|_| true);
+                let link_index = self.link_index(a, b);
+                self.messenger.endpoints[link_index].clear_pending();
+                if !self.links[link_index].held.is_empty() {
                     self.ensure_connecting(now, a, b, queue);
                 }
             }
             return;
         }
         for (a, b, is_cut) in [(from, to, true), (to, from, false)] {
-            let link = self.index(a, b);
+            let link_index = self.link_index(a, b);
             let first_departure = self.earliest_departure(now, a, b);
-            self.hold(now, a, b, &|flight| is_cut || flight.left > now);
-            self.messenger.endpoints[link].resumes_at = None;
+            self.hold_matching(now, a, b, &|flight| is_cut || flight.left > now);
+            self.messenger.endpoints[link_index].resumes_at = None;
             if let Some(first_departure) = first_departure
-                && self.messenger.endpoints[link].retries.is_none()
+                && self.messenger.endpoints[link_index].retries.is_none()
             {
                 self.begin_retransmission(first_departure, a, b, !is_cut);
             }
@@ -262,22 +262,22 @@ impl Wire {
     pub(super) fn heal_sessions(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) -> Time {
         self.clear_finished_retries(now, from, to);
         if self.session_state(from, to) != SessionState::Open {
-            let next_retry = [self.index(from, to), self.index(to, from)]
-                .map(|link| self.messenger.endpoints[link].attempt.map(|attempt| attempt.at));
-            return next_retry.into_iter().flatten().min().unwrap_or(now);
+            let attempt_times = [self.link_index(from, to), self.link_index(to, from)]
+                .map(|link_index| self.messenger.endpoints[link_index].attempt.map(|attempt| attempt.at));
+            return attempt_times.into_iter().flatten().min().unwrap_or(now);
         }
-        let (forward, reverse) = (self.index(from, to), self.index(to, from));
+        let (forward, reverse) = (self.link_index(from, to), self.link_index(to, from));
         if self.is_cut(forward) || self.is_cut(reverse) {
             return now;
         }
-        for link in [forward, reverse] {
-            let endpoint = &mut self.messenger.endpoints[link];
+        for link_index in [forward, reverse] {
+            let endpoint = &mut self.messenger.endpoints[link_index];
             let retries = endpoint.retries.as_mut();
             endpoint.resumes_at = retries.map(|retries| retries.advance_to(now));
         }
-        for (link, other) in [(forward, reverse), (reverse, forward)] {
-            let peer_resumes_at = self.messenger.endpoints[other].resumes_at;
-            let endpoint = &mut self.messenger.endpoints[link];
+        for (link_index, opposite_index) in [(forward, reverse), (reverse, forward)] {
+            let peer_resumes_at = self.messenger.endpoints[opposite_index].resumes_at;
+            let endpoint = &mut self.messenger.endpoints[link_index];
             // The peer's retransmission also acknowledges the data that it has received.
             if endpoint.stalls_at.is_some()
                 && let (Some(resumes_at), Some(peer_resumes_at)) = (endpoint.resumes_at, peer_resumes_at)
@@ -287,7 +287,7 @@ impl Wire {
         }
         let mut resumes_at = now;
         for (a, b) in [(from, to), (to, from)] {
-            if let Some(at) = self.messenger.endpoints[self.index(a, b)].resumes_at {
+            if let Some(at) = self.messenger.endpoints[self.link_index(a, b)].resumes_at {
                 resumes_at = resumes_at.max(at);
                 self.flush_held(at, a, b, queue);
             }
@@ -310,28 +310,28 @@ impl Wire {
     }
 
     pub(super) fn begin_retransmission(&mut self, sent_at: Time, from: MonId, to: MonId, is_delivered: bool) {
-        let link = self.index(from, to);
-        let timeout = sample_timeout(self.latency_of(from, to), &mut self.messenger.rngs[link]);
-        let endpoint = &mut self.messenger.endpoints[link];
+        let link_index = self.link_index(from, to);
+        let timeout = sample_retransmit_timeout(self.latency_of(from, to), &mut self.messenger.rngs[link_index]);
+        let endpoint = &mut self.messenger.endpoints[link_index];
         endpoint.retries = Some(RetrySchedule::new(sent_at, timeout));
         endpoint.stalls_at = is_delivered.then_some(sent_at + timeout);
     }
 
     pub(super) fn endpoint_mut(&mut self, from: MonId, to: MonId) -> &mut Endpoint {
-        let link = self.index(from, to);
-        &mut self.messenger.endpoints[link]
+        let link_index = self.link_index(from, to);
+        &mut self.messenger.endpoints[link_index]
     }
 
-    pub(super) fn is_cut(&self, link: usize) -> bool {
-        self.links[link].cut_by.is_some()
+    pub(super) fn is_cut(&self, link_index: usize) -> bool {
+        self.links[link_index].cut_by.is_some()
     }
 
     pub(super) fn session_state(&self, a: MonId, b: MonId) -> SessionState {
-        self.messenger.states[self.index(a.min(b), a.max(b))]
+        self.messenger.states[self.link_index(a.min(b), a.max(b))]
     }
 
     pub(super) fn set_session_state(&mut self, a: MonId, b: MonId, state: SessionState) {
-        let index = self.index(a.min(b), a.max(b));
+        let index = self.link_index(a.min(b), a.max(b));
         self.messenger.states[index] = state;
     }
 
@@ -339,7 +339,7 @@ impl Wire {
         if self.session != Session::Messenger {
             return LinkState::Passes;
         }
-        let mut endpoint = self.messenger.endpoints[self.index(from, to)].clone();
+        let mut endpoint = self.messenger.endpoints[self.link_index(from, to)].clone();
         let next_retry = |endpoint: &mut Endpoint| Some(endpoint.retries.as_mut()?.advance_to(now));
         match self.session_state(from, to) {
             SessionState::Open if endpoint.resumes_at.is_some_and(|at| at <= now) => LinkState::Passes,

@@ -22,7 +22,7 @@ use std::collections::VecDeque;
 use crate::mon::message::Message;
 use crate::mon::{Kind, MonId, Span, Time};
 use crate::sim::{Address, Chance, Due, EventId, Loss, Purpose, Queue};
-use lossy::Lossy;
+use lossy::LossyModel;
 use messenger::Messenger;
 
 pub use messenger::LinkState;
@@ -116,14 +116,14 @@ pub struct Link {
 
 impl Link {
     pub fn loses(&self, kind: Kind) -> bool {
-        self.filter.is_some_and(|(kinds, _)| kinds >> kind as u32 & 1 == 1)
+        self.filter.is_some_and(|(kind_mask, _)| kind_mask >> kind as u32 & 1 == 1)
     }
 }
 
 /// The state of all links and messages in flight.
 #[derive(Clone, Debug, Default)]
 pub struct Wire {
-    monitors: usize,
+    monitor_count: usize,
     links: Vec<Link>,
     /// The random number generator for each link's latencies.
     rngs: Vec<Chance>,
@@ -132,13 +132,13 @@ pub struct Wire {
     /// The sorted slots of messages that are not held. This index avoids scanning the thousands of messages that a cut
     /// can hold.
     scheduled_slots: Vec<u32>,
-    counts: [u32; Kind::COUNT],
+    flight_counts_by_kind: [u32; Kind::COUNT],
     next_token: u32,
     /// The default latency range.
     pub latency: (Span, Span),
     session: Session,
     /// The state of the lossy session model. Empty under other models.
-    lossy: Lossy,
+    lossy: LossyModel,
     messenger: Messenger,
     /// Actions on messages that have not been sent yet.
     pending_orders: Vec<Order>,
@@ -148,8 +148,8 @@ pub struct Wire {
 pub type Ends = (MonId, MonId);
 
 /// Returns the sender and receiver of every link, ordered by sender and then by receiver.
-pub fn all_links(monitors: usize) -> impl Iterator<Item = Ends> {
-    let ids = move || (0..monitors).map(|i| MonId(i as u8));
+pub fn all_links(monitor_count: usize) -> impl Iterator<Item = Ends> {
+    let ids = move || (0..monitor_count).map(|i| MonId(i as u8));
     ids().flat_map(move |from| ids().map(move |to| (from, to)))
 }
 
@@ -157,15 +157,15 @@ pub fn all_links(monitors: usize) -> impl Iterator<Item = Ends> {
 pub type LostAtOnce = Option<(Loss, Option<EventId>)>;
 
 impl Wire {
-    pub fn new(monitors: usize, network: &Network, seed: u64) -> Self {
+    pub fn new(monitor_count: usize, network: &Network, seed: u64) -> Self {
         Self {
-            monitors,
-            links: vec![Link { loss: network.loss, ..Link::default() }; monitors * monitors],
-            rngs: Chance::of_links(seed, Purpose::Latency, monitors),
+            monitor_count,
+            links: vec![Link { loss: network.loss, ..Link::default() }; monitor_count * monitor_count],
+            rngs: Chance::of_links(seed, Purpose::Latency, monitor_count),
             latency: network.latency,
             session: network.session,
-            lossy: Lossy::new(monitors, network, seed),
-            messenger: Messenger::new(monitors, network, seed),
+            lossy: LossyModel::new(monitor_count, network, seed),
+            messenger: Messenger::new(monitor_count, network, seed),
             ..Self::default()
         }
     }
@@ -174,21 +174,21 @@ impl Wire {
         self.session
     }
 
-    fn index(&self, from: MonId, to: MonId) -> usize {
-        from.index() * self.monitors + to.index()
+    fn link_index(&self, from: MonId, to: MonId) -> usize {
+        from.index() * self.monitor_count + to.index()
     }
 
     pub fn link(&self, from: MonId, to: MonId) -> &Link {
-        &self.links[self.index(from, to)]
+        &self.links[self.link_index(from, to)]
     }
 
     fn link_mut(&mut self, from: MonId, to: MonId) -> &mut Link {
-        let link = self.index(from, to);
-        &mut self.links[link]
+        let link_index = self.link_index(from, to);
+        &mut self.links[link_index]
     }
 
     pub fn cuts(&self) -> impl Iterator<Item = Ends> + '_ {
-        all_links(self.monitors).zip(&self.links).filter(|(_, link)| link.cut_by.is_some()).map(|(ends, _)| ends)
+        all_links(self.monitor_count).zip(&self.links).filter(|(_, link)| link.cut_by.is_some()).map(|(ends, _)| ends)
     }
 
     pub fn in_flight(&self) -> usize {
@@ -196,8 +196,8 @@ impl Wire {
     }
 
     pub const fn weight(&self) -> usize {
-        let sides = self.messenger.endpoints.len() * size_of::<(messenger::Endpoint, Chance)>();
-        self.links.len() * size_of::<(Link, Chance)>() + self.flights.len() * size_of::<Flight>() + sides
+        let endpoint_bytes = self.messenger.endpoints.len() * size_of::<(messenger::Endpoint, Chance)>();
+        self.links.len() * size_of::<(Link, Chance)>() + self.flights.len() * size_of::<Flight>() + endpoint_bytes
     }
 
     /// Returns all messages in flight, including held ones, in arbitrary order.
@@ -215,7 +215,7 @@ impl Wire {
     }
 
     pub const fn counts(&self) -> &[u32; Kind::COUNT] {
-        &self.counts
+        &self.flight_counts_by_kind
     }
 
     /// Returns the `ordinal`th message of its kind on a link, if it is currently in flight.
@@ -225,9 +225,9 @@ impl Wire {
 
     /// Schedules or holds a message. Returns the reason if it is lost immediately.
     pub fn send(&mut self, now: Time, sent_by: EventId, to: MonId, message: Message, queue: &mut Queue) -> LostAtOnce {
-        let link = self.index(message.from, to);
+        let link_index = self.link_index(message.from, to);
         let kind = message.body.kind();
-        let ordinal = &mut self.links[link].sent_counts[kind as usize];
+        let ordinal = &mut self.links[link_index].sent_counts[kind as usize];
         *ordinal += 1;
         let ordinal = *ordinal;
         let slot = self.insert_flight(Flight {
@@ -243,10 +243,12 @@ impl Wire {
             token: 0,
         });
         let loss = match self.session {
-            _ if self.links[link].loses(kind) => Some((Loss::ByHand, self.links[link].filter.map(|(_, cause)| cause))),
+            _ if self.links[link_index].loses(kind) => {
+                Some((Loss::ByHand, self.links[link_index].filter.map(|(_, cause)| cause)))
+            }
             Session::Lossless => {
-                if self.links[link].cut_by.is_some() {
-                    self.links[link].held.push_back(slot);
+                if self.links[link_index].cut_by.is_some() {
+                    self.links[link_index].held.push_back(slot);
                 } else {
                     self.transmit(now, slot, queue);
                 }
@@ -275,7 +277,7 @@ impl Wire {
     }
 
     fn insert_flight(&mut self, flight: Flight) -> u32 {
-        self.counts[flight.message.body.kind() as usize] += 1;
+        self.flight_counts_by_kind[flight.message.body.kind() as usize] += 1;
         let slot = self.free_slots.pop().unwrap_or_else(|| {
             self.flights.push(None);
             self.flights.len() as u32 - 1
@@ -286,13 +288,13 @@ impl Wire {
 
     /// Samples a latency and schedules the arrival of a message that departs at `at`.
     fn transmit(&mut self, at: Time, slot: u32, queue: &mut Queue) {
-        let latency = self.latency;
+        let default_latency = self.latency;
         let Some(flight) = self.flights[slot as usize].as_mut() else {
             return;
         };
-        let index = flight.message.from.index() * self.monitors + flight.to.index();
+        let index = flight.message.from.index() * self.monitor_count + flight.to.index();
         let link = &mut self.links[index];
-        let (min, max) = link.latency.unwrap_or(latency);
+        let (min, max) = link.latency.unwrap_or(default_latency);
         let mut due = at + self.rngs[index].span(min, max) + flight.delay;
         if self.session == Session::Lossy {
             // Time must advance, even with zero latency.
@@ -337,7 +339,7 @@ impl Wire {
         if let Some(flight) = &flight {
             self.free_slots.push(slot);
             self.unschedule(slot);
-            self.counts[flight.message.body.kind() as usize] -= 1;
+            self.flight_counts_by_kind[flight.message.body.kind() as usize] -= 1;
         }
         // Clear `flights` once all slots are free, so that it does not stay large after a burst.
         if self.free_slots.len() == self.flights.len() {
@@ -350,15 +352,15 @@ impl Wire {
     /// Cuts one direction of a link and holds its messages. In the lossy model, they are instead removed and returned,
     /// oldest first.
     pub fn cut(&mut self, now: Time, (from, to): Ends, how: How, cause: EventId, queue: &mut Queue) -> Vec<Flight> {
-        let link = self.index(from, to);
-        let existing_cut = self.links[link].cut_by;
-        if existing_cut.is_some() && self.links[link].how == how {
+        let link_index = self.link_index(from, to);
+        let existing_cut = self.links[link_index].cut_by;
+        if existing_cut.is_some() && self.links[link_index].how == how {
             return Vec::new();
         }
-        self.links[link].cut_by = existing_cut.or(Some(cause));
-        self.links[link].how = how;
+        self.links[link_index].cut_by = existing_cut.or(Some(cause));
+        self.links[link_index].how = how;
         match self.session {
-            Session::Lossless => self.hold(now, from, to, &|_| true),
+            Session::Lossless => self.hold_matching(now, from, to, &|_| true),
             Session::Messenger => self.cut_sessions(now, from, to, queue),
             Session::Lossy => return self.take_in_flight(now, from, to),
         }
@@ -366,7 +368,7 @@ impl Wire {
     }
 
     /// Holds the messages on a link that match `predicate`, preserving the send order.
-    fn hold(&mut self, now: Time, from: MonId, to: MonId, predicate: &dyn Fn(&Flight) -> bool) {
+    fn hold_matching(&mut self, now: Time, from: MonId, to: MonId, predicate: &dyn Fn(&Flight) -> bool) {
         let (mut held, mut last_due) = (VecDeque::new(), now);
         for slot in self.slots_between(from, to) {
             let Some(flight) = self.flights[slot as usize].as_mut() else {
@@ -396,20 +398,20 @@ impl Wire {
 
     /// Heals one direction of a link: removes its filter, and releases held messages in order.
     pub fn heal(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
-        let link = self.index(from, to);
-        self.links[link].filter = None;
-        let Some(cause) = self.links[link].cut_by.take() else {
+        let link_index = self.link_index(from, to);
+        self.links[link_index].filter = None;
+        let Some(cause) = self.links[link_index].cut_by.take() else {
             return;
         };
         let resumes_at = match self.session {
             Session::Messenger => self.heal_sessions(now, from, to, queue),
             Session::Lossless | Session::Lossy => {
-                self.links[link].last_due = now;
+                self.links[link_index].last_due = now;
                 self.release_held(now, from, to, queue);
                 now
             }
         };
-        self.links[link].last_cut = Some((cause, resumes_at));
+        self.links[link_index].last_cut = Some((cause, resumes_at));
     }
 
     /// Transmits a link's held messages in order, departing at `at`.
@@ -426,7 +428,10 @@ impl Wire {
     /// Returns both directions between two monitors, or all links if `ends` is `None`.
     fn links_mut(&mut self, ends: Option<Ends>) -> impl Iterator<Item = &mut Link> {
         let is_selected = move |(from, to)| ends.is_none_or(|(a, b)| (from, to) == (a, b) || (from, to) == (b, a));
-        all_links(self.monitors).zip(&mut self.links).filter(move |(ends, _)| is_selected(*ends)).map(|(_, link)| link)
+        all_links(self.monitor_count)
+            .zip(&mut self.links)
+            .filter(move |(ends, _)| is_selected(*ends))
+            .map(|(_, link)| link)
     }
 
     pub fn set_latency(&mut self, ends: Option<Ends>, range: (Span, Span)) {
@@ -453,8 +458,8 @@ impl Wire {
         if self.session == Session::Messenger {
             self.end_messenger_sessions(now, mon, end);
         }
-        for other in (0..self.monitors).map(|i| MonId(i as u8)) {
-            let (outgoing, incoming) = (self.index(mon, other), self.index(other, mon));
+        for peer in (0..self.monitor_count).map(|i| MonId(i as u8)) {
+            let (outgoing, incoming) = (self.link_index(mon, peer), self.link_index(peer, mon));
             self.links[outgoing].held.clear();
             self.links[incoming].held.clear();
             // Reset the ordering constraint on links whose messages are lost: a new session's messages only have to
@@ -472,14 +477,14 @@ impl Wire {
     }
 
     fn take_matching(&mut self, predicate: &dyn Fn(&Flight) -> bool) -> Vec<Flight> {
-        self.slots_in_order(predicate).into_iter().filter_map(|slot| self.take(slot)).collect()
+        self.slots_in_send_order(predicate).into_iter().filter_map(|slot| self.take(slot)).collect()
     }
 
     fn slots_between(&self, from: MonId, to: MonId) -> Vec<u32> {
-        self.slots_in_order(&|flight| flight.message.from == from && flight.to == to)
+        self.slots_in_send_order(&|flight| flight.message.from == from && flight.to == to)
     }
 
-    fn slots_in_order(&self, predicate: &dyn Fn(&Flight) -> bool) -> Vec<u32> {
+    fn slots_in_send_order(&self, predicate: &dyn Fn(&Flight) -> bool) -> Vec<u32> {
         let flights = self.flights.iter().zip(0..).filter_map(|(flight, slot)| Some((flight.as_ref()?, slot)));
         let flights = flights.filter(|(flight, _)| predicate(flight));
         let mut slots: Vec<(EventId, u32)> = flights.map(|(flight, slot)| (flight.sent_by, slot)).collect();

@@ -63,7 +63,7 @@ impl RetrySchedule {
 }
 
 /// Samples the retransmission timeout of a link with the given message latency.
-pub(super) fn sample_timeout(latency: (Span, Span), rng: &mut Chance) -> Span {
+pub(super) fn sample_retransmit_timeout(latency: (Span, Span), rng: &mut Chance) -> Span {
     let (min, max) = packet_latency(latency);
     RTO_RANGE.0 + min + max + rng.span(ACK_DELAY_RANGE.0, ACK_DELAY_RANGE.1)
 }
@@ -76,9 +76,9 @@ pub(super) fn packet_latency((min, max): (Span, Span)) -> (Span, Span) {
 /// Rounds a deadline up as the kernel's timer wheel does, by up to an eighth of `delay`. All hosts share one wheel, so
 /// their retries coincide, like those of real monitors on a single host.
 fn round_to_timer_wheel(deadline: Time, delay: Span) -> Time {
-    const SLOTS: u64 = 63;
+    const SLOTS_PER_LEVEL: u64 = 63;
     let mut tick = KERNEL_TICK;
-    while delay.0 >= tick.0 * SLOTS {
+    while delay.0 >= tick.0 * SLOTS_PER_LEVEL {
         tick = Span(tick.0 * 8);
     }
     Time((deadline.0 / tick.0 + 1) * tick.0)

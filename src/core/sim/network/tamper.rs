@@ -16,14 +16,14 @@ impl Wire {
     /// Tampers with a message, and returns it if it is dropped. The order is deferred if the message has not been sent
     /// yet, and ignored if it is no longer in flight.
     pub fn meddle(&mut self, now: Time, order: Order, queue: &mut Queue) -> Option<Flight> {
-        let message = order.message;
-        if message.ordinal > self.link(message.from, message.to).sent_counts[message.kind as usize] {
+        let address = order.message;
+        if address.ordinal > self.link(address.from, address.to).sent_counts[address.kind as usize] {
             self.pending_orders.push(order);
             return None;
         }
         // A message that is only waiting for a paused receiver has already arrived.
         let is_in_flight = |flight: &Flight| flight.due.is_none_or(|due| due > now);
-        let slots = self.slots_in_order(&|flight| flight.has_address(message) && is_in_flight(flight));
+        let slots = self.slots_in_send_order(&|flight| flight.has_address(address) && is_in_flight(flight));
         self.apply_action(now, *slots.first()?, order.deed, queue)
     }
 
@@ -72,17 +72,17 @@ impl Wire {
             }
             (Deed::Delay(span), Some(due)) => self.postpone(slot, due + span, queue),
             (Deed::Duplicate, None) => {
-                let copy = self.insert_flight(flight.clone());
+                let duplicate_slot = self.insert_flight(flight.clone());
                 let held = self.held_queue_mut(slot)?;
-                let index = held.iter().position(|other| *other == slot)?;
-                held.insert(index + 1, copy);
+                let index = held.iter().position(|other_slot| *other_slot == slot)?;
+                held.insert(index + 1, duplicate_slot);
             }
             (Deed::Duplicate, Some(due)) => {
-                let copy = self.insert_flight(flight.clone());
+                let duplicate_slot = self.insert_flight(flight.clone());
                 if self.session == Session::Lossy {
-                    self.transmit(now, copy, queue);
+                    self.transmit(now, duplicate_slot, queue);
                 } else {
-                    self.schedule(copy, due, queue);
+                    self.schedule(duplicate_slot, due, queue);
                 }
             }
             (Deed::Deliver, _) => self.deliver_now(now, slot, queue),
@@ -97,7 +97,7 @@ impl Wire {
 
     fn remove_from_held(&mut self, slot: u32) {
         if let Some(held) = self.held_queue_mut(slot) {
-            held.retain(|other| *other != slot);
+            held.retain(|other_slot| *other_slot != slot);
         }
     }
 
@@ -117,20 +117,21 @@ impl Wire {
             return;
         }
         let mut last_due = due;
-        for other in self.slots_on_same_link(slot).into_iter().skip_while(|other| *other != slot).skip(1) {
-            let other_due = self.flights[other as usize].as_ref().and_then(|flight| flight.due);
+        for other_slot in self.slots_on_same_link(slot).into_iter().skip_while(|other_slot| *other_slot != slot).skip(1)
+        {
+            let other_due = self.flights[other_slot as usize].as_ref().and_then(|flight| flight.due);
             if let Some(other_due) = other_due {
                 last_due += Span(1);
                 if other_due < last_due {
-                    self.schedule(other, last_due, queue);
+                    self.schedule(other_slot, last_due, queue);
                 } else {
                     last_due = other_due;
                 }
             }
         }
         if let Some(flight) = &self.flights[slot as usize] {
-            let link = self.index(flight.message.from, flight.to);
-            self.links[link].last_due = self.links[link].last_due.max(last_due);
+            let link_index = self.link_index(flight.message.from, flight.to);
+            self.links[link_index].last_due = self.links[link_index].last_due.max(last_due);
         }
     }
 
@@ -139,7 +140,7 @@ impl Wire {
         let earlier_slots = if self.session == Session::Lossy {
             Vec::new()
         } else {
-            self.slots_on_same_link(slot).into_iter().take_while(|other| *other != slot).collect()
+            self.slots_on_same_link(slot).into_iter().take_while(|other_slot| *other_slot != slot).collect()
         };
         for slot in earlier_slots.into_iter().chain([slot]) {
             let Some(flight) = self.flights[slot as usize].as_mut() else {

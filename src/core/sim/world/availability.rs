@@ -22,19 +22,19 @@ const MAX_STARTUP_REPEATS: u8 = 3;
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Startup {
     pub end: Time,
-    pub victories: u32,
-    pub unwritable: Span,
+    pub victory_count: u32,
+    pub blocked_time: Span,
     quorum: RankSet,
     /// Whether `quorum` ended so soon after its election that a late election message explains the end.
-    was_brief: bool,
-    repeats: u8,
+    was_quorum_brief: bool,
+    repeat_count: u8,
     /// Whether later elections can no longer be part of the startup.
     is_final: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Outages {
-    pub(super) since: Option<Time>,
+    pub(super) ongoing_since: Option<Time>,
     longest: Span,
     /// The longest finished outage since the last [`Self::reset_recent`].
     longest_recent: Span,
@@ -45,7 +45,12 @@ pub(crate) struct Outages {
 /// A run starts in an outage.
 impl Default for Outages {
     fn default() -> Self {
-        Self { since: Some(Time::ZERO), longest: Span::ZERO, longest_recent: Span::ZERO, finished_total: Span::ZERO }
+        Self {
+            ongoing_since: Some(Time::ZERO),
+            longest: Span::ZERO,
+            longest_recent: Span::ZERO,
+            finished_total: Span::ZERO,
+        }
     }
 }
 
@@ -54,14 +59,14 @@ impl Outages {
         if !is_outage {
             (self.longest, self.finished_total) = (self.longest(now), self.total(now));
             self.longest_recent = self.longest_recent(now);
-            self.since = None;
-        } else if self.since.is_none() {
-            self.since = Some(now);
+            self.ongoing_since = None;
+        } else if self.ongoing_since.is_none() {
+            self.ongoing_since = Some(now);
         }
     }
 
     fn current_duration(&self, at: Time) -> Span {
-        self.since.map_or(Span::ZERO, |since| at.since(since))
+        self.ongoing_since.map_or(Span::ZERO, |since| at.since(since))
     }
 
     pub(super) fn longest(&self, at: Time) -> Span {
@@ -86,7 +91,7 @@ impl World {
     pub(super) fn update_leader(&mut self) {
         self.leader =
             self.monitors.iter().find(|monitor| self.is_established_leader(monitor)).map(|monitor| monitor.id);
-        self.leaderless.update(self.leader.is_none(), self.now);
+        self.leaderless_outages.update(self.leader.is_none(), self.now);
         self.update_serving_leader();
     }
 
@@ -94,7 +99,7 @@ impl World {
         let is_serving = |monitor: &&Monitor| self.is_established_leader(monitor) && self.can_reach_quorum(monitor);
         let was_serving = self.serving_leader.is_some();
         self.serving_leader = self.monitors.iter().find(is_serving).map(|monitor| monitor.id);
-        self.unwritable.update(self.serving_leader.is_none(), self.now);
+        self.update_outages.update(self.serving_leader.is_none(), self.now);
         if self.startup.is_none_or(|startup| !startup.is_final && was_serving != self.serving_leader.is_some()) {
             self.track_startup();
         }
@@ -107,24 +112,25 @@ impl World {
         else {
             let race_window = ELECTION_RACE_WINDOW + self.wire.latency.1.times_milli(2_000);
             if let Some(startup) = &mut self.startup {
-                startup.was_brief = self.now.since(startup.end) < race_window;
+                startup.was_quorum_brief = self.now.since(startup.end) < race_window;
             }
             return;
         };
         let (quorum, previous) = (leader.quorum, self.startup.unwrap_or_default());
-        let is_repeat = quorum == previous.quorum && previous.was_brief && previous.repeats < MAX_STARTUP_REPEATS;
+        let is_repeat =
+            quorum == previous.quorum && previous.was_quorum_brief && previous.repeat_count < MAX_STARTUP_REPEATS;
         if quorum.len() <= previous.quorum.len() && !is_repeat {
             return self.finish_startup();
         }
         self.startup = Some(Startup {
             end: self.now,
-            victories: self.victories,
-            unwritable: self.unwritable(),
+            victory_count: self.victory_count,
+            blocked_time: self.unwritable(),
             quorum,
-            repeats: previous.repeats + u8::from(is_repeat),
+            repeat_count: previous.repeat_count + u8::from(is_repeat),
             ..Startup::default()
         });
-        self.unwritable.reset_recent();
+        self.update_outages.reset_recent();
     }
 
     /// Ends the startup period, provided that a quorum has formed.
@@ -140,8 +146,8 @@ impl World {
     }
 
     fn followers<'a>(&'a self, leader: &'a Monitor) -> impl Iterator<Item = Option<&'a Monitor>> {
-        let others = leader.quorum.iter().filter(|rank| Some(*rank) != leader.rank);
-        others.map(|rank| Some(self.monitor(self.owner(leader.monmap.addr(rank)?)?)))
+        let peon_ranks = leader.quorum.iter().filter(|rank| Some(*rank) != leader.rank);
+        peon_ranks.map(|rank| Some(self.monitor(self.owner(leader.monmap.addr(rank)?)?)))
     }
 
     fn is_established_leader(&self, leader: &Monitor) -> bool {

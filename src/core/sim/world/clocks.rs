@@ -71,10 +71,10 @@ impl World {
             return;
         }
         self.processes[i].jump = Some(Jump { by: cause, is_forward: offset > old_offset });
-        for (timer, at) in self.monitors[i].move_timers(now, old_offset) {
+        for (timer, at) in self.monitors[i].reschedule_timers(now, old_offset) {
             let token = self.new_token();
-            let arming = &mut self.processes[i].timers[timer as usize];
-            *arming = arming.map(|arming| ArmedTimer { token, ..arming });
+            let armed = &mut self.processes[i].timers[timer as usize];
+            *armed = armed.map(|armed| ArmedTimer { token, ..armed });
             self.queue.push(at, Due::Timer { mon, timer, token });
         }
         if let Some(check) = self.processes[i].timecheck {
@@ -84,7 +84,7 @@ impl World {
 
     /// Stores the election winner's clock offset on `mon`, so that `is_blocked_by_skew` works before the first lease
     /// arrives.
-    pub(super) fn note_leader_clock(&mut self, mon: MonId, winner: MonId) {
+    pub(super) fn record_leader_clock(&mut self, mon: MonId, winner: MonId) {
         if self.monitor(mon).state == State::Electing {
             self.monitors[mon.index()].paxos.lease_clock = self.clock_offset(winner);
         }
@@ -96,9 +96,9 @@ impl World {
         for i in 0..self.monitors.len() {
             let monitor = &self.monitors[i];
             if monitor.state == State::Leader {
-                let interval = monitor.options.mon_timecheck_interval.0.max(1);
-                let wait = Span(interval - self.now.since(monitor.leader_since).0 % interval);
-                self.schedule_timecheck(monitor.id, self.now + wait, 0);
+                let interval_us = monitor.options.mon_timecheck_interval.0.max(1);
+                let delay = Span(interval_us - self.now.since(monitor.leader_since).0 % interval_us);
+                self.schedule_timecheck(monitor.id, self.now + delay, 0);
             }
         }
     }
@@ -122,26 +122,31 @@ impl World {
     }
 
     pub(super) fn handle_timecheck(&mut self, mon: MonId, trace: &mut Trace) -> Option<EventId> {
-        let rounds = self.process(mon).timecheck?.rounds_with_skew;
+        let skewed_rounds = self.process(mon).timecheck?.rounds_with_skew;
         if self.serving_leader == Some(mon) {
-            return Some(self.run_timecheck(mon, rounds, None, trace));
+            return Some(self.run_timecheck(mon, skewed_rounds, None, trace));
         }
         // Retry later without a result, because a check completes only when the whole quorum answers.
-        self.schedule_timecheck(mon, self.now + timecheck_delay(&self.monitor(mon).options, rounds), rounds);
+        self.schedule_timecheck(
+            mon,
+            self.now + timecheck_delay(&self.monitor(mon).options, skewed_rounds),
+            skewed_rounds,
+        );
         None
     }
 
-    fn run_timecheck(&mut self, mon: MonId, rounds: u32, cause: Option<EventId>, trace: &mut Trace) -> EventId {
+    fn run_timecheck(&mut self, mon: MonId, skewed_rounds: u32, cause: Option<EventId>, trace: &mut Trace) -> EventId {
         let leader = self.monitor(mon);
         let options = leader.options;
         let peons = leader.members().iter().filter_map(|rank| self.owner(leader.monmap.addr(rank)?));
         let skews = peons.map(|mon| Skew { mon, amount: self.clock_offset(mon).distance(leader.clock) });
         self.skews = skews.filter(|skew| skew.amount > options.mon_clock_drift_allowed).collect();
         // After the first clean round, one more follows soon, to confirm that the skew is gone.
-        let (steps, rounds) = if self.skews.is_empty() { (rounds.min(1), 0) } else { (rounds + 1, rounds + 1) };
-        self.schedule_timecheck(mon, self.now + timecheck_delay(&options, steps), rounds);
-        let index = self.skews.iter().fold(0, |bits, skew| bits | 1 << skew.mon.0);
-        self.record(Event { cause, index, ..self.draft_event(EventKind::Timecheck, Some(mon)) }, trace)
+        let (backoff_steps, skewed_rounds) =
+            if self.skews.is_empty() { (skewed_rounds.min(1), 0) } else { (skewed_rounds + 1, skewed_rounds + 1) };
+        self.schedule_timecheck(mon, self.now + timecheck_delay(&options, backoff_steps), skewed_rounds);
+        let skewed_mask = self.skews.iter().fold(0, |bits, skew| bits | 1 << skew.mon.0);
+        self.record(Event { cause, index: skewed_mask, ..self.draft_event(EventKind::Timecheck, Some(mon)) }, trace)
     }
 }
 

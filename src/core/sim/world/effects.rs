@@ -15,24 +15,24 @@ impl World {
         match effect {
             Effect::Send { to, body } => self.send(mon, to, body, cause, trace),
             Effect::Arm(timer, duration) => {
-                let arming = self.arm(cause);
-                self.processes[i].timers[timer as usize] = Some(arming);
-                self.queue.push(self.now + duration, Due::Timer { mon, timer, token: arming.token });
+                let armed = self.new_armed_timer(cause);
+                self.processes[i].timers[timer as usize] = Some(armed);
+                self.queue.push(self.now + duration, Due::Timer { mon, timer, token: armed.token });
             }
             Effect::Cancel(timer) => self.processes[i].timers[timer as usize] = None,
             // The monitor has already updated its store, and the write takes no virtual time.
             Effect::Persist(_) => {}
             Effect::QueueWrite => {
-                let arming = self.arm(cause);
-                self.processes[i].pending_write = Some(arming);
-                self.queue.push(self.now, Due::Write { mon, token: arming.token });
+                let armed = self.new_armed_timer(cause);
+                self.processes[i].pending_write = Some(armed);
+                self.queue.push(self.now, Due::Write { mon, token: armed.token });
             }
             // Only the invariant checker uses this effect.
             Effect::Committed { .. } => {}
             Effect::SpeakAs(rank) => self.processes[i].rank = rank,
             Effect::DropSessions => self.drop_sessions(mon, End::Dropped, Loss::SessionDropped, cause, trace),
             Effect::Victory { epoch, quorum } => {
-                self.victories += 1;
+                self.victory_count += 1;
                 let draft = self.draft_event(EventKind::Victory, Some(mon));
                 let victory = self.record(Event { cause: Some(cause), epoch, quorum, ..draft }, trace);
                 self.start_timechecks(mon, victory, trace);
@@ -54,7 +54,7 @@ impl World {
         }
     }
 
-    fn arm(&mut self, cause: EventId) -> ArmedTimer {
+    fn new_armed_timer(&mut self, cause: EventId) -> ArmedTimer {
         ArmedTimer { token: self.new_token(), armed_by: cause, armed_at: self.now }
     }
 
@@ -83,13 +83,13 @@ impl World {
             Event { cause: Some(cause), ..self.draft_message_event(&message.body, EventKind::Send, mon, receiver) };
         let send_id = self.record(draft, trace);
         let process = &self.processes[receiver.index()];
-        let (up, ended_by) = (process.up, process.ended_by);
-        let lost = if up || self.wire.session() == Session::Messenger {
+        let (is_receiver_up, ended_by) = (process.up, process.ended_by);
+        let immediate_loss = if is_receiver_up || self.wire.session() == Session::Messenger {
             self.wire.send(self.now, send_id, receiver, message, &mut self.queue)
         } else {
             Some((Loss::PeerDown, None))
         };
-        if let Some((loss, loss_cause)) = lost {
+        if let Some((loss, loss_cause)) = immediate_loss {
             let loss_cause = loss_cause.or(ended_by.filter(|_| matches!(loss, Loss::PeerDown | Loss::StaleSession)));
             self.record_loss(&draft, send_id, loss, loss_cause, trace);
         } else if let Some(flight) = self.wire.crowded_out(mon, receiver) {
@@ -98,18 +98,25 @@ impl World {
     }
 
     /// Records the loss of a message, given its send event and that event's id.
-    fn record_loss(&mut self, send: &Event, send_id: EventId, loss: Loss, cause: Option<EventId>, trace: &mut Trace) {
+    fn record_loss(
+        &mut self,
+        send_event: &Event,
+        send_id: EventId,
+        loss: Loss,
+        cause: Option<EventId>,
+        trace: &mut Trace,
+    ) {
         let draft = Event {
             kind: EventKind::Drop,
             at: self.now,
             cause: Some(send_id),
             missing: cause,
             loss: Some(loss),
-            ..*send
+            ..*send_event
         };
         let event = self.record(draft, trace);
         self.checker.disturbed(event);
-        if let (Some(from), Some(to), Some(kind)) = (send.mon, send.peer, send.message)
+        if let (Some(from), Some(to), Some(kind)) = (send_event.mon, send_event.peer, send_event.message)
             && kind != Kind::Ping
         {
             self.losses.record(LostMessage { event, from, to, class: MessageClass::from_kind(kind) });
@@ -135,8 +142,9 @@ impl World {
         cause: EventId,
         trace: &mut Trace,
     ) {
-        let send = self.draft_message_event(&flight.message.body, EventKind::Drop, flight.message.from, flight.to);
-        self.record_loss(&send, flight.sent_by, loss, Some(cause), trace);
+        let send_event =
+            self.draft_message_event(&flight.message.body, EventKind::Drop, flight.message.from, flight.to);
+        self.record_loss(&send_event, flight.sent_by, loss, Some(cause), trace);
     }
 
     /// Ends a process, discarding its memory and sessions but keeping its store.

@@ -91,15 +91,15 @@ pub struct World {
     /// The next value to use for a requested commit.
     pub(super) next_value: u32,
     hash: u64,
-    victories: u32,
+    victory_count: u32,
     startup: Option<Startup>,
     violations: Vec<(EventId, Property)>,
     /// A reusable buffer for the checker's results.
     violation_buffer: Vec<Broken>,
     leader: Option<MonId>,
-    pub(crate) leaderless: Outages,
+    pub(crate) leaderless_outages: Outages,
     serving_leader: Option<MonId>,
-    unwritable: Outages,
+    update_outages: Outages,
     /// The script index of the last action, and the total time for which map updates had been blocked when that action
     /// ran.
     pub(super) last_action: Option<(u32, Span)>,
@@ -140,7 +140,7 @@ impl World {
     }
 
     /// Returns whether the invariants apply to this run, which requires that the monitors start with the same monmap.
-    pub(crate) const fn can_be_checked(&self) -> bool {
+    pub(crate) const fn supports_invariant_checks(&self) -> bool {
         self.min_quorum_size == 0
     }
 
@@ -197,14 +197,14 @@ impl World {
                 Due::Arrival { slot, token } => self.wire.receiver(slot, token),
                 Due::Timer { mon, timer, token } => {
                     let armed = self.processes[mon.index()].timers[timer as usize];
-                    armed.is_some_and(|arming| arming.token == token).then_some(mon)
+                    armed.is_some_and(|armed| armed.token == token).then_some(mon)
                 }
                 Due::Timecheck { mon, token } => self.awaits_timecheck(mon, token).then_some(mon),
                 Due::Write { mon, token } => {
-                    let queued = self.processes[mon.index()].pending_write;
+                    let pending_write = self.processes[mon.index()].pending_write;
                     // The monitor may already have completed the write synchronously (MON-WAITWRITE).
                     let is_writing = self.monitors[mon.index()].paxos.phase.is_writing();
-                    queued.is_some_and(|write| is_writing && write.token == token).then_some(mon)
+                    pending_write.is_some_and(|write| is_writing && write.token == token).then_some(mon)
                 }
             };
             match target {
@@ -227,9 +227,9 @@ impl World {
             ..self.draft_message_event(&message.body, EventKind::Deliver, flight.to, message.from)
         };
         if message.body.kind() == Kind::Victory {
-            self.note_leader_clock(flight.to, message.from);
+            self.record_leader_clock(flight.to, message.from);
         }
-        let event = self.handle(flight.to, Input::Message(message), draft, trace);
+        let event = self.handle_input(flight.to, Input::Message(message), draft, trace);
         if self.outcome.path.choices().any(discards_message) {
             self.record_discarded(event, flight);
         }
@@ -244,12 +244,12 @@ impl World {
     fn fire_timer(&mut self, mon: MonId, timer: Timer, trace: &mut Trace) -> EventId {
         let armed = self.processes[mon.index()].timers[timer as usize].take();
         let draft = Event {
-            cause: armed.map(|arming| arming.armed_by),
-            missing: armed.and_then(|arming| timeout_cause::explain(self, mon, timer, arming)),
+            cause: armed.map(|armed| armed.armed_by),
+            missing: armed.and_then(|armed| timeout_cause::explain(self, mon, timer, armed)),
             timer: Some(timer),
             ..self.draft_event(EventKind::Timer, Some(mon))
         };
-        let event = self.handle(mon, Input::Timer(timer), draft, trace);
+        let event = self.handle_input(mon, Input::Timer(timer), draft, trace);
         let is_timeout = !matches!(timer, Timer::Probe | Timer::Ping);
         if is_timeout && self.monitors[mon.index()].state == State::Probing {
             self.processes[mon.index()].gave_up_by = Some(event);
@@ -258,14 +258,14 @@ impl World {
     }
 
     fn complete_write(&mut self, mon: MonId, trace: &mut Trace) -> EventId {
-        let queued = self.processes[mon.index()].pending_write.take();
+        let pending_write = self.processes[mon.index()].pending_write.take();
         let draft =
-            Event { cause: queued.map(|write| write.armed_by), ..self.draft_event(EventKind::Write, Some(mon)) };
-        self.handle(mon, Input::Written, draft, trace)
+            Event { cause: pending_write.map(|write| write.armed_by), ..self.draft_event(EventKind::Write, Some(mon)) };
+        self.handle_input(mon, Input::Written, draft, trace)
     }
 
     /// Passes an input to a monitor, records the event, and applies the resulting effects.
-    pub(super) fn handle(&mut self, mon: MonId, input: Input<'_>, draft: Event, trace: &mut Trace) -> EventId {
+    pub(super) fn handle_input(&mut self, mon: MonId, input: Input<'_>, draft: Event, trace: &mut Trace) -> EventId {
         let i = mon.index();
         let mut outcome = std::mem::take(&mut self.outcome);
         let is_watched = self.watched_event.is_some_and(|event| event.get() == self.last_event + 1);
@@ -284,14 +284,14 @@ impl World {
             self.processes[i].taken_branches[step.branch as usize / 64] |= 1 << (step.branch as usize % 64);
         }
         let active = monitor.paxos.phase == crate::mon::paxos::Phase::Active;
-        let record = Event { state: monitor.state, epoch: monitor.elector.epoch(), active, path, ..draft };
-        let event = self.record(record, trace);
-        let record = Event { id: event, ..record };
+        let input_event = Event { state: monitor.state, epoch: monitor.elector.epoch(), active, path, ..draft };
+        let event = self.record(input_event, trace);
+        let input_event = Event { id: event, ..input_event };
         let mut violations = std::mem::take(&mut self.violation_buffer);
         if self.checks_invariants {
-            self.checker.observe(&self.monitors[i], &record, &outcome, &mut violations);
+            self.checker.observe(&self.monitors[i], &input_event, &outcome, &mut violations);
         }
-        self.record_changes(event, &record, trace);
+        self.record_changes(event, &input_event, trace);
         for effect in outcome.effects.drain(..) {
             self.apply_effect(mon, effect, event, trace);
         }
@@ -300,7 +300,7 @@ impl World {
         }
         self.violation_buffer = violations;
         self.outcome = outcome;
-        if record.state != record.state_before || record.epoch != record.epoch_before {
+        if input_event.state != input_event.state_before || input_event.epoch != input_event.epoch_before {
             self.update_leader();
         }
         event

@@ -25,9 +25,9 @@ impl World {
 
     /// Returns the monitor that listens on `addr`, if any.
     pub fn owner(&self, addr: Addr) -> Option<MonId> {
-        let expected = self.addr_owners.get(addr.0 as usize).copied().filter(|id| self.monitor(*id).addr == addr);
+        let default_owner = self.addr_owners.get(addr.0 as usize).copied().filter(|id| self.monitor(*id).addr == addr);
         // A monitor can listen on a different address from the one in its peers' monmaps.
-        expected.or_else(|| self.monitors.iter().find(|monitor| monitor.addr == addr).map(|monitor| monitor.id))
+        default_owner.or_else(|| self.monitors.iter().find(|monitor| monitor.addr == addr).map(|monitor| monitor.id))
     }
 
     pub fn by_addr(&self) -> impl Iterator<Item = MonId> + '_ {
@@ -36,8 +36,9 @@ impl World {
 
     /// Returns this cluster's newest monmap on any monitor, up or down, preferring monitors that have joined a quorum.
     pub fn newest_map(&self) -> Option<&Arc<MonMap>> {
-        let key = |monitor: &&Monitor| (monitor.monmap.fsid == FSID, monitor.has_ever_joined, monitor.monmap.epoch);
-        self.monitors.iter().max_by_key(key).map(|monitor| &monitor.monmap)
+        let recency_key =
+            |monitor: &&Monitor| (monitor.monmap.fsid == FSID, monitor.has_ever_joined, monitor.monmap.epoch);
+        self.monitors.iter().max_by_key(recency_key).map(|monitor| &monitor.monmap)
     }
 
     /// Returns a monitor's starting rank, which never changes. Non-members are numbered after the members.
@@ -72,9 +73,9 @@ impl World {
     pub fn partition(&self) -> &[Vec<MonId>] {
         let is_cut = |a: MonId, b: MonId| self.wire.link(a, b).cut_by.is_some();
         let is_intact = self.partition_groups.iter().enumerate().all(|(i, group)| {
-            let others =
+            let other_group_mons =
                 || self.partition_groups.iter().enumerate().filter(|(j, _)| *j != i).flat_map(|(_, other)| other);
-            group.iter().all(|a| others().all(|b| is_cut(*a, *b)))
+            group.iter().all(|a| other_group_mons().all(|b| is_cut(*a, *b)))
         });
         if is_intact { &self.partition_groups } else { &[] }
     }
@@ -85,12 +86,12 @@ impl World {
     }
 
     pub const fn leaderless_since(&self) -> Option<Time> {
-        self.leaderless.since
+        self.leaderless_outages.ongoing_since
     }
 
     /// Returns the longest time without a leader as of `at`, which must be between the latest event and the next.
     pub fn longest_outage_by(&self, at: Time) -> Span {
-        self.leaderless.longest(at)
+        self.leaderless_outages.longest(at)
     }
 
     /// Returns the leader if it can update maps: its whole quorum is running, reachable and following it.
@@ -99,18 +100,18 @@ impl World {
     }
 
     pub const fn unwritable_since(&self) -> Option<Time> {
-        self.unwritable.since
+        self.update_outages.ongoing_since
     }
 
     /// Returns the longest time with map updates blocked as of `at`, which must be between the latest event and the
     /// next.
     pub fn longest_unwritable_by(&self, at: Time) -> Span {
-        self.unwritable.longest(at)
+        self.update_outages.longest(at)
     }
 
     /// Returns the total time with map updates blocked.
     pub fn unwritable(&self) -> Span {
-        self.unwritable.total(self.now)
+        self.update_outages.total(self.now)
     }
 
     /// Returns the startup statistics, or `None` until the first quorum has formed.
@@ -121,7 +122,7 @@ impl World {
     /// Returns the longest time with map updates blocked since startup ended, or since time zero if no quorum has
     /// formed yet.
     pub(crate) fn longest_unwritable_after_startup(&self) -> Span {
-        self.unwritable.longest_recent(self.now)
+        self.update_outages.longest_recent(self.now)
     }
 
     /// Whether the monitor's daemon is up and not paused.
@@ -132,8 +133,8 @@ impl World {
 
     /// The monitors in a monmap, with their ranks.
     pub(crate) fn members<'a>(&'a self, map: &'a MonMap) -> impl Iterator<Item = (Rank, MonId)> + 'a {
-        let ranked = map.members.iter().enumerate();
-        ranked.filter_map(|(rank, member)| Some((Rank(rank as u8), self.owner(member.addr)?)))
+        let ranked_members = map.members.iter().enumerate();
+        ranked_members.filter_map(|(rank, member)| Some((Rank(rank as u8), self.owner(member.addr)?)))
     }
 
     /// Returns the script index of the last action other than a boot, and the time with map updates blocked since then.
@@ -142,7 +143,7 @@ impl World {
     }
 
     pub const fn victories(&self) -> u32 {
-        self.victories
+        self.victory_count
     }
 
     /// Returns the violated properties, with the events that record the violations.
@@ -154,14 +155,14 @@ impl World {
     /// late.
     pub(in crate::sim) fn is_fault_free(&self, mon: MonId) -> bool {
         let map = &self.monitor(mon).monmap;
-        let ids = || map.members.iter().filter_map(|member| self.owner(member.addr));
+        let member_ids = || map.members.iter().filter_map(|member| self.owner(member.addr));
         let is_participating = |id: MonId| {
             let process = self.process(id);
             process.up && process.paused_by.is_none() && self.monitor(id).elector.participating()
         };
         let is_cut = |from, to| self.wire.link(from, to).cut_by.is_some();
-        ids().all(is_participating)
-            && !ids().any(|from| ids().any(|to| is_cut(from, to)))
+        member_ids().all(is_participating)
+            && !member_ids().any(|from| member_ids().any(|to| is_cut(from, to)))
             && !self.wire.flights().any(|flight| self.is_late(flight))
     }
 
@@ -208,13 +209,13 @@ impl World {
     /// even one that has ended, or the peer's exit from the quorum or return to probing.
     pub(in crate::sim) fn silence_cause(&self, mon: MonId, peer: MonId, since: (EventId, Time)) -> Option<EventId> {
         let process = self.process(peer);
-        let if_recent =
+        let event_if_recent =
             |fault: Option<(EventId, Time)>| fault.filter(|(_, end)| *end > since.1).map(|(event, _)| event);
         let ended_by = process.ended_by.filter(|_| !process.up || process.since > since.1);
-        let paused_by = || process.paused_by.or(if_recent(process.last_pause));
+        let paused_by = || process.paused_by.or(event_if_recent(process.last_pause));
         let cut_by = |from, to| {
             let link = self.wire.link(from, to);
-            link.cut_by.or(if_recent(link.last_cut))
+            link.cut_by.or(event_if_recent(link.last_cut))
         };
         let timed_out_by = || process.gave_up_by.filter(|event| *event > since.0);
         ended_by

@@ -52,7 +52,7 @@ impl World {
     }
 
     pub(super) fn record_changes(&mut self, cause: EventId, event: &Event, trace: &mut Trace) {
-        let change = |kind| Event {
+        let change_event = |kind| Event {
             cause: Some(cause),
             missing: None,
             peer: None,
@@ -64,10 +64,10 @@ impl World {
             ..*event
         };
         if event.epoch != event.epoch_before {
-            self.record(change(EventKind::Epoch), trace);
+            self.record(change_event(EventKind::Epoch), trace);
         }
         if event.state != event.state_before {
-            self.record(change(EventKind::State), trace);
+            self.record(change_event(EventKind::State), trace);
         }
     }
 

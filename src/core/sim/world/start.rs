@@ -45,21 +45,21 @@ impl World {
     }
 
     fn from_cluster(cluster: &Cluster) -> Self {
-        let n = cluster.monitors.len();
+        let monitor_count = cluster.monitors.len();
         let builder = MonitorBuilder::new(cluster);
-        let monitors: Vec<Monitor> = (0..n).map(|i| builder.monitor(MonId(i as u8))).collect();
-        let version = |monitor: &Monitor| monitor.store.paxos.last_committed;
+        let monitors: Vec<Monitor> = (0..monitor_count).map(|i| builder.build_monitor(MonId(i as u8))).collect();
+        let last_committed_of = |monitor: &Monitor| monitor.store.paxos.last_committed;
         // A version counts as committed if a majority of the members has it.
         let member_count = builder.initial_map.members.len();
         let is_on_majority = |min_version: &u64| {
-            monitors.iter().filter(|monitor| version(monitor) >= *min_version).count() > member_count / 2
+            monitors.iter().filter(|monitor| last_committed_of(monitor) >= *min_version).count() > member_count / 2
         };
-        let committed_versions = monitors.iter().map(version).filter(is_on_majority);
-        let mut starting_ranks = vec![Rank(0); n];
+        let committed_versions = monitors.iter().map(last_committed_of).filter(is_on_majority);
+        let mut starting_ranks = vec![Rank(0); monitor_count];
         for (rank, mon) in cluster.by_rank().into_iter().enumerate() {
             starting_ranks[mon.index()] = Rank(rank as u8);
         }
-        let process = |spec: &MonSpec| Process {
+        let build_process = |spec: &MonSpec| Process {
             starts: spec.starts,
             seat: spec.seat || spec.monmap_epoch.is_some(),
             capable: spec.capable,
@@ -71,8 +71,8 @@ impl World {
         }
         let has_divergent_maps = cluster.monitors.iter().any(MonSpec::is_apart);
         Self {
-            processes: cluster.monitors.iter().map(process).collect(),
-            wire: Wire::new(n, &cluster.network, cluster.seed),
+            processes: cluster.monitors.iter().map(build_process).collect(),
+            wire: Wire::new(monitor_count, &cluster.network, cluster.seed),
             checker,
             // The invariants assume that all monitors start with the same monmap.
             checks_invariants: !has_divergent_maps,
@@ -99,15 +99,15 @@ impl<'a> MonitorBuilder<'a> {
     fn new(cluster: &'a Cluster) -> Self {
         let is_member = |id: &MonId| cluster.monitors[id.index()].seat;
         let members: Vec<MonId> = cluster.by_addr.iter().copied().filter(is_member).collect();
-        let map = |epoch| Arc::new(build_monmap(cluster, &members, epoch));
-        Self { initial_map: map(cluster.monmap_epoch), seed_map: map(0), members, cluster }
+        let monmap_with_epoch = |epoch| Arc::new(build_monmap(cluster, &members, epoch));
+        Self { initial_map: monmap_with_epoch(cluster.monmap_epoch), seed_map: monmap_with_epoch(0), members, cluster }
     }
 
-    fn monitor(&self, id: MonId) -> Monitor {
+    fn build_monitor(&self, id: MonId) -> Monitor {
         let spec = &self.cluster.monitors[id.index()];
         let edition = self.cluster.edition;
-        let supported = spec.features.unwrap_or(edition.features());
-        let required = spec.required_features.unwrap_or(supported);
+        let supported_features = spec.features.unwrap_or(edition.features());
+        let required_features = spec.required_features.unwrap_or(supported_features);
         let settings = DaemonSettings {
             release: spec.release.unwrap_or(self.cluster.rules.min_release),
             site: site_of(self.cluster, id),
@@ -116,16 +116,16 @@ impl<'a> MonitorBuilder<'a> {
         let monitor = Monitor::new(
             id,
             self.listen_addr(id),
-            (supported, required),
+            (supported_features, required_features),
             (edition, self.cluster.options),
-            self.store(id, spec),
+            self.build_store(id, spec),
         );
         monitor.with(settings)
     }
 
     /// Builds a monitor's initial store. If the monitor never joined, the store has only a seed monmap.
-    fn store(&self, id: MonId, spec: &MonSpec) -> Store {
-        let own_map = self.own_map(id, spec);
+    fn build_store(&self, id: MonId, spec: &MonSpec) -> Store {
+        let own_map = self.build_own_map(id, spec);
         let joined_by_default = match &own_map {
             Some(map) => map.epoch > 0 && map.has_name(Name(id.0)),
             None => !self.cluster.is_new() && spec.seat,
@@ -139,7 +139,7 @@ impl<'a> MonitorBuilder<'a> {
         Store {
             election_epoch: spec.epoch.unwrap_or(epoch),
             joined,
-            paxos: self.paxos_store(
+            paxos: self.build_paxos_store(
                 spec.last_committed.unwrap_or(if is_outdated { 0 } else { version }),
                 committed_map.as_ref().unwrap_or(&self.initial_map),
             ),
@@ -149,7 +149,7 @@ impl<'a> MonitorBuilder<'a> {
     }
 
     /// Returns the monitor's monmap if it differs from the cluster's.
-    fn own_map(&self, id: MonId, spec: &MonSpec) -> Option<Arc<MonMap>> {
+    fn build_own_map(&self, id: MonId, spec: &MonSpec) -> Option<Arc<MonMap>> {
         let (members, epoch) = match &spec.own_map[..] {
             [] if !spec.is_apart() => return None,
             [] => (&self.members[..], self.cluster.monmap_epoch),
@@ -177,7 +177,7 @@ impl<'a> MonitorBuilder<'a> {
     }
 
     /// Builds a Paxos store with `map` as version 1, and with old versions trimmed as a leader would trim them.
-    fn paxos_store(&self, last_committed: u64, map: &Arc<MonMap>) -> PaxosStore {
+    fn build_paxos_store(&self, last_committed: u64, map: &Arc<MonMap>) -> PaxosStore {
         if last_committed == 0 {
             return PaxosStore::default();
         }
@@ -210,8 +210,10 @@ fn site_of(cluster: &Cluster, id: MonId) -> Option<Site> {
 }
 
 fn build_monmap(cluster: &Cluster, members: &[MonId], epoch: u32) -> MonMap {
-    let member = |id: &MonId| Member { site: site_of(cluster, *id), ..Member::new(Name(id.0), addr_of(cluster, *id)) };
-    let mut map = MonMap { epoch, fsid: FSID, members: members.iter().map(member).collect(), rules: cluster.rules };
+    let build_member =
+        |id: &MonId| Member { site: site_of(cluster, *id), ..Member::new(Name(id.0), addr_of(cluster, *id)) };
+    let mut map =
+        MonMap { epoch, fsid: FSID, members: members.iter().map(build_member).collect(), rules: cluster.rules };
     map.sort(cluster.edition);
     map
 }

@@ -1,10 +1,10 @@
 //! Reads input files into a troubleshooting case or a scenario, or reports why they cannot be used.
 
 use super::private::PrivateData;
-use super::report::{CaseReport, Context};
+use super::report::{CaseReport, ReportContext};
 use super::simulations::{self, Simulation, cluster_key};
 use super::{Block, Case, Guide, Outcome, Variant};
-use crate::diagnosis::observed::has_unrelated;
+use crate::diagnosis::observed::has_unrelated_monitors;
 use crate::diagnosis::report::full_reports;
 use crate::diagnosis::{Method, Options, Report};
 use crate::experiment::as_printed;
@@ -17,7 +17,7 @@ use crate::mon::rank::MONITORS_MAX;
 use crate::scenario::{Led, Origin, Scenario, placeholder_name};
 use crate::text::{Lang, Phrase, Said};
 use crate::view::Recording;
-use crate::view::diagnosis::guides;
+use crate::view::diagnosis::applicable_guides;
 
 /// The maximum number of files that the summary lists by name. Above this limit, it gives only their count.
 const MAX_NAMED_FILES: usize = 4;
@@ -55,12 +55,13 @@ impl Session {
     }
 
     /// Diagnoses the files that were read. `load_guide` returns the troubleshooting guide with the given title.
-    pub fn finish(self, guide: impl Fn(Phrase) -> Vec<Block>) -> Outcome {
+    pub fn finish(self, load_guide: impl Fn(Phrase) -> Vec<Block>) -> Outcome {
         let Self { mut reader, lang, first_new_file, mut warnings } = self;
         let masked_files = reader.take_masked_copy();
         let input = finish_reading(reader);
         let is_empty = input.evidence.is_empty() && input.run.is_empty();
-        if let Some(opened) = input.cluster.as_ref().ok().filter(|it| is_empty && it.scenario.origin == Origin::Written)
+        if let Some(opened) =
+            input.cluster.as_ref().ok().filter(|opened| is_empty && opened.scenario.origin == Origin::Written)
         {
             let mut remarks: Vec<String> = opened.scenario.import_remarks.iter().map(|it| it.text(lang)).collect();
             if input.evidence.files.len() > 1 {
@@ -78,7 +79,7 @@ impl Session {
             }
             return Outcome::Refused(warnings);
         }
-        let mut case = build_case(input, warnings, lang, guide);
+        let mut case = build_case(input, warnings, lang, load_guide);
         case.named.private.masked_files = masked_files;
         Outcome::Case(Box::new(case))
     }
@@ -88,8 +89,8 @@ impl Session {
 fn describe_problems(input: &Reading, first_file: usize, lang: Lang) -> Vec<String> {
     let files = &input.evidence.files[first_file..];
     // If no evidence remains, report problems with earlier files too: files from two clusters are all refused.
-    let is_new = |(file, _): &&(String, crate::DocError)| input.evidence.is_empty() || files.contains(file);
-    let problems: Vec<_> = input.problems.iter().filter(is_new).cloned().collect();
+    let should_report = |(file, _): &&(String, crate::DocError)| input.evidence.is_empty() || files.contains(file);
+    let problems: Vec<_> = input.problems.iter().filter(should_report).cloned().collect();
     match files {
         [only_file] if problems.iter().all(|(file, _)| file == only_file) => {
             problems.iter().map(|it| it.1.text(lang)).collect()
@@ -98,7 +99,12 @@ fn describe_problems(input: &Reading, first_file: usize, lang: Lang) -> Vec<Stri
     }
 }
 
-fn build_case(mut input: Reading, warnings: Vec<String>, lang: Lang, guide: impl Fn(Phrase) -> Vec<Block>) -> Case {
+fn build_case(
+    mut input: Reading,
+    warnings: Vec<String>,
+    lang: Lang,
+    load_guide: impl Fn(Phrase) -> Vec<Block>,
+) -> Case {
     let diagnose = |input: &Reading| full_reports(input, &Options::new(&input.evidence, lang), Method::ALL);
     let reports = diagnose(&input);
     let report = &reports[0];
@@ -126,13 +132,15 @@ fn build_case(mut input: Reading, warnings: Vec<String>, lang: Lang, guide: impl
     named.private.real_names = name_mapping(&real_names);
     named.warnings = [warnings, file_warnings(&input.problems, lang)].concat();
     // Add the log parser's remarks, except for files that already have a warning in `input.problems`.
-    let is_new = |remark: &&Said| {
-        remark.value("file").is_some_and(|file| input.problems.iter().all(|(known, _)| *file != known.into()))
+    let is_for_unreported_file = |remark: &&Said| {
+        remark
+            .value("file")
+            .is_some_and(|file| input.problems.iter().all(|(problem_file, _)| *file != problem_file.into()))
     };
-    named.warnings.extend(run.remarks.iter().filter(is_new).map(|remark| remark.text(lang)));
-    named.warnings.extend(has_unrelated(&input.evidence).then(|| lang.owned(Phrase::CaseMixed)));
+    named.warnings.extend(run.remarks.iter().filter(is_for_unreported_file).map(|remark| remark.text(lang)));
+    named.warnings.extend(has_unrelated_monitors(&input.evidence).then(|| lang.owned(Phrase::CaseMixed)));
     anonymous.warnings.extend((!named.warnings.is_empty()).then(|| lang.owned(Phrase::CaseIncomplete)));
-    let guides = guides(report).map(|title| Guide { title: lang.owned(title), blocks: guide(title) });
+    let guides = applicable_guides(report).map(|title| Guide { title: lang.owned(title), blocks: load_guide(title) });
     Case { method: input.evidence.install.method, named, anonymous, guides: guides.into() }
 }
 
@@ -150,15 +158,15 @@ impl CaseParts {
     /// `names`, the list of real names.
     fn anonymized(&self, evidence: Evidence, names: &mut Vec<String>) -> Self {
         let scenarios = self.imported.iter().chain(&self.log_scenario);
-        let simulated = scenarios.flat_map(|scenario| &scenario.monitors).map(|monitor| &monitor.name);
-        for name in self.timeline.iter().flat_map(|timeline| timeline.names()).chain(simulated) {
+        let simulated_names = scenarios.flat_map(|scenario| &scenario.monitors).map(|monitor| &monitor.name);
+        for name in self.timeline.iter().flat_map(|timeline| timeline.names()).chain(simulated_names) {
             // Logs identify some monitors only by rank.
             if !names.contains(name) && name.parse::<u8>().is_err() {
                 names.push(name.clone());
             }
         }
         let rename = |name: &str| {
-            let index = names.iter().position(|known| known == name);
+            let index = names.iter().position(|real_name| real_name == name);
             index.map_or(name.to_owned(), |index| placeholder_name(index, names))
         };
         let anonymize = |scenario: &Scenario| {
@@ -177,7 +185,7 @@ impl CaseParts {
     fn into_variant(self, run: &Run, reports: &[Report; Method::ALL.len()], lang: Lang) -> Variant {
         let first_report = &reports[0];
         let Self { evidence, timeline, imported, log_scenario, is_anonymous } = self;
-        let context = Context { run, recording: timeline.as_ref(), has_status: evidence.has_status() };
+        let context = ReportContext { run, recording: timeline.as_ref(), has_status: evidence.has_status() };
         let mut options = Options::new(&evidence, lang);
         let reports = reports.each_ref().map(|report| {
             options.install.method = report.install;
@@ -187,7 +195,7 @@ impl CaseParts {
         let status_simulations =
             imported.iter().flat_map(|scenario| simulations::from_status(scenario, first_report, lang));
         Variant {
-            summary: summary(&evidence.files, run, lang),
+            summary: summarize_input(&evidence.files, run, lang),
             warnings: Vec::new(),
             reports,
             recording,
@@ -196,7 +204,7 @@ impl CaseParts {
             simulations: status_simulations
                 .chain(log_scenario.iter().map(|it| Simulation::from_logs(it, lang)))
                 .collect(),
-            assumptions: imported.iter().filter(|_| !is_anonymous).flat_map(|it| assumptions(it, lang)).collect(),
+            assumptions: imported.iter().filter(|_| !is_anonymous).flat_map(|it| list_assumptions(it, lang)).collect(),
             private: PrivateData { namespace: options.install.namespace, ..PrivateData::default() },
         }
     }
@@ -208,16 +216,17 @@ fn scenario_from_logs(run: &Run, lang: Lang) -> Scenario {
     scenario
 }
 
-fn summary(files: &[String], run: &Run, lang: Lang) -> String {
+fn summarize_input(files: &[String], run: &Run, lang: Lang) -> String {
     let files = match files.len() {
         ..=MAX_NAMED_FILES => lang.list(files),
         count => Phrase::CaseFileCount.with("count", count as u64).text(lang),
     };
     let summary = match run.from.zip(run.to).filter(|_| !run.is_empty()) {
         Some((from, to)) => {
-            let lines: u64 = run.files.iter().map(|file| file.lines).sum();
-            let time = |at: crate::input::Instant| if from.date() == to.date() { at.time_of_day() } else { at.date() };
-            Phrase::CaseReadLogs.with("lines", lines).with("from", time(from)).with("to", time(to))
+            let line_count: u64 = run.files.iter().map(|file| file.lines).sum();
+            let format_time =
+                |at: crate::input::Instant| if from.date() == to.date() { at.time_of_day() } else { at.date() };
+            Phrase::CaseReadLogs.with("lines", line_count).with("from", format_time(from)).with("to", format_time(to))
         }
         None => Phrase::CaseRead.into(),
     };
@@ -225,14 +234,14 @@ fn summary(files: &[String], run: &Run, lang: Lang) -> String {
 }
 
 /// Lists the ways in which the simulated cluster may differ from the real one.
-fn assumptions(scenario: &Scenario, lang: Lang) -> Vec<String> {
+fn list_assumptions(scenario: &Scenario, lang: Lang) -> Vec<String> {
     let mut remarks = scenario.import_remarks.clone();
-    if let Origin::Ceph { led: Led::Mon(observed), .. } = scenario.origin
-        && let Some((_, simulated)) = as_printed(&mut scenario.clone())
-        && observed != simulated
+    if let Origin::Ceph { led: Led::Mon(observed_leader), .. } = scenario.origin
+        && let Some((_, simulated_leader)) = as_printed(&mut scenario.clone())
+        && observed_leader != simulated_leader
     {
         let [observed_name, simulated_name] =
-            [observed, simulated].map(|mon| format!("mon.{}", scenario.monitors[mon.index()].name));
+            [observed_leader, simulated_leader].map(|mon| format!("mon.{}", scenario.monitors[mon.index()].name));
         remarks.push(Phrase::GivenLed.with("led", observed_name).with("leads", simulated_name));
     }
     remarks.iter().map(|remark| remark.text(lang)).collect()

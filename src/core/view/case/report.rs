@@ -60,7 +60,7 @@ impl Entry {
 }
 
 /// The inputs that a report needs besides the diagnosis.
-pub(super) struct Context<'a> {
+pub(super) struct ReportContext<'a> {
     pub run: &'a Run,
     /// The recording built from the logs, or `None` if the case has no timeline.
     pub recording: Option<&'a Recording>,
@@ -68,14 +68,14 @@ pub(super) struct Context<'a> {
 }
 
 impl CaseReport {
-    pub(super) fn new(report: &Report, context: &Context<'_>, options: &Options) -> Self {
+    pub(super) fn new(report: &Report, context: &ReportContext<'_>, options: &Options) -> Self {
         let lang = options.lang;
-        let predictions = report.predictions.iter().filter(|_| !report.is_trouble_elsewhere());
+        let predictions = report.predictions.iter().filter(|_| !report.is_fault_outside_monitors());
         let mut case_report = Self {
             verdict: report.quorum.headline.clone(),
             detail: [&report.quorum.detail, &report.checks].into_iter().flatten().cloned().reduce(|a, b| a + " " + &b),
             has_no_fault: report.has_no_fault(),
-            findings: (0..report.findings.len()).map(|index| context.finding(report, index, lang)).collect(),
+            findings: (0..report.findings.len()).map(|index| context.finding_entry(report, index, lang)).collect(),
             next: report.next.clone(),
             monitors: report.monitors.clone(),
             restart_plan: report.shown_restart_plan().cloned(),
@@ -84,17 +84,17 @@ impl CaseReport {
             markdown: report.to_markdown(lang),
             ..Self::default()
         };
-        if let Some(list) = report.event_list(lang) {
+        if let Some(event_list) = report.event_list(lang) {
             let date = context.run.from.map(|from| format_date_range(from, context.run.to, lang));
             let with_date =
-                |phrase: Phrase| Some(phrase.with("date", date.as_ref()?).with("elections", list.elections));
+                |phrase: Phrase| Some(phrase.with("date", date.as_ref()?).with("elections", event_list.elections));
             let cause = case_report.findings.first().map_or("", |finding| &finding.title);
             let headline = with_date(Phrase::CaseHeadline).filter(|_| !context.has_status);
             case_report.headline = headline.map(|it| it.with("cause", cause).text(lang).trim_end().to_owned());
             case_report.elections =
-                Some(with_date(Strings::EventsDated).map_or(list.elections.to_owned(), |it| it.text(lang)));
-            case_report.events = list.events.iter().map(|event| context.event(event, options)).collect();
-            case_report.notes.extend(list.omitted);
+                Some(with_date(Strings::EventsDated).map_or(event_list.elections.to_owned(), |it| it.text(lang)));
+            case_report.events = event_list.events.iter().map(|event| context.event_entry(event, options)).collect();
+            case_report.notes.extend(event_list.omitted_note);
         }
         case_report
     }
@@ -117,8 +117,8 @@ fn format_date_range(from: logs::Instant, to: Option<logs::Instant>, lang: Lang)
     if from == to { from } else { Phrase::LogsTo.with("from", from).with("to", to).text(lang) }
 }
 
-impl Context<'_> {
-    fn finding(&self, report: &Report, index: usize, lang: Lang) -> Entry {
+impl ReportContext<'_> {
+    fn finding_entry(&self, report: &Report, index: usize, lang: Lang) -> Entry {
         let finding = &report.findings[index];
         // Prefer the start of the earliest event that the finding explains, because the finding's own evidence can be
         // an election that followed the fault.
@@ -130,7 +130,7 @@ impl Context<'_> {
             title: finding.title_sentence().text(lang),
             likely: finding.likely.clone(),
             when: finding.when.as_ref().map(|when| when.text.clone()),
-            at_us: start.and_then(|start| self.time(start)),
+            at_us: start.and_then(|start| self.recording_time_us(start)),
             precedes_verdict: report.findings_come_first(),
             evidence: finding.evidence.clone(),
             line_count: finding.evidence.len(),
@@ -139,28 +139,28 @@ impl Context<'_> {
         }
     }
 
-    fn event(&self, event: &Event, options: &Options) -> Entry {
+    fn event_entry(&self, event: &Event, options: &Options) -> Entry {
         Entry {
             severity: None,
             confidence: event.confidence(),
             title: event.text.clone(),
             likely: None,
             when: None,
-            at_us: self.time(event.start()),
+            at_us: self.recording_time_us(event.start()),
             precedes_verdict: false,
-            evidence: event.episode.lines.iter().map(|line| self.quote(*line)).collect(),
+            evidence: event.episode.lines.iter().map(|line| self.quote_line(*line)).collect(),
             line_count: event.episode.line_count,
             next: event.steps(self.run, options),
             learn_more: None,
         }
     }
 
-    fn time(&self, at: logs::Instant) -> Option<u64> {
+    fn recording_time_us(&self, at: logs::Instant) -> Option<u64> {
         self.recording.map(|recording| recording.time_of(at).0)
     }
 
-    fn quote(&self, line: u32) -> Quote {
-        let Line { file, number, text } = self.run.line(line);
+    fn quote_line(&self, line_index: u32) -> Quote {
+        let Line { file, number, text } = self.run.line(line_index);
         let file = self.run.files.get(file).map(|file| file.name.clone()).unwrap_or_default();
         Quote { file, line: Some(number), text, count: 1 }
     }

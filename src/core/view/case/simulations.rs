@@ -52,31 +52,36 @@ pub(super) fn from_status(scenario: &Scenario, report: &Report, lang: Lang) -> V
     let Some(runs) = SuggestedRuns::new(scenario, report, lang) else { return Vec::new() };
     let fixes = runs.fixes.into_iter().map(|fix| Simulation::new(SimulationKind::Fix, fix.show, Some(fix.text)));
     let mut simulations: Vec<Simulation> = fixes.collect();
-    for absent in runs.outside {
-        let Some(show) = absent.show.filter(|show| simulations.iter().all(|known| known.label != show.label)) else {
+    for absent_mon in runs.outside {
+        let Some(replay) =
+            absent_mon.show.filter(|replay| simulations.iter().all(|existing| existing.label != replay.label))
+        else {
             continue;
         };
         // Note the assumption that the fault is fixed: the simulator has no disk or key faults, so a start always
         // succeeds.
-        let is_started = scenario.monitors.iter().any(|it| it.name == absent.mon && it.starts == Starts::Down);
-        let result = is_started.then(|| lang.owned(Phrase::CaseAssumesFixed));
-        simulations.push(Simulation::new(SimulationKind::Monitor, show, result));
+        let needs_start = scenario.monitors.iter().any(|it| it.name == absent_mon.mon && it.starts == Starts::Down);
+        let result = needs_start.then(|| lang.owned(Phrase::CaseAssumesFixed));
+        simulations.push(Simulation::new(SimulationKind::Monitor, replay, result));
     }
     let losses = runs.losses.into_iter();
     simulations.extend(losses.map(|loss| Simulation::new(SimulationKind::Monitor, loss.show, Some(loss.text))));
-    let mut observed = scenario.clone();
-    let at = as_printed(&mut observed).map_or(NO_LEADER_AT, |(at, _)| at);
-    let show =
-        Show { label: lang.owned(Phrase::CaseCluster), scenario: observed.to_text(), at_ms: at.0.div_ceil(1_000) };
-    simulations.push(Simulation::new(SimulationKind::Cluster, show, Some(lang.owned(Phrase::CaseClusterResult))));
+    let mut observed_scenario = scenario.clone();
+    let at = as_printed(&mut observed_scenario).map_or(NO_LEADER_AT, |(at, _)| at);
+    let replay = Show {
+        label: lang.owned(Phrase::CaseCluster),
+        scenario: observed_scenario.to_text(),
+        at_ms: at.0.div_ceil(1_000),
+    };
+    simulations.push(Simulation::new(SimulationKind::Cluster, replay, Some(lang.owned(Phrase::CaseClusterResult))));
     simulations
 }
 
 /// Returns a key that identifies the cluster that a scenario simulates, regardless of its actions.
 pub fn cluster_key(scenario: &Scenario) -> String {
-    let name = |mon: &MonId| scenario.monitors.get(mon.index()).map_or("", |monitor| &monitor.name);
+    let name_of = |mon: &MonId| scenario.monitors.get(mon.index()).map_or("", |monitor| &monitor.name);
     let mut parts: Vec<&str> = match &scenario.origin {
-        Origin::Ceph { command, down, .. } => [*command].into_iter().chain(down.iter().map(name)).collect(),
+        Origin::Ceph { command, down, .. } => [*command].into_iter().chain(down.iter().map(name_of)).collect(),
         Origin::Written => vec![&scenario.title],
     };
     parts.extend(scenario.fsid.as_deref());

@@ -1,7 +1,7 @@
 //! Renders a report as a [`Diagnosis`].
 
-use super::{Check, Diagnosis, SuggestedRuns, guides};
-use crate::diagnosis::prediction::shared_locations;
+use super::{Check, Diagnosis, SuggestedRuns, applicable_guides};
+use crate::diagnosis::prediction::shared_location_warnings;
 use crate::diagnosis::{Finding, Method, NextStep, QuorumState, Report};
 use crate::scenario::Scenario;
 use crate::text::Lang;
@@ -11,16 +11,16 @@ use crate::text::Lang;
 pub fn diagnosis_line(scenario: &Scenario, report: &Report, per_method: [&Report; 3], lang: Lang) -> Option<Diagnosis> {
     let SuggestedRuns { leader, alive, needed, fixes, outside, losses } = SuggestedRuns::new(scenario, report, lang)?;
     let summary = &report.quorum;
-    let is_listed = |finding: &Finding| {
+    let is_listed_in_outside = |finding: &Finding| {
         finding.is_explanation
             && !finding.monitors.is_empty()
             && finding.monitors.iter().all(|name| outside.iter().any(|it| it.mon == *name))
     };
     let other_findings =
-        report.findings.iter().filter(|finding| !is_listed(finding)).map(|finding| finding.sentences(lang));
+        report.findings.iter().filter(|finding| !is_listed_in_outside(finding)).map(|finding| finding.sentences(lang));
     let verdict = [summary.headline.clone()].into_iter().chain(summary.detail.clone());
-    let location_notes = shared_locations(scenario, &summary.members).into_iter().map(|note| note.text(lang));
-    let plan = report.restart_plan.iter().map(|plan| plan.text.clone());
+    let location_notes = shared_location_warnings(scenario, &summary.members).into_iter().map(|note| note.text(lang));
+    let restart_notes = report.restart_plan.iter().map(|restart_notes| restart_notes.text.clone());
     Some(Diagnosis {
         quorum: summary.state == QuorumState::Shown,
         monitors: scenario.seats(),
@@ -29,19 +29,19 @@ pub fn diagnosis_line(scenario: &Scenario, report: &Report, per_method: [&Report
         says: verdict.chain(other_findings).collect(),
         cures: fixes,
         losses,
-        notes: location_notes.chain(plan).chain(report.notes.clone()).collect(),
-        checks: checks(per_method, report.install),
-        clinic: guides(report).iter().map(|guide| lang.say(*guide)).collect(),
+        notes: location_notes.chain(restart_notes).chain(report.notes.clone()).collect(),
+        checks: build_checks(per_method, report.install),
+        clinic: applicable_guides(report).iter().map(|guide| lang.say(*guide)).collect(),
         leader,
         outside,
         findings: report.findings.clone(),
     })
 }
 
-fn checks(per_method: [&Report; 3], method: Method) -> Vec<Check> {
+fn build_checks(per_method: [&Report; 3], method: Method) -> Vec<Check> {
     let [packages, cephadm, rook] = per_method.map(|Report { findings, next, restart_plan, .. }| {
-        let plan = restart_plan.iter().flat_map(|plan| &plan.steps);
-        let steps = findings.iter().flat_map(|finding| &finding.next).chain(next).chain(plan);
+        let restart_steps = restart_plan.iter().flat_map(|restart_steps| &restart_steps.steps);
+        let steps = findings.iter().flat_map(|finding| &finding.next).chain(next).chain(restart_steps);
         let mut steps: Vec<NextStep> = steps.cloned().collect();
         steps.sort_by_key(|step| step.changes_cluster);
         steps

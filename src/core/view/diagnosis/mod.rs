@@ -53,7 +53,7 @@ pub struct Check {
 
 /// Returns the titles of the troubleshooting guides that apply. The guide to editing the monmap is never offered,
 /// because no input proves that the other monitors are permanently lost.
-pub(super) fn guides(report: &Report) -> [Phrase; 3] {
+pub(super) fn applicable_guides(report: &Report) -> [Phrase; 3] {
     let has_skew = report
         .findings
         .iter()

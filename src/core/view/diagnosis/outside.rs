@@ -59,7 +59,12 @@ impl Reason {
     }
 }
 
-pub(super) fn list(report: &Report, simulator: &Simulator<'_>, silent_mons: &[MonId], lang: Lang) -> Vec<Outside> {
+pub(super) fn list_monitors(
+    report: &Report,
+    simulator: &Simulator<'_>,
+    silent_mons: &[MonId],
+    lang: Lang,
+) -> Vec<Outside> {
     let rows = simulator.scenario.monitors.iter().enumerate().filter_map(|(index, spec)| {
         let id = MonId(index as u8);
         let finding = report.findings.iter().find(|it| it.is_explanation && it.monitors.contains(&spec.name));
@@ -70,12 +75,14 @@ pub(super) fn list(report: &Report, simulator: &Simulator<'_>, silent_mons: &[Mo
             }
             None => return None,
         };
-        let run = match spec.starts {
+        let replay = match spec.starts {
             Starts::Up => Show { at_ms: 0, ..build_replay(simulator, Phrase::DiagnosisWatch, &[id], &[], lang) },
-            Starts::Down => build_replay(simulator, Phrase::DiagnosisStart, &[id], &prediction::start(&[id]), lang),
+            Starts::Down => {
+                build_replay(simulator, Phrase::DiagnosisStart, &[id], &prediction::start_actions(&[id]), lang)
+            }
         };
-        let show = (reason != Reason::Synchronizing).then_some(run);
-        Some(Outside { mon: spec.name.clone(), addr: spec.addr.clone(), reason, text, show })
+        let suggested_run = (reason != Reason::Synchronizing).then_some(replay);
+        Some(Outside { mon: spec.name.clone(), addr: spec.addr.clone(), reason, text, show: suggested_run })
     });
     rows.collect()
 }

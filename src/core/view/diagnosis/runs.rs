@@ -69,14 +69,15 @@ impl SuggestedRuns {
     /// Simulates the runs that `report` suggests. Returns `None` if the scenario was not imported from Ceph output.
     pub fn new(scenario: &Scenario, report: &Report, lang: Lang) -> Option<Self> {
         let Origin::Ceph { down, .. } = &scenario.origin else { return None };
-        let (simulator, quorum, size) = (Simulator::new(scenario), &report.quorum, scenario.seats());
-        let alive = if quorum.members.is_empty() { size.saturating_sub(down.len()) } else { quorum.members.len() };
-        let needed = size / 2 + 1;
-        let missing = if quorum.state == QuorumState::Shown { 0 } else { needed.saturating_sub(alive) };
-        let lowest = quorum.members.first().filter(|_| scenario.strategy == Strategy::Classic);
-        let leader = quorum.leader.as_ref().or(lowest).cloned();
-        let outside = outside::list(report, &simulator, down, lang);
-        let fixes = simulate_fixes(&simulator, report, &outside, missing, lang);
+        let (simulator, quorum, monmap_size) = (Simulator::new(scenario), &report.quorum, scenario.seats());
+        let alive =
+            if quorum.members.is_empty() { monmap_size.saturating_sub(down.len()) } else { quorum.members.len() };
+        let needed = monmap_size / 2 + 1;
+        let missing_count = if quorum.state == QuorumState::Shown { 0 } else { needed.saturating_sub(alive) };
+        let lowest_ranked = quorum.members.first().filter(|_| scenario.strategy == Strategy::Classic);
+        let leader = quorum.leader.as_ref().or(lowest_ranked).cloned();
+        let outside = outside::list_monitors(report, &simulator, down, lang);
+        let fixes = simulate_fixes(&simulator, report, &outside, missing_count, lang);
         let losses = simulate_losses(&simulator, report, leader.as_deref(), needed, lang);
         Some(Self { leader, alive, needed, fixes, outside, losses })
     }
@@ -101,7 +102,7 @@ fn simulate_fixes(
     simulator: &Simulator<'_>,
     report: &Report,
     outside: &[Outside],
-    missing: usize,
+    missing_count: usize,
     lang: Lang,
 ) -> Vec<Cure> {
     // Exclude monitors with a fault such as a full disk or a broken store, which would exit again if started.
@@ -112,29 +113,33 @@ fn simulate_fixes(
     };
     let startable: Vec<MonId> = outside.iter().filter(can_start).filter_map(|it| simulator.id(&it.mon)).collect();
     let simulate_fix = |monitors: &[MonId]| {
-        let actions = prediction::start(monitors);
+        let actions = prediction::start_actions(monitors);
         let outage = simulator.outage(&actions);
         Cure {
             start: monitors.iter().map(|monitor| simulator.name(*monitor).to_owned()).collect(),
-            takes_ms: outage.map(|outage| outage.ms),
+            takes_ms: outage.map(|outage| outage.duration_ms),
             takes_range_ms: outage.map(|outage| outage.range_ms),
             text: simulator.describe_start(monitors, outage.as_ref()).text(lang),
             show: build_replay(simulator, Phrase::DiagnosisStart, monitors, &actions, lang),
         }
     };
-    if missing == 0 { Vec::new() } else { startable.windows(missing).take(MAX_FIXES).map(simulate_fix).collect() }
+    if missing_count == 0 {
+        Vec::new()
+    } else {
+        startable.windows(missing_count).take(MAX_FIXES).map(simulate_fix).collect()
+    }
 }
 
 fn simulate_losses(
     simulator: &Simulator<'_>,
     report: &Report,
     leader: Option<&str>,
-    needed: usize,
+    majority: usize,
     lang: Lang,
 ) -> Vec<Loss> {
     let members = &report.quorum.members;
     let tolerance = report.quorum.tolerance.as_ref();
-    if tolerance.is_some_and(Tolerance::is_beyond_simulation) {
+    if tolerance.is_some_and(Tolerance::would_simulation_mislead) {
         return Vec::new();
     }
     // Exclude monitors with an error finding: the simulator has no disk faults, so it would show a successful restart
@@ -146,31 +151,31 @@ fn simulate_losses(
             .any(|it| it.severity == Severity::Error && it.monitors.iter().any(|monitor| monitor == name))
     };
     let peons = members.iter().map(String::as_str).filter(|member| Some(*member) != leader);
-    let order: Vec<MonId> =
+    let mons_to_stop: Vec<MonId> =
         peons.chain(leader).filter(|name| !is_at_risk(name)).filter_map(|name| simulator.id(name)).collect();
-    let loss = |monitor: &MonId| {
+    let simulate_loss = |monitor: &MonId| {
         let is_only_leader =
             matches!(tolerance, Some(Tolerance::OneLeader(only_leader)) if only_leader == simulator.name(*monitor));
-        let fatal = members.len() <= needed || is_only_leader;
-        let kill = prediction::kill(*monitor);
-        let restart = simulator.outage(&prediction::restart(*monitor));
-        let stop = (!fatal).then(|| simulator.outage(&kill)).flatten();
-        let text = match restart.zip(stop) {
-            Some((restart, stop)) => {
-                Phrase::DiagnosisRestart.with("restart", restart.range()).with("stop", stop.range())
+        let fatal = members.len() <= majority || is_only_leader;
+        let kill_actions = prediction::kill_actions(*monitor);
+        let restart_outage = simulator.outage(&prediction::restart_actions(*monitor));
+        let stop_outage = (!fatal).then(|| simulator.outage(&kill_actions)).flatten();
+        let text = match restart_outage.zip(stop_outage) {
+            Some((restart_outage, stop_outage)) => {
+                Phrase::DiagnosisRestart.with("restart", restart_outage.range()).with("stop", stop_outage.range())
             }
             None => Phrase::DiagnosisRestartFatal.into(),
         };
         Loss {
             mon: simulator.name(*monitor).to_owned(),
             fatal,
-            restart_ms: restart.map(|outage| outage.ms),
-            stop_ms: stop.map(|outage| outage.ms),
-            restart_range_ms: restart.map(|outage| outage.range_ms),
-            stop_range_ms: stop.map(|outage| outage.range_ms),
+            restart_ms: restart_outage.map(|outage| outage.duration_ms),
+            stop_ms: stop_outage.map(|outage| outage.duration_ms),
+            restart_range_ms: restart_outage.map(|outage| outage.range_ms),
+            stop_range_ms: stop_outage.map(|outage| outage.range_ms),
             text: text.text(lang),
-            show: build_replay(simulator, Phrase::DiagnosisStop, &[*monitor], &kill, lang),
+            show: build_replay(simulator, Phrase::DiagnosisStop, &[*monitor], &kill_actions, lang),
         }
     };
-    order[order.len().saturating_sub(MAX_LOSSES)..].iter().map(loss).collect()
+    mons_to_stop[mons_to_stop.len().saturating_sub(MAX_LOSSES)..].iter().map(simulate_loss).collect()
 }

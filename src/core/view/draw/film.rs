@@ -14,12 +14,12 @@ pub struct Track(pub Vec<(u32, [f32; 2])>);
 
 impl Track {
     /// Creates a track, dropping the keyframes that interpolation reproduces to within `tolerance`.
-    pub fn new(mut values: Vec<(u32, [f32; 2])>, tolerance: f32) -> Self {
+    pub fn new(mut keyframes: Vec<(u32, [f32; 2])>, tolerance: f32) -> Self {
         // Of several keyframes at the same time, only the first and the last are visible.
         let mut index = 1;
-        while index + 1 < values.len() {
-            if values[index - 1].0 == values[index + 1].0 {
-                values.remove(index);
+        while index + 1 < keyframes.len() {
+            if keyframes[index - 1].0 == keyframes[index + 1].0 {
+                keyframes.remove(index);
             } else {
                 index += 1;
             }
@@ -28,15 +28,15 @@ impl Track {
         // tolerance of every keyframe skipped since.
         const UNBOUNDED_SLOPES: [(f32, f32); 2] = [(f32::MIN, f32::MAX); 2];
         let mut slopes = UNBOUNDED_SLOPES;
-        let mut kept: Vec<(u32, [f32; 2])> = values.first().copied().into_iter().collect();
-        for (previous, next) in values.iter().zip(values.iter().skip(1)) {
+        let mut kept_keyframes: Vec<(u32, [f32; 2])> = keyframes.first().copied().into_iter().collect();
+        for (previous, next) in keyframes.iter().zip(keyframes.iter().skip(1)) {
             let slope = |from: (u32, [f32; 2]), axis: usize, offset: f32| {
                 (next.1[axis] + offset - from.1[axis]) / (next.0 - from.0) as f32
             };
-            let mut from = kept[kept.len() - 1];
+            let mut from = kept_keyframes[kept_keyframes.len() - 1];
             let is_within_tolerance = |axis: usize| (slopes[axis].0..=slopes[axis].1).contains(&slope(from, axis, 0.0));
             if next.0 > from.0 && !(is_within_tolerance(0) && is_within_tolerance(1)) {
-                kept.push(*previous);
+                kept_keyframes.push(*previous);
                 (from, slopes) = (*previous, UNBOUNDED_SLOPES);
             }
             if next.0 > from.0 {
@@ -45,12 +45,12 @@ impl Track {
                     *max = max.min(slope(from, axis, tolerance));
                 }
             } else if next.1 != from.1 {
-                kept.push(*next);
+                kept_keyframes.push(*next);
                 slopes = UNBOUNDED_SLOPES;
             }
         }
-        kept.extend(values.last().filter(|last| kept.last() != Some(*last)));
-        Self(kept)
+        kept_keyframes.extend(keyframes.last().filter(|last| kept_keyframes.last() != Some(*last)));
+        Self(kept_keyframes)
     }
 }
 
@@ -116,11 +116,11 @@ pub fn svg(film: &Film, colors: Colours<'_>) -> String {
         Colours::OfPage => None,
     };
     if palettes.is_some() {
-        svg.number_attributes(&[("width", width), ("height", height)]);
+        svg.write_number_attrs(&[("width", width), ("height", height)]);
     }
-    svg.attribute("viewBox", &["0 0", &tenths(width), &tenths(height)].join(" "));
+    svg.write_attr("viewBox", &["0 0", &tenths(width), &tenths(height)].join(" "));
     if let Some((palette, _)) = palettes {
-        svg.attribute("font-family", &palette.font);
+        svg.write_attr("font-family", &palette.font);
         svg.out.push_str("><title>");
         svg.write_escaped(&film.title);
         svg.out.push_str("</title><style>");
@@ -129,29 +129,29 @@ pub fn svg(film: &Film, colors: Colours<'_>) -> String {
         svg.out.push_str("<g id=\"still\">");
         for (index, item) in fallback.iter().enumerate() {
             match item {
-                FallbackItem::Shape(shape) => svg.shape(shape),
+                FallbackItem::Shape(shape) => svg.write_shape(shape),
                 FallbackItem::Group(_) => write_use(&mut svg, GROUP_ID_PREFIX, index),
             }
         }
         svg.out.push_str("</g></defs>");
-        svg.shape(&Shape::filled_box("bg", [0.0, 0.0, width, height]));
+        svg.write_shape(&Shape::filled_box("bg", [0.0, 0.0, width, height]));
         svg.out.push_str("<use class=\"s\" display=\"none\" href=\"#still\"/><g class=\"m\">");
         // The fallback for viewers that support SVG but not animation.
         svg.out.push_str("<use href=\"#still\"><set attributeName=\"display\" to=\"none\"/></use>");
         svg.out.push_str("<g display=\"none\"><set attributeName=\"display\" to=\"inline\"/>");
     } else {
-        let pairs = film
+        let clock_entries = film
             .clock
             .0
             .iter()
             .map(|(screen_ms, [at, _])| [&screen_ms.to_string(), " ", &format_integer(*at)].concat());
-        svg.attribute("data-clock", &pairs.collect::<Vec<_>>().join(","));
+        svg.write_attr("data-clock", &clock_entries.collect::<Vec<_>>().join(","));
         svg.out.push_str("><title>");
         svg.write_escaped(&film.title);
         svg.out.push_str("</title>");
         for (at, note) in &film.notes {
             svg.out.push_str("<desc");
-            svg.attribute("data-at", &at.to_string());
+            svg.write_attr("data-at", &at.to_string());
             svg.out.push('>');
             svg.write_escaped(note);
             svg.out.push_str("</desc>");
@@ -159,7 +159,7 @@ pub fn svg(film: &Film, colors: Colours<'_>) -> String {
         // Invisible markers that let the page locate the monitors.
         for (x, y) in &film.discs {
             svg.out.push_str("<circle data-disc=\"\" fill=\"none\" r=\"1\"");
-            svg.number_attributes(&[("cx", *x), ("cy", *y)]);
+            svg.write_number_attrs(&[("cx", *x), ("cy", *y)]);
             svg.out.push_str("/>");
         }
         svg.out.push_str("<g><g>");
@@ -167,7 +167,7 @@ pub fn svg(film: &Film, colors: Colours<'_>) -> String {
     let begin_prefix = if palettes.is_some() { "f.begin+" } else { "" };
     let mut writer = AnimationWriter {
         svg,
-        length: film.length,
+        duration_ms: film.length,
         begin_prefix,
         sprites: Vec::new(),
         written_motions: BTreeSet::new(),
@@ -176,13 +176,13 @@ pub fn svg(film: &Film, colors: Colours<'_>) -> String {
     if writer.repeats() {
         // All other animations start relative to this one, so that they loop together.
         writer.svg.out.push_str("<animate id=\"f\" attributeName=\"visibility\" begin=\"0s;f.end\"");
-        writer.svg.attribute("dur", &[&film.length.to_string(), "ms"].concat());
+        writer.svg.write_attr("dur", &[&film.length.to_string(), "ms"].concat());
         writer.svg.out.push_str("/>");
     }
     for (index, acts) in groups.into_iter().enumerate() {
         let fallback_index =
             fallback.iter().position(|item| matches!(item, FallbackItem::Group(group) if *group == index));
-        writer.write_group(acts, fallback_index.filter(|_| palettes.is_some()));
+        writer.acts(acts, fallback_index.filter(|_| palettes.is_some()));
     }
     let mut out = writer.svg.out;
     out.push_str("</g></g></svg>");
@@ -200,7 +200,7 @@ const SPRITE_ID_PREFIX: &str = "m";
 
 fn write_use(svg: &mut SvgWriter<'_>, prefix: &str, index: usize) {
     svg.out.push_str("<use");
-    svg.attribute("href", &["#", prefix, &index.to_string()].concat());
+    svg.write_attr("href", &["#", prefix, &index.to_string()].concat());
     svg.out.push_str("/>");
 }
 
@@ -237,7 +237,7 @@ fn color_value(palette: &Palette, color_name: &str) -> String {
 
 /// Returns the CSS rules that replace the colors used in `markup` in dark mode.
 fn dark_rules(palette: &Palette, dark: &Palette, markup: &str) -> String {
-    let rule = |(color_name, dark): (&&str, &String)| {
+    let rules_for_color = |(color_name, dark): (&&str, &String)| {
         let light = color_value(palette, color_name);
         ["fill", "stroke"].map(|name| {
             let attribute = [name, "=\"", &light, "\""].concat();
@@ -248,7 +248,7 @@ fn dark_rules(palette: &Palette, dark: &Palette, markup: &str) -> String {
             }
         })
     };
-    let mut rules: Vec<String> = HUES.iter().zip(&dark.colours).flat_map(rule).collect();
+    let mut rules: Vec<String> = HUES.iter().zip(&dark.colours).flat_map(rules_for_color).collect();
     rules.sort_unstable();
     rules.dedup();
     ["@media(prefers-color-scheme:dark){", &rules.concat(), "}"].concat()
@@ -256,7 +256,7 @@ fn dark_rules(palette: &Palette, dark: &Palette, markup: &str) -> String {
 
 struct AnimationWriter<'a> {
     svg: SvgWriter<'a>,
-    length: u32,
+    duration_ms: u32,
     /// The prefix of `begin` attributes that ties them to the loop. Empty if the animation plays once.
     begin_prefix: &'static str,
     /// The distinct moving shapes, each defined once in `<defs>`.
@@ -273,9 +273,9 @@ impl<'a> AnimationWriter<'a> {
             let (sprite, _) = split_labels(shapes);
             if !self.sprites.contains(&sprite) {
                 self.svg.out.push_str("<g");
-                self.svg.attribute("id", &[SPRITE_ID_PREFIX, &self.sprites.len().to_string()].concat());
+                self.svg.write_attr("id", &[SPRITE_ID_PREFIX, &self.sprites.len().to_string()].concat());
                 self.svg.out.push('>');
-                sprite.iter().for_each(|shape| self.svg.shape(shape));
+                sprite.iter().for_each(|shape| self.svg.write_shape(shape));
                 self.svg.out.push_str("</g>");
                 self.sprites.push(sprite);
             }
@@ -285,40 +285,40 @@ impl<'a> AnimationWriter<'a> {
 
     /// Writes one element, or stationary elements that are visible together. The fallback image refers to the group by
     /// `id`, if there is one.
-    fn write_group(&mut self, write_group: &[Act], id: Option<usize>) {
-        match write_group {
+    fn acts(&mut self, acts: &[Act], id: Option<usize>) {
+        match acts {
             [Act::Moves(shapes, track)] => {
                 let (sprite, labels) = split_labels(shapes);
-                let candidate = self.sprites.iter().position(|candidate| *candidate == sprite).unwrap_or_default();
-                let start = self.svg.out.len();
+                let sprite_def = self.sprites.iter().position(|sprite_def| *sprite_def == sprite).unwrap_or_default();
+                let markup_offset = self.svg.out.len();
                 // The sprite is off screen before and after its animation.
                 self.svg.out.push_str("<g transform=\"translate(-9999)\">");
-                write_use(&mut self.svg, SPRITE_ID_PREFIX, candidate);
-                labels.iter().for_each(|shape| self.svg.shape(shape));
+                write_use(&mut self.svg, SPRITE_ID_PREFIX, sprite_def);
+                labels.iter().for_each(|shape| self.svg.write_shape(shape));
                 self.write_motion(track);
                 self.svg.out.push_str("</g>");
                 // Skip duplicate motions: messages that are released together when a link heals overlap exactly.
-                if !self.written_motions.insert(self.svg.out[start..].to_owned()) {
-                    self.svg.out.truncate(start);
+                if !self.written_motions.insert(self.svg.out[markup_offset..].to_owned()) {
+                    self.svg.out.truncate(markup_offset);
                 }
             }
             [Act::RunsDown(circle, track)] => self.write_countdown(circle, track),
-            _ => self.write_stationary(write_group, id),
+            _ => self.write_stationary(acts, id),
         }
     }
 
     fn write_stationary(&mut self, acts: &[Act], id: Option<usize>) {
         let Some(Act::Rests(_, spans)) = acts.first() else { return };
-        let is_always_visible = spans.len() == 1 && spans[0] == (0..self.length);
+        let is_always_visible = spans.len() == 1 && spans[0] == (0..self.duration_ms);
         self.svg.out.push_str(if is_always_visible { "<g>" } else { "<g display=\"none\">" });
         if let Some(id) = id {
             self.svg.out.push_str("<g");
-            self.svg.attribute("id", &[GROUP_ID_PREFIX, &id.to_string()].concat());
+            self.svg.write_attr("id", &[GROUP_ID_PREFIX, &id.to_string()].concat());
             self.svg.out.push('>');
         }
         for act in acts {
             if let Act::Rests(shape, _) = act {
-                self.svg.shape(shape);
+                self.svg.write_shape(shape);
             }
         }
         if id.is_some() {
@@ -345,10 +345,10 @@ impl<'a> AnimationWriter<'a> {
             // A stationary sprite needs only one value.
             values.dedup();
         }
-        self.svg.attribute("values", &values.join(";"));
+        self.svg.write_attr("values", &values.join(";"));
         if keyframes.len() > 2 {
             let times: Vec<String> = keyframes.iter().map(|(at, _)| key_time(*at, &span, 20)).collect();
-            self.svg.attribute("keyTimes", &times.join(";"));
+            self.svg.write_attr("keyTimes", &times.join(";"));
         }
         self.write_timing(&span);
     }
@@ -357,11 +357,11 @@ impl<'a> AnimationWriter<'a> {
     fn write_timing(&mut self, span: &Range<u32>) {
         let [begin, end] = round_span(span);
         // SVG reads times without a unit as seconds.
-        let seconds = |ms: u32| number(ms as f32 / 1_000.0);
-        self.svg.attribute("begin", &[self.begin_prefix, &seconds(begin)].concat());
-        self.svg.attribute("dur", &seconds(end - begin));
-        if !self.repeats() && span.end == self.length {
-            self.svg.attribute("fill", "freeze");
+        let format_seconds = |ms: u32| number(ms as f32 / 1_000.0);
+        self.svg.write_attr("begin", &[self.begin_prefix, &format_seconds(begin)].concat());
+        self.svg.write_attr("dur", &format_seconds(end - begin));
+        if !self.repeats() && span.end == self.duration_ms {
+            self.svg.write_attr("fill", "freeze");
         }
         self.svg.out.push_str("/>");
     }
@@ -375,35 +375,35 @@ impl<'a> AnimationWriter<'a> {
         // An SVG circle starts at its right, so rotate it to start at the top.
         self.svg.out.push_str("<circle pathLength=\"1\" fill=\"none\" stroke-dasharray=\"1 2\"");
         let color = (self.svg.resolve_color)(circle.pen.stroke);
-        self.svg.attribute("stroke", &color);
-        self.svg.number_attributes(&[("stroke-width", circle.pen.width), ("r", *r)]);
-        self.svg.attribute("transform", &["translate(", &tenths(*x), " ", &tenths(*y), ")rotate(-90)"].concat());
+        self.svg.write_attr("stroke", &color);
+        self.svg.write_number_attrs(&[("stroke-width", circle.pen.width), ("r", *r)]);
+        self.svg.write_attr("transform", &["translate(", &tenths(*x), " ", &tenths(*y), ")rotate(-90)"].concat());
         self.svg.out.push('>');
         let mut values: Vec<(u32, f32)> = keyframes.iter().map(|(at, [fraction, _])| (*at, *fraction)).collect();
-        let (first, last) = (values[0].0, values[values.len() - 1].0);
-        if first > 0 {
-            values.splice(0..0, [(0, 0.0), (first, 0.0)]);
+        let (first_ms, last_ms) = (values[0].0, values[values.len() - 1].0);
+        if first_ms > 0 {
+            values.splice(0..0, [(0, 0.0), (first_ms, 0.0)]);
         }
-        if last < self.length {
-            values.extend([(last, 0.0), (self.length, 0.0)]);
+        if last_ms < self.duration_ms {
+            values.extend([(last_ms, 0.0), (self.duration_ms, 0.0)]);
         }
-        let span = 0..self.length;
+        let span = 0..self.duration_ms;
         // The single dash is as long as the circle, so the dash offset is the hidden fraction.
         let keys = values.iter().map(|(at, fraction)| (key_time(*at, &span, 120), format_fraction(1.0 - fraction, 2)));
-        let mut kept: Vec<(String, String)> = Vec::new();
+        let mut kept_keys: Vec<(String, String)> = Vec::new();
         for key in keys {
             // A keyframe is redundant between two others with the same time or the same value.
-            if let [.., a, b] = &kept[..]
+            if let [.., a, b] = &kept_keys[..]
                 && ((a.0 == b.0 && b.0 == key.0) || (a.1 == b.1 && b.1 == key.1))
             {
-                kept.pop();
+                kept_keys.pop();
             }
-            kept.push(key);
+            kept_keys.push(key);
         }
-        let (times, offsets): (Vec<_>, Vec<_>) = kept.into_iter().unzip();
+        let (times, offsets): (Vec<_>, Vec<_>) = kept_keys.into_iter().unzip();
         self.svg.out.push_str("<animate attributeName=\"stroke-dashoffset\"");
-        self.svg.attribute("values", &offsets.join(";"));
-        self.svg.attribute("keyTimes", &times.join(";"));
+        self.svg.write_attr("values", &offsets.join(";"));
+        self.svg.write_attr("keyTimes", &times.join(";"));
         self.write_timing(&span);
         self.svg.out.push_str("</circle>");
     }
@@ -425,10 +425,10 @@ fn round_span(span: &Range<u32>) -> [u32; 2] {
 }
 
 /// Formats a time as a fraction of `span`, with enough digits (up to four) for `precision_ms`.
-fn key_time(at: u32, span: &Range<u32>, precision_ms: u32) -> String {
-    let length = span.end - span.start;
-    let digits = (2..4).find(|digits| length / 10_u32.pow(*digits) <= precision_ms).unwrap_or(4);
-    format_fraction((at - span.start) as f32 / length as f32, digits)
+fn key_time(at_ms: u32, span: &Range<u32>, precision_ms: u32) -> String {
+    let duration_ms = span.end - span.start;
+    let digits = (2..4).find(|digits| duration_ms / 10_u32.pow(*digits) <= precision_ms).unwrap_or(4);
+    format_fraction((at_ms - span.start) as f32 / duration_ms as f32, digits)
 }
 
 /// Formats a fraction from 0 to 1 with at most `digits` decimals and no leading zero.
@@ -449,10 +449,10 @@ mod tests {
 
     #[test]
     fn track_drops_collinear_keyframes() {
-        let keys = |values: &[(u32, f32)]| values.iter().map(|(at, x)| (*at, [*x, 0.0])).collect::<Vec<_>>();
+        let to_keyframes = |values: &[(u32, f32)]| values.iter().map(|(at, x)| (*at, [*x, 0.0])).collect::<Vec<_>>();
         let straight: Vec<_> = (0..100).map(|at| (at, at as f32 / 3.0)).collect();
-        assert_eq!(Track::new(keys(&straight), 0.1).0, keys(&[straight[0], straight[99]]));
+        assert_eq!(Track::new(to_keyframes(&straight), 0.1).0, to_keyframes(&[straight[0], straight[99]]));
         let jumps = [(0, 0.0), (10, 5.0), (10, 1.0), (20, 1.0), (20, 1.0), (30, 1.0)];
-        assert_eq!(Track::new(keys(&jumps), 0.1).0, keys(&[(0, 0.0), (10, 5.0), (10, 1.0), (30, 1.0)]));
+        assert_eq!(Track::new(to_keyframes(&jumps), 0.1).0, to_keyframes(&[(0, 0.0), (10, 5.0), (10, 1.0), (30, 1.0)]));
     }
 }

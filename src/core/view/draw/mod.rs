@@ -238,24 +238,27 @@ fn sine(turn: f32) -> f32 {
         ..=0.75 => 0.5 - fraction,
         _ => fraction - 1.0,
     };
-    let a = fraction * std::f32::consts::TAU;
-    let a2 = a * a;
-    a * (1.0 - a2 / 6.0 * (1.0 - a2 / 20.0 * (1.0 - a2 / 42.0 * (1.0 - a2 / 72.0))))
+    let angle = fraction * std::f32::consts::TAU;
+    let angle_squared = angle * angle;
+    angle
+        * (1.0
+            - angle_squared / 6.0
+                * (1.0 - angle_squared / 20.0 * (1.0 - angle_squared / 42.0 * (1.0 - angle_squared / 72.0))))
 }
 
 /// Whether a point is inside the polygon formed by closing `outline`.
 pub fn encloses(outline: &[Point], (x, y): Point) -> bool {
     let mut previous = outline.last().copied().unwrap_or_default();
-    let mut inside = false;
+    let mut is_inside = false;
     for corner in outline {
         let ((x1, y1), (x2, y2)) = (previous, *corner);
         // Ray casting: count the edges crossed by a ray from the point to the right.
         if (y1 > y) != (y2 > y) && x < x1 + (y - y1) / (y2 - y1) * (x2 - x1) {
-            inside = !inside;
+            is_inside = !is_inside;
         }
         previous = *corner;
     }
-    inside
+    is_inside
 }
 
 #[cfg(test)]

@@ -26,17 +26,17 @@ pub fn file(shapes: &[Shape], (width, height): (f32, f32), title: &str, theme: &
     };
     let mut svg =
         SvgWriter { out: String::from("<svg xmlns=\"http://www.w3.org/2000/svg\""), resolve_color: &resolve_color };
-    svg.number_attributes(&[("width", width), ("height", height)]);
+    svg.write_number_attrs(&[("width", width), ("height", height)]);
     let view_box = ["0 0", &tenths(width), &tenths(height)].join(" ");
-    svg.attribute("viewBox", &view_box);
-    svg.attribute("font-family", &theme.font);
+    svg.write_attr("viewBox", &view_box);
+    svg.write_attr("font-family", &theme.font);
     svg.out.push('>');
     if !title.is_empty() {
         svg.out.push_str("<title>");
         svg.write_escaped(title);
         svg.out.push_str("</title>");
     }
-    shapes.iter().for_each(|shape| svg.shape(shape));
+    shapes.iter().for_each(|shape| svg.write_shape(shape));
     svg.out.push_str("</svg>");
     svg.out
 }
@@ -44,7 +44,7 @@ pub fn file(shapes: &[Shape], (width, height): (f32, f32), title: &str, theme: &
 /// Renders a shape as one element, for a page whose style sheet defines the colors.
 pub fn element(shape: &Shape) -> String {
     let mut svg = SvgWriter { out: String::new(), resolve_color: &|color_name| ["var(--", color_name, ")"].concat() };
-    svg.shape(shape);
+    svg.write_shape(shape);
     svg.out
 }
 
@@ -58,7 +58,7 @@ impl SvgWriter<'_> {
         self.out.push_str(&escape_xml(text));
     }
 
-    pub fn attribute(&mut self, name: &str, value: &str) {
+    pub fn write_attr(&mut self, name: &str, value: &str) {
         self.out.push(' ');
         self.out.push_str(name);
         self.out.push_str("=\"");
@@ -66,67 +66,67 @@ impl SvgWriter<'_> {
         self.out.push('"');
     }
 
-    pub fn number_attributes(&mut self, values: &[(&str, f32)]) {
+    pub fn write_number_attrs(&mut self, values: &[(&str, f32)]) {
         for (name, value) in values {
-            self.attribute(name, &tenths(*value));
+            self.write_attr(name, &tenths(*value));
         }
     }
 
-    fn color_attribute(&mut self, name: &str, color_name: &str) {
+    fn write_color_attr(&mut self, name: &str, color_name: &str) {
         let value = match color_name {
             "" => String::from("none"),
             color_name => (self.resolve_color)(color_name),
         };
-        self.attribute(name, &value);
+        self.write_attr(name, &value);
     }
 
-    fn pen(&mut self, Shape { form, pen, .. }: &Shape) {
-        self.color_attribute("fill", pen.fill);
-        if !pen.stroke.is_empty() {
-            self.color_attribute("stroke", pen.stroke);
-            self.attribute("stroke-width", &number(pen.width));
+    fn write_pen(&mut self, Shape { form, pen: write_pen, .. }: &Shape) {
+        self.write_color_attr("fill", write_pen.fill);
+        if !write_pen.stroke.is_empty() {
+            self.write_color_attr("stroke", write_pen.stroke);
+            self.write_attr("stroke-width", &number(write_pen.width));
         }
-        if pen.dash.1 > 0.0 {
-            let dash = [number(pen.dash.0), number(pen.dash.1)].join(" ");
-            self.attribute("stroke-dasharray", &dash);
+        if write_pen.dash.1 > 0.0 {
+            let dash = [number(write_pen.dash.0), number(write_pen.dash.1)].join(" ");
+            self.write_attr("stroke-dasharray", &dash);
         }
-        if pen.round {
-            self.attribute("stroke-linecap", "round");
-            self.attribute("stroke-linejoin", "round");
+        if write_pen.round {
+            self.write_attr("stroke-linecap", "round");
+            self.write_attr("stroke-linejoin", "round");
         }
-        if pen.opacity < 1.0 {
-            self.attribute("opacity", &number(pen.opacity));
+        if write_pen.opacity < 1.0 {
+            self.write_attr("opacity", &number(write_pen.opacity));
         }
         let Form::Text(_, weight, anchor) = form else {
             return;
         };
         if *weight != 400 {
-            self.attribute("font-weight", &weight.to_string());
+            self.write_attr("font-weight", &weight.to_string());
         }
         match anchor {
             Anchor::Start => {}
-            Anchor::Middle => self.attribute("text-anchor", "middle"),
-            Anchor::End => self.attribute("text-anchor", "end"),
+            Anchor::Middle => self.write_attr("text-anchor", "middle"),
+            Anchor::End => self.write_attr("text-anchor", "end"),
         }
-        if !pen.stroke.is_empty() {
-            self.attribute("paint-order", "stroke");
+        if !write_pen.stroke.is_empty() {
+            self.write_attr("paint-order", "stroke");
         }
     }
 
-    pub fn shape(&mut self, shape: &Shape) {
+    pub fn write_shape(&mut self, shape: &Shape) {
         if shape.form == Form::Lines {
-            let line = |[x1, y1, x2, y2]: &[f32; 4]| {
+            let segment_path = |[x1, y1, x2, y2]: &[f32; 4]| {
                 ["M", &tenths(*x1), " ", &tenths(*y1), "L", &tenths(*x2), " ", &tenths(*y2)].concat()
             };
             self.out.push_str("<path");
-            self.pen(shape);
-            self.attribute("d", &shape.at.iter().map(line).collect::<String>());
+            self.write_pen(shape);
+            self.write_attr("d", &shape.at.iter().map(segment_path).collect::<String>());
             self.out.push_str("/>");
         } else if let [instance] = shape.at[..] {
             self.write_instance(shape, instance, true);
         } else {
             self.out.push_str("<g");
-            self.pen(shape);
+            self.write_pen(shape);
             self.out.push('>');
             shape.at.iter().for_each(|instance| self.write_instance(shape, *instance, false));
             self.out.push_str("</g>");
@@ -142,34 +142,34 @@ impl SvgWriter<'_> {
         };
         self.out.push_str(tag);
         if with_pen {
-            self.pen(shape);
+            self.write_pen(shape);
         }
         match &shape.form {
             Form::Boxes(corner_radius) => {
-                self.number_attributes(&[("x", x), ("y", y), ("width", z), ("height", w)]);
+                self.write_number_attrs(&[("x", x), ("y", y), ("width", z), ("height", w)]);
                 if *corner_radius > 0.0 {
-                    self.number_attributes(&[("rx", *corner_radius)]);
+                    self.write_number_attrs(&[("rx", *corner_radius)]);
                 }
             }
-            Form::Circles if w >= 1.0 => self.number_attributes(&[("cx", x), ("cy", y), ("r", z)]),
+            Form::Circles if w >= 1.0 => self.write_number_attrs(&[("cx", x), ("cy", y), ("r", z)]),
             Form::Circles => {
                 let (end, r) = (unit_vector(w), tenths(z));
                 let (large_arc, x1, y1) = (if w > 0.5 { " 1" } else { " 0" }, tenths(x), tenths(y - z));
                 let (x2, y2) = (tenths(x + z * end.0), tenths(y + z * end.1));
                 let arc = ["M", &x1, " ", &y1, "A", &r, " ", &r, " 0", large_arc, " 1 ", &x2, " ", &y2];
-                self.attribute("d", &arc.concat());
+                self.write_attr("d", &arc.concat());
             }
             Form::Path(data) => {
-                self.attribute("d", data);
+                self.write_attr("d", data);
                 self.write_transform((x, y), z, w);
             }
             Form::Text(line, weight, _) => {
                 if w == 0.0 {
-                    self.number_attributes(&[("x", x), ("y", y)]);
+                    self.write_number_attrs(&[("x", x), ("y", y)]);
                 } else {
                     self.write_transform((x, y), w, 1.0);
                 }
-                self.number_attributes(&[("font-size", z)]);
+                self.write_number_attrs(&[("font-size", z)]);
                 self.out.push('>');
                 for run in &line.0 {
                     let color_name = shape.pen.fill;
@@ -179,8 +179,8 @@ impl SvgWriter<'_> {
                         continue;
                     }
                     self.out.push_str("<tspan");
-                    self.color_attribute("fill", run_color);
-                    self.attribute("font-weight", &run_weight.to_string());
+                    self.write_color_attr("fill", run_color);
+                    self.write_attr("font-weight", &run_weight.to_string());
                     self.out.push('>');
                     self.write_escaped(&run.text);
                     self.out.push_str("</tspan>");
@@ -205,7 +205,7 @@ impl SvgWriter<'_> {
             transforms.push(["scale(", &number(scale), ")"].concat());
         }
         if !transforms.is_empty() {
-            self.attribute("transform", &transforms.join(" "));
+            self.write_attr("transform", &transforms.join(" "));
         }
     }
 }

@@ -5,19 +5,19 @@
 use crate::view::wording::{Line, Role};
 
 /// Returns the width of `text` in CSS pixels at font size `size`, multiplied by `scale`.
-pub fn text_width(text: &str, size: f32, bold: bool, scale: f32) -> f32 {
+pub fn text_width(text: &str, font_size: f32, is_bold: bool, scale: f32) -> f32 {
     let width_em: f32 = text.chars().map(char_width_em).sum();
-    width_em * size * scale * if bold { 1.1 } else { 1.0 }
+    width_em * font_size * scale * if is_bold { 1.1 } else { 1.0 }
 }
 
 /// Wraps a line at spaces to fit `width`. A longer word is not split.
-pub fn wrapped(line: &Line, width: f32, size: f32, scale: f32) -> Vec<Line> {
+pub fn wrapped(line: &Line, max_width: f32, font_size: f32, scale: f32) -> Vec<Line> {
     let (mut lines, mut line_width) = (Vec::new(), 0.0);
     for run in &line.0 {
         for word in run.text.split_inclusive(' ') {
-            let bold = run.role != Role::Plain;
-            let measure = |text| text_width(text, size, bold, scale);
-            if lines.is_empty() || line_width > 0.0 && line_width + measure(word.trim_end()) > width {
+            let is_bold = run.role != Role::Plain;
+            let measure = |text| text_width(text, font_size, is_bold, scale);
+            if lines.is_empty() || line_width > 0.0 && line_width + measure(word.trim_end()) > max_width {
                 lines.push(Line::default());
                 line_width = 0.0;
             }

@@ -30,8 +30,13 @@ impl Layers {
     }
 
     fn close_ranges(&mut self, step: usize) {
-        for last in self.0.iter_mut().filter_map(|(_, ranges)| ranges.last_mut()).filter(|last| last.end == OPEN_END) {
-            last.end = step;
+        for last_range in self
+            .0
+            .iter_mut()
+            .filter_map(|(_, ranges)| ranges.last_mut())
+            .filter(|last_range| last_range.end == OPEN_END)
+        {
+            last_range.end = step;
         }
     }
 
@@ -43,8 +48,8 @@ impl Layers {
             self.0.insert(index, (shape.clone(), Vec::new()));
         }
         let ranges = &mut self.0[index].1;
-        match ranges.last_mut().filter(|last| last.end == step) {
-            Some(last) => last.end = OPEN_END,
+        match ranges.last_mut().filter(|last_range| last_range.end == step) {
+            Some(last_range) => last_range.end = OPEN_END,
             None => ranges.push(step..OPEN_END),
         }
         index

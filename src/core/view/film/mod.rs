@@ -52,20 +52,20 @@ pub fn whole_story(scenario: &Scenario) -> (Time, Time) {
     let note_times = || scenario.notes.iter().map(|note| note.at);
     let action_times =
         || scenario.script.iter().filter(|entry| !matches!(entry.action, Action::Boot(_))).map(|entry| entry.at);
-    let last = note_times().chain(action_times()).max().unwrap_or_default();
+    let last_scripted_at = note_times().chain(action_times()).max().unwrap_or_default();
     let mut player = Player::new(scenario.clone());
-    player.advance_to(last);
-    let mut settled_at = last;
-    while let Some(next) = player.next_at().filter(|next| *next <= last + MAX_SETTLE_TIME) {
+    player.advance_to(last_scripted_at);
+    let mut settled_at = last_scripted_at;
+    while let Some(next_at) = player.next_at().filter(|next_at| *next_at <= last_scripted_at + MAX_SETTLE_TIME) {
         if player.world().wire().flying().any(|flight| flight.due.is_some() && is_notable(flight.message.body.kind())) {
-            settled_at = next;
+            settled_at = next_at;
         }
-        player.advance_to(next);
+        player.advance_to(next_at);
     }
     let to = settled_at + Span::from_secs(1);
     let from = match (note_times().next(), action_times().min()) {
-        (Some(first), _) => first,
-        (None, Some(first)) => Time(first.0.saturating_sub(LEAD_IN.0).max(to.0.saturating_sub(MAX_DURATION.0))),
+        (Some(first_at), _) => first_at,
+        (None, Some(first_at)) => Time(first_at.0.saturating_sub(LEAD_IN.0).max(to.0.saturating_sub(MAX_DURATION.0))),
         (None, None) => Time::ZERO,
     };
     (from, to)
@@ -82,19 +82,19 @@ pub fn film(scenario: &Scenario, shot: &Shot) -> Film {
         && let Some(note) = player.note_in(shot.lang)
     {
         recorder.record(&player);
-        pace.hold(reading_ms(note));
+        pace.add_pause(reading_ms(note));
     }
     while player.now() < shot.to {
-        let next_note = scenario.notes.iter().map(|note| note.at).find(|at| *at > player.now());
-        let next = [player.next_at(), next_note].into_iter().flatten().min();
-        let next = next.unwrap_or(shot.to).min(shot.to);
-        pace.advance(next.since(player.now()), &player, recorder.phases());
-        player.advance_to(next);
+        let next_note_at = scenario.notes.iter().map(|note| note.at).find(|at| *at > player.now());
+        let next_at = [player.next_at(), next_note_at].into_iter().flatten().min();
+        let next_at = next_at.unwrap_or(shot.to).min(shot.to);
+        pace.advance(next_at.since(player.now()), &player, recorder.phases());
+        player.advance_to(next_at);
         recorder.record(&player);
-        if shot.notes && next_note == Some(next) {
+        if shot.notes && next_note_at == Some(next_at) {
             recorder.record(&player);
-            pace.hold(player.note_in(shot.lang).map_or(0, reading_ms));
+            pace.add_pause(player.note_in(shot.lang).map_or(0, reading_ms));
         }
     }
-    recorder.finish(&pace.times(!shot.as_on_page))
+    recorder.finish(&pace.step_times_ms(!shot.as_on_page))
 }

@@ -20,19 +20,19 @@ pub fn busiest(scenario: &Scenario) -> Time {
     let mut player = Player::new(scenario.clone());
     player.advance_to(from);
     let (mut max_in_flight, mut busiest_at) = (0, from);
-    while let Some(next) = player.next_at().filter(|next| *next <= until) {
+    while let Some(next_at) = player.next_at().filter(|next_at| *next_at <= until) {
         let now = player.now();
-        if next > now {
+        if next_at > now {
             let scene = gather(&player);
             if max_in_flight > 0 && scene.leader.is_some() {
                 break;
             }
-            let in_flight = scene.flights.iter().filter(|flight| is_election_message(flight.kind)).count();
-            if in_flight > max_in_flight {
-                (max_in_flight, busiest_at) = (in_flight, now + Span(next.since(now).0 / 2));
+            let in_flight_count = scene.flights.iter().filter(|flight| is_election_message(flight.kind)).count();
+            if in_flight_count > max_in_flight {
+                (max_in_flight, busiest_at) = (in_flight_count, now + Span(next_at.since(now).0 / 2));
             }
         }
-        player.advance_to(next);
+        player.advance_to(next_at);
     }
     busiest_at
 }

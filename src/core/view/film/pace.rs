@@ -11,7 +11,7 @@ const MAX_STEADY_US: u64 = 1_600_000;
 const STORM_SPEEDUP: u64 = 8;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Kind {
+enum IntervalKind {
     Election,
     Storm,
     Steady,
@@ -22,8 +22,8 @@ enum Kind {
 /// The time on screen between one recorded step and the next.
 #[derive(Clone, Copy)]
 struct Interval {
-    us: u64,
-    kind: Kind,
+    duration_us: u64,
+    kind: IntervalKind,
 }
 
 #[derive(Default)]
@@ -36,29 +36,30 @@ impl Pace {
         let phase = phases.all()[index];
         self.0.push(match phase.end.zip(phases.screen_us(index)) {
             Some((end, screen_us)) => {
-                let us = u128::from(span.0) * u128::from(screen_us) / u128::from(end.since(phase.start).0.max(1));
-                let kind = if phases.is_storm(index) { Kind::Storm } else { Kind::Election };
-                Interval { us: (us as u64).min(screen_us), kind }
+                let scaled_us =
+                    u128::from(span.0) * u128::from(screen_us) / u128::from(end.since(phase.start).0.max(1));
+                let kind = if phases.is_storm(index) { IntervalKind::Storm } else { IntervalKind::Election };
+                Interval { duration_us: (scaled_us as u64).min(screen_us), kind }
             }
-            None => Interval { us: span.0, kind: Kind::Steady },
+            None => Interval { duration_us: span.0, kind: IntervalKind::Steady },
         });
     }
 
-    pub fn hold(&mut self, ms: u32) {
-        self.0.push(Interval { us: u64::from(ms) * 1_000, kind: Kind::Hold });
+    pub fn add_pause(&mut self, duration_ms: u32) {
+        self.0.push(Interval { duration_us: u64::from(duration_ms) * 1_000, kind: IntervalKind::Hold });
     }
 
     /// Returns the time at which each step is shown, in milliseconds from the start of the animation.
-    pub fn times(&self, is_shortened: bool) -> Vec<u32> {
+    pub fn step_times_ms(&self, is_shortened: bool) -> Vec<u32> {
         let mut at_us = 0;
         let mut times = vec![0];
         for period in self.0.chunk_by(|a, b| a.kind == b.kind) {
-            let total = period.iter().map(|interval| interval.us).sum::<u64>().max(1);
-            for &Interval { us, kind } in period {
+            let period_us = period.iter().map(|interval| interval.duration_us).sum::<u64>().max(1);
+            for &Interval { duration_us, kind } in period {
                 at_us += match kind {
-                    Kind::Steady if is_shortened => us * total.min(MAX_STEADY_US) / total,
-                    Kind::Storm if is_shortened => us / STORM_SPEEDUP,
-                    _ => us,
+                    IntervalKind::Steady if is_shortened => duration_us * period_us.min(MAX_STEADY_US) / period_us,
+                    IntervalKind::Storm if is_shortened => duration_us / STORM_SPEEDUP,
+                    _ => duration_us,
                 };
                 times.push((at_us / 1_000) as u32);
             }

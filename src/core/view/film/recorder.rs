@@ -14,7 +14,7 @@ use crate::view::draw::{Pen, Point, Shape, Type, glyph};
 use crate::view::real_comparison::image_label;
 use crate::view::stage::emphasis::Emphasis;
 use crate::view::stage::headline::stage_verdict;
-use crate::view::stage::in_motion::{MessageLabel, Moving, Queue};
+use crate::view::stage::in_motion::{MessageLabel, Moving, QueueSize};
 use crate::view::stage::partition::queue_label;
 use crate::view::still::{HEADLINE_STYLE, text_bounds, title};
 use crate::view::wording::Line;
@@ -37,7 +37,7 @@ const NOTE_LINE_HEIGHT: f32 = 23.0;
 const MARGIN: f32 = 20.0;
 const PROGRESS_BAR_HEIGHT: f32 = 3.0;
 
-type Steps<T> = Vec<(usize, T)>;
+type StepSamples<T> = Vec<(usize, T)>;
 /// The ranges of steps in which a shape is visible.
 type StepRanges = Vec<Range<usize>>;
 
@@ -45,7 +45,7 @@ struct RecordedFlight {
     scale: f32,
     /// The message's appearance at each step. The animation uses the middle entry for the whole flight.
     styles: Vec<(Emphasis, Option<MessageLabel>)>,
-    path: Steps<Point>,
+    path: StepSamples<Point>,
 }
 
 struct Frame {
@@ -62,12 +62,12 @@ pub(super) struct Recorder<'a> {
     shot: &'a Shot,
     title: String,
     /// The text that precedes each headline.
-    label: Line,
+    headline_prefix: Line,
     notes: Vec<(u64, String)>,
     monitor_centers: Vec<Point>,
     stage_size: Point,
     height: f32,
-    steps: Vec<Time>,
+    step_times: Vec<Time>,
     frame: Option<Frame>,
     phases: Phases,
     moving: Moving,
@@ -81,14 +81,14 @@ pub(super) struct Recorder<'a> {
     /// The shapes of held messages and the steps in which they are visible, keyed by position rather than by message.
     held_messages: BTreeMap<HeldKey, (Vec<Shape>, StepRanges)>,
     /// The timer arcs, keyed by their monitor's position and their color.
-    timers: BTreeMap<(u32, u32, &'static str), (f32, Steps<f32>)>,
+    timers: BTreeMap<(u32, u32, &'static str), (f32, StepSamples<f32>)>,
     /// The time of the note that is currently shown.
     note_time: Option<Time>,
     fallback_image: Option<Vec<Shape>>,
 }
 
 /// Identifies a held message's icon: its x and y coordinates as `f32` bits, its kind and its queue.
-type HeldKey = (u32, u32, Kind, Queue);
+type HeldKey = (u32, u32, Kind, QueueSize);
 
 impl<'a> Recorder<'a> {
     pub fn new(player: &Player, shot: &'a Shot) -> Self {
@@ -96,20 +96,23 @@ impl<'a> Recorder<'a> {
         let texts =
             scenario.notes.iter().enumerate().map(|(index, note)| (note.at, scenario.note_in(index, shot.lang)));
         let shown_notes = texts.clone().filter(|(at, _)| shot.notes && *at <= shot.to);
-        let lines = shown_notes.map(|(_, text)| note_lines(text, shot).len()).max();
-        let notes_height = lines.map_or(0.0, |lines| lines as f32 * NOTE_LINE_HEIGHT + 1.5 * MARGIN);
+        let max_line_count = shown_notes.map(|(_, text)| note_lines(text, shot).len()).max();
+        let notes_height =
+            max_line_count.map_or(0.0, |max_line_count| max_line_count as f32 * NOTE_LINE_HEIGHT + 1.5 * MARGIN);
         let ring_height = (shot.width * 0.6).clamp(240.0, 480.0);
-        let height = shot.height.map_or(ring_height, |height| (height - notes_height - PROGRESS_BAR_HEIGHT).max(240.0));
+        let stage_height = shot
+            .height
+            .map_or(ring_height, |stage_height| (stage_height - notes_height - PROGRESS_BAR_HEIGHT).max(240.0));
 
         Self {
             shot,
             title: title(player.scenario(), shot.lang).to_owned(),
-            label: image_label(scenario, shot.lang).map(Line::plain).unwrap_or_default(),
+            headline_prefix: image_label(scenario, shot.lang).map(Line::plain).unwrap_or_default(),
             notes: texts.map(|(at, text)| (at.0 / 1_000, text.to_owned())).collect(),
             monitor_centers: Vec::new(),
-            stage_size: (shot.width, height),
-            height: height + notes_height + PROGRESS_BAR_HEIGHT,
-            steps: Vec::new(),
+            stage_size: (shot.width, stage_height),
+            height: stage_height + notes_height + PROGRESS_BAR_HEIGHT,
+            step_times: Vec::new(),
             frame: None,
             phases: Phases::new(player),
             moving: Moving::default(),
@@ -127,8 +130,8 @@ impl<'a> Recorder<'a> {
 
     /// Captures a frame at the player's current time.
     pub fn record(&mut self, player: &Player) {
-        let (step, now) = (self.steps.len(), player.now());
-        self.steps.push(now);
+        let (step, now) = (self.step_times.len(), player.now());
+        self.step_times.push(now);
         if let Some(frame) = &self.frame {
             self.moving.update(&frame.scene, &frame.layout, now, false);
             self.record_motion(step);
@@ -136,9 +139,9 @@ impl<'a> Recorder<'a> {
         self.phases.update(player);
         let scene = Scene { focus: self.phases.focus(player), ..gather(player) };
         let static_scene = without_motion(&scene);
-        let (frame, is_new) = match self.frame.take().filter(|frame| frame.static_scene == static_scene) {
+        let (frame, is_new_frame) = match self.frame.take().filter(|frame| frame.static_scene == static_scene) {
             Some(frame) => (Frame { scene, ..frame }, false),
-            None => (self.draw(scene, static_scene), true),
+            None => (self.draw_frame(scene, static_scene), true),
         };
         if step == 0 {
             self.monitor_centers = frame.layout.spots.iter().map(|spot| (spot.x, spot.y)).collect();
@@ -148,7 +151,7 @@ impl<'a> Recorder<'a> {
         self.queue_labels.show_in_any_order(step, wall_label.as_slice());
         let note_time = player.note().map(|note| note.at);
         let needs_fallback = self.fallback_image.is_none() && now >= self.shot.still;
-        if is_new || needs_fallback || note_time != self.note_time {
+        if is_new_frame || needs_fallback || note_time != self.note_time {
             self.note_time = note_time;
             let foreground = [&frame.foreground[..], &self.note_shapes(player)].concat();
             if needs_fallback {
@@ -166,8 +169,8 @@ impl<'a> Recorder<'a> {
         self.record_held(step);
     }
 
-    fn draw(&self, scene: Scene, static_scene: Scene) -> Frame {
-        let mut headline = self.label.clone();
+    fn draw_frame(&self, scene: Scene, static_scene: Scene) -> Frame {
+        let mut headline = self.headline_prefix.clone();
         headline.append(&stage_verdict(&scene, scene.now, self.shot.lang).headline);
         let headline = Shape::text(headline, (MARGIN, 34.0), HEADLINE_STYLE);
         let viewport = Room {
@@ -180,8 +183,8 @@ impl<'a> Recorder<'a> {
         let picture = StagePicture::new(&static_scene, &layout, self.shot.lang);
         let links = picture.links.into_iter().flat_map(|link| link.shapes);
         let background = picture.back.into_iter().chain(links).collect();
-        let discs = picture.discs.into_iter().flat_map(|disc| disc.shapes.into_iter().chain(disc.words));
-        let foreground = std::iter::once(headline).chain(discs).collect();
+        let monitor_shapes = picture.discs.into_iter().flat_map(|disc| disc.shapes.into_iter().chain(disc.words));
+        let foreground = std::iter::once(headline).chain(monitor_shapes).collect();
         Frame { background, leader_arrows: picture.follows, foreground, scene, static_scene, layout }
     }
 
@@ -196,7 +199,7 @@ impl<'a> Recorder<'a> {
 
     /// Records the positions of messages and timer arcs at this step.
     fn record_motion(&mut self, step: usize) {
-        for message in self.moving.marks.iter().filter(|message| !message.held) {
+        for message in self.moving.marks.iter().filter(|message| !message.is_held) {
             let scale = self.moving.scale;
             let flight = self.flights.entry((message.kind, message.id));
             let flight = flight.or_insert_with(|| RecordedFlight { scale, styles: Vec::new(), path: Vec::new() });
@@ -207,13 +210,13 @@ impl<'a> Recorder<'a> {
         for timer in &self.moving.timer_arcs {
             let key = (timer.center.0.to_bits(), timer.center.1.to_bits(), timer.color);
             let (_, fractions) = self.timers.entry(key).or_insert((self.moving.arc_radius, Vec::new()));
-            fractions.push((step, timer.remaining));
+            fractions.push((step, timer.remaining_fraction));
         }
     }
 
     /// Records the messages that are held at this step.
     fn record_held(&mut self, step: usize) {
-        for message in self.moving.marks.iter().filter(|message| message.held) {
+        for message in self.moving.marks.iter().filter(|message| message.is_held) {
             let key = (message.x.to_bits(), message.y.to_bits(), message.kind, message.queue);
             let glyph = || {
                 let mut shapes = message_shapes(message.kind, self.moving.scale, Emphasis::Normal, None);
@@ -234,16 +237,17 @@ impl<'a> Recorder<'a> {
     }
 
     /// Builds the animation. `times` gives each step's start in milliseconds.
-    pub fn finish(self, times: &[u32]) -> Film {
-        let end = times.last().copied().unwrap_or_default();
-        let length = end + FINAL_PAUSE_MS;
-        let time = |step: usize| times.get(step).copied().unwrap_or(length);
+    pub fn finish(self, step_times_ms: &[u32]) -> Film {
+        let last_step_ms = step_times_ms.last().copied().unwrap_or_default();
+        let length = last_step_ms + FINAL_PAUSE_MS;
+        let step_ms = |step: usize| step_times_ms.get(step).copied().unwrap_or(length);
         // Rounding drops states that are too brief to read, which keeps the file small.
-        let rounded =
-            |step: usize| if time(step) < length { (time(step) + TICK_MS / 2) / TICK_MS * TICK_MS } else { length };
+        let rounded_step_ms = |step: usize| {
+            if step_ms(step) < length { (step_ms(step) + TICK_MS / 2) / TICK_MS * TICK_MS } else { length }
+        };
         let stationary_act = |(shape, ranges): (Shape, StepRanges)| {
             let mut spans: Vec<Range<u32>> = Vec::new();
-            for span in ranges.into_iter().map(|steps| rounded(steps.start)..rounded(steps.end)) {
+            for span in ranges.into_iter().map(|steps| rounded_step_ms(steps.start)..rounded_step_ms(steps.end)) {
                 match spans.last_mut().filter(|last| last.end == span.start) {
                     Some(last) => last.end = span.end,
                     None if span.is_empty() => {}
@@ -256,30 +260,30 @@ impl<'a> Recorder<'a> {
         let mut acts: Vec<Act> = layers.into_iter().flat_map(Layers::into_shapes).map(stationary_act).collect();
         for ((x, y, color), (radius, fractions)) in self.timers {
             let circle = Shape::circle(Pen::line(color, 2.0), (f32::from_bits(x), f32::from_bits(y)), radius);
-            let mut values = Vec::new();
+            let mut keyframes = Vec::new();
             for period in fractions.chunk_by(|previous, next| next.0 <= previous.0 + 1) {
-                let (from, to) = (time(period[0].0), time(period[period.len() - 1].0));
+                let (from, to) = (step_ms(period[0].0), step_ms(period[period.len() - 1].0));
                 if to > from + 150 {
-                    values.push((from, [0.0; 2]));
+                    keyframes.push((from, [0.0; 2]));
                     // A timer that restarts in quick succession would flicker, so it is shown as full.
                     for cycle in period.chunk_by(|previous, next| next.1 <= previous.1) {
-                        let is_brief = time(cycle[cycle.len() - 1].0) < time(cycle[0].0) + 2 * TICK_MS;
+                        let is_brief = step_ms(cycle[cycle.len() - 1].0) < step_ms(cycle[0].0) + 2 * TICK_MS;
                         let shown_fraction = |fraction: f32| if is_brief { cycle[0].1 } else { fraction };
-                        values.extend(
-                            cycle.iter().map(|(step, fraction)| (time(*step), [shown_fraction(*fraction), 0.0])),
+                        keyframes.extend(
+                            cycle.iter().map(|(step, fraction)| (step_ms(*step), [shown_fraction(*fraction), 0.0])),
                         );
                     }
-                    values.push((to, [0.0; 2]));
+                    keyframes.push((to, [0.0; 2]));
                 }
             }
-            if !values.is_empty() {
-                acts.push(Act::RunsDown(circle, Track::new(values, 0.05)));
+            if !keyframes.is_empty() {
+                acts.push(Act::RunsDown(circle, Track::new(keyframes, 0.05)));
             }
         }
         for ((x, y, ..), (shapes, ranges)) in self.held_messages {
             let position = [f32::from_bits(x), f32::from_bits(y)];
             let fixed_track =
-                |steps: Range<usize>| Track(vec![(time(steps.start), position), (time(steps.end), position)]);
+                |steps: Range<usize>| Track(vec![(step_ms(steps.start), position), (step_ms(steps.end), position)]);
             acts.extend(ranges.into_iter().map(|steps| Act::Moves(shapes.clone(), fixed_track(steps))));
         }
         for ((kind, _), flight) in self.flights {
@@ -287,7 +291,7 @@ impl<'a> Recorder<'a> {
             let min_ms = if emphasis == Emphasis::Dimmed { MIN_DIMMED_FLIGHT_MS } else { MIN_FLIGHT_MS };
             // A gap in the steps means that the message was held.
             for path in flight.path.chunk_by(|previous, next| next.0 <= previous.0 + 1) {
-                let path: Vec<_> = path.iter().map(|(step, (x, y))| (time(*step), [*x, *y])).collect();
+                let path: Vec<_> = path.iter().map(|(step, (x, y))| (step_ms(*step), [*x, *y])).collect();
                 if path[path.len() - 1].0 >= path[0].0 + min_ms {
                     acts.push(Act::Moves(message_shapes(kind, flight.scale, emphasis, label), Track::new(path, 1.5)));
                 }
@@ -300,7 +304,7 @@ impl<'a> Recorder<'a> {
             acts.push(Act::Moves(vec![bar], Track(vec![(0, [-width, bar_top]), (length, [0.0, bar_top])])));
         }
         acts.retain(|act| !matches!(act, Act::Rests(_, ranges) if ranges.is_empty()));
-        let clock = self.steps.iter().enumerate().map(|(step, at)| (time(step), [at.0 as f32 / 1_000.0, 0.0]));
+        let clock = self.step_times.iter().enumerate().map(|(step, at)| (step_ms(step), [at.0 as f32 / 1_000.0, 0.0]));
         Film {
             size: (width, self.height),
             title: self.title,
@@ -327,7 +331,7 @@ fn without_motion(scene: &Scene) -> Scene {
         ..scene.clone()
     };
     for mon in &mut scene.monitors {
-        mon.overlay = mon.overlay.frozen(now);
+        mon.overlay = mon.overlay.without_countdown(now);
         mon.timer = mon.timer.map(|timer| crate::view::TimerScene { at: None, ..timer });
     }
     scene

@@ -17,17 +17,17 @@ const MAX_SLIDES: usize = 100;
 /// leader.
 pub fn slides(scenario: &Scenario, shot: &Shot) -> Vec<Picture> {
     let mut player = Player::new(scenario.clone());
-    let mut steps: Vec<Time> = player.steps().collect();
-    if steps.is_empty() {
-        while player.next_of(Target::Mark).is_some() && player.now() <= shot.to && steps.len() < MAX_SLIDES {
-            steps.push(player.now());
+    let mut slide_times: Vec<Time> = player.steps().collect();
+    if slide_times.is_empty() {
+        while player.next_of(Target::Mark).is_some() && player.now() <= shot.to && slide_times.len() < MAX_SLIDES {
+            slide_times.push(player.now());
         }
         player.restart();
     }
-    steps.dedup();
-    steps.retain(|at| (shot.from..=shot.to).contains(at));
+    slide_times.dedup();
+    slide_times.retain(|at| (shot.from..=shot.to).contains(at));
     let (width, height) = SLIDE_SIZE;
-    let slide = |at| {
+    let render_slide = |at| {
         player.advance_to(at);
         let shot = Shot { still: at, notes: true, width, height: Some(height), ..*shot };
         let mut recorder = Recorder::new(&player, &shot);
@@ -35,5 +35,5 @@ pub fn slides(scenario: &Scenario, shot: &Shot) -> Vec<Picture> {
         let film = recorder.finish(&[0]);
         Picture::new(film.size, film.title, film.still)
     };
-    steps.into_iter().map(slide).collect()
+    slide_times.into_iter().map(render_slide).collect()
 }

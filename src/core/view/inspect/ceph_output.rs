@@ -70,11 +70,11 @@ pub fn print(player: &Player, mon: MonId, command: Command) -> Option<Vec<Printe
         Command::HealthDetail => return Some(printer.health_detail()),
     });
     let mut text = Vec::new();
-    let format = PrettyFormatter::with_indent(b"    ");
-    response.serialize(&mut Serializer::with_formatter(&mut text, format)).ok()?;
+    let formatter = PrettyFormatter::with_indent(b"    ");
+    response.serialize(&mut Serializer::with_formatter(&mut text, formatter)).ok()?;
     let line = |line: &str| {
-        let member = line.strip_prefix("    \"");
-        let key = member.and_then(|member| member.split('"').next());
+        let top_level_entry = line.strip_prefix("    \"");
+        let key = top_level_entry.and_then(|member| member.split('"').next());
         Printed { text: line.to_owned(), strong: key.is_some_and(|key| HIGHLIGHTED_KEYS.contains(&key)) }
     };
     Some(String::from_utf8(text).ok()?.lines().map(line).collect())
@@ -100,7 +100,7 @@ struct Printer<'a> {
 }
 
 impl<'a> Printer<'a> {
-    fn names(&self, set: NameSet) -> Vec<&'a str> {
+    fn sorted_names(&self, set: NameSet) -> Vec<&'a str> {
         let ids = RankSet(set.0).iter().map(|bit| MonId(bit.0));
         let mut names: Vec<&str> = ids.map(|id| name(self.player, id)).collect();
         let unsorted = names.clone();
@@ -141,7 +141,7 @@ impl<'a> Printer<'a> {
     }
 
     /// Formats a peer as `[v2:10.0.0.1:3300/0,v1:10.0.0.1:6789/0]`, or as `mon.0 10.0.0.1:6789/0` before Nautilus.
-    fn peer(&self, addr: Addr) -> String {
+    fn format_peer(&self, addr: Addr) -> String {
         if self.release < Release::NAUTILUS {
             let rank = self.monitor.monmap.rank_of_addr(addr);
             let rank = rank.map_or_else(|| String::from("?"), |rank| rank.0.to_string());
@@ -168,10 +168,10 @@ impl<'a> Printer<'a> {
             let uptime = self.player.now().since(monitor.started);
             status.push(Field::new("uptime", uptime.0 / 1_000_000));
         }
-        status.push(self.quorum());
+        status.push(self.quorum_field());
         status.extend(self.quorum_age());
-        status.push(self.features(true));
-        let outside_quorum = self.names(monitor.outside_quorum).into_iter();
+        status.push(self.features_field(true));
+        let outside_quorum = self.sorted_names(monitor.outside_quorum).into_iter();
         status.push(Field::new("outside_quorum", outside_quorum.collect::<Value>()));
         let extra_peers = monitor.extra_probe_peers.iter().map(|addr| {
             if self.release < Release::NAUTILUS {
@@ -181,8 +181,8 @@ impl<'a> Printer<'a> {
             }
         });
         status.push(Field::new("extra_probe_peers", extra_peers.collect::<Value>()));
-        status.extend(self.sync());
-        status.push(self.monmap(&monitor.monmap));
+        status.extend(self.sync_status_fields());
+        status.push(self.monmap_field(&monitor.monmap));
         if self.release >= Release::PACIFIC {
             let is_stretch_mode = monitor.monmap.rules.tiebreaker.is_some();
             status.push(Field::new("stretch_mode", is_stretch_mode));
@@ -199,51 +199,56 @@ impl<'a> Printer<'a> {
         let leader = monitor.leader.filter(|_| monitor.state.in_quorum());
         let mut status = vec![
             Field::new("election_epoch", monitor.elector.epoch()),
-            self.quorum(),
+            self.quorum_field(),
             Field::new("quorum_names", monitor.quorum.iter().map(name).collect::<Value>()),
             Field::new("quorum_leader_name", leader.map_or("", name)),
         ];
         status.extend(self.quorum_age());
         if self.release >= Release::OCTOPUS {
-            status.push(self.features(false));
+            status.push(self.features_field(false));
         }
-        status.push(self.monmap(&monitor.monmap));
+        status.push(self.monmap_field(&monitor.monmap));
         status
     }
 
     fn health_detail(&self) -> Vec<Printed> {
-        let plain = |text: String| Printed { text, strong: false };
+        let plain_line = |text: String| Printed { text, strong: false };
         if !self.monitor.state.in_quorum() {
-            return vec![plain("[errno 110] RADOS timed out (error connecting to the cluster)".into())];
+            return vec![plain_line("[errno 110] RADOS timed out (error connecting to the cluster)".into())];
         }
-        let checks: Vec<HealthCheck> = [self.clock_skew(), self.mons_down()].into_iter().flatten().collect();
+        let checks: Vec<HealthCheck> = [self.clock_skew_check(), self.mon_down_check()].into_iter().flatten().collect();
         let summaries: Vec<&str> = checks.iter().map(|check| check.summary.as_str()).collect();
         let status =
             if checks.is_empty() { "HEALTH_OK".into() } else { ["HEALTH_WARN ", &summaries.join("; ")].concat() };
         let mut lines = vec![Printed { text: status, strong: true }];
         for HealthCheck { code, summary, details } in checks {
-            let is_old = self.release < Release::OCTOPUS;
-            lines.push(plain(if is_old { format!("{code} {summary}") } else { format!("[WRN] {code}: {summary}") }));
-            lines.extend(details.iter().map(|detail| plain(["    ", detail].concat())));
+            let is_before_octopus = self.release < Release::OCTOPUS;
+            lines.push(plain_line(if is_before_octopus {
+                format!("{code} {summary}")
+            } else {
+                format!("[WRN] {code}: {summary}")
+            }));
+            lines.extend(details.iter().map(|detail| plain_line(["    ", detail].concat())));
         }
         lines
     }
 
     /// Returns the `MON_CLOCK_SKEW` check. Ceph also prints each measurement's latency, which is not simulated.
-    fn clock_skew(&self) -> Option<HealthCheck> {
+    fn clock_skew_check(&self) -> Option<HealthCheck> {
         let skews = self.player.world().clock_warning();
-        let seconds = |span: Span| Number::millionths(span.0);
-        let mon = |skew: &Skew| ["mon.", name(self.player, skew.mon)].concat();
-        let limit = seconds(self.monitor.options.mon_clock_drift_allowed);
-        let detail = |skew: &Skew| format!("{} clock skew {}s > max {limit}s", mon(skew), seconds(skew.amount));
+        let to_seconds = |span: Span| Number::millionths(span.0);
+        let mon_name = |skew: &Skew| ["mon.", name(self.player, skew.mon)].concat();
+        let limit = to_seconds(self.monitor.options.mon_clock_drift_allowed);
+        let format_detail =
+            |skew: &Skew| format!("{} clock skew {}s > max {limit}s", mon_name(skew), to_seconds(skew.amount));
         (!skews.is_empty()).then(|| HealthCheck {
             code: "MON_CLOCK_SKEW",
-            summary: ["clock skew detected on ", &skews.iter().map(mon).collect::<Vec<_>>().join(", ")].concat(),
-            details: skews.iter().map(detail).collect(),
+            summary: ["clock skew detected on ", &skews.iter().map(mon_name).collect::<Vec<_>>().join(", ")].concat(),
+            details: skews.iter().map(format_detail).collect(),
         })
     }
 
-    fn mons_down(&self) -> Option<HealthCheck> {
+    fn mon_down_check(&self) -> Option<HealthCheck> {
         let (mut quorum, mut details) = (Vec::new(), Vec::new());
         for (rank, member) in (0..).zip(&self.monitor.monmap.members) {
             let id = MonId(member.name.0);
@@ -251,8 +256,12 @@ impl<'a> Printer<'a> {
             if self.monitor.quorum.contains(Rank(rank)) {
                 quorum.push(name);
             } else if !is_in_grace_period(self.player, self.monitor, id) {
-                let is_old = self.release < Release::NAUTILUS;
-                let addr = if is_old { self.addr(member.addr, Protocols::V1) } else { self.peer(member.addr) };
+                let is_before_nautilus = self.release < Release::NAUTILUS;
+                let addr = if is_before_nautilus {
+                    self.addr(member.addr, Protocols::V1)
+                } else {
+                    self.format_peer(member.addr)
+                };
                 details.push(format!("mon.{name} (rank {rank}) addr {addr} is down (out of quorum)"));
             }
         }
@@ -262,7 +271,7 @@ impl<'a> Printer<'a> {
         (!details.is_empty()).then_some(HealthCheck { code: "MON_DOWN", summary, details })
     }
 
-    fn quorum(&self) -> Field {
+    fn quorum_field(&self) -> Field {
         let ranks = self.monitor.quorum.iter().map(|rank| u32::from(rank.0));
         Field::new("quorum", ranks.collect::<Value>())
     }
@@ -270,14 +279,14 @@ impl<'a> Printer<'a> {
     /// Returns the number of whole seconds for which the monitor has been in its quorum.
     fn quorum_age(&self) -> Option<Field> {
         let (since, _) = self.monitor.latest_quorum?;
-        let age = self.player.now().since(since).0 / 1_000_000;
+        let age_secs = self.player.now().since(since).0 / 1_000_000;
         let is_printed = !self.monitor.quorum.is_empty() && self.release >= Release::NAUTILUS;
-        is_printed.then(|| Field::new("quorum_age", age))
+        is_printed.then(|| Field::new("quorum_age", age_secs))
     }
 
     /// Returns the `features` object. The required features are empty until the cluster's first quorum, and the quorum
     /// features until this process first joins one.
-    fn features(&self, include_required: bool) -> Field {
+    fn features_field(&self, include_required: bool) -> Field {
         let monitor = self.monitor;
         let mut features = Vec::new();
         if include_required {
@@ -335,7 +344,7 @@ impl<'a> Printer<'a> {
 
     /// Returns the synchronization fields: a flat list describing the peers that sync from this monitor, and the peer
     /// that this monitor syncs from.
-    fn sync(&self) -> Vec<Field> {
+    fn sync_status_fields(&self) -> Vec<Field> {
         let mut clients: Vec<Value> = Vec::new();
         for client in &self.monitor.sync_clients {
             let mut expires = String::new();
@@ -343,7 +352,7 @@ impl<'a> Printer<'a> {
             clients.extend([
                 client.cookie.0.into(),
                 if self.release < Release::NAUTILUS {
-                    self.peer(client.addr).into()
+                    self.format_peer(client.addr).into()
                 } else {
                     self.addrvec(client.addr, Protocols::Both)
                 },
@@ -356,7 +365,7 @@ impl<'a> Printer<'a> {
         let mut fields = vec![Field::new("sync_provider", clients)];
         fields.extend(self.monitor.syncing.as_ref().map(|sync| {
             let sync_fields = vec![
-                Field::new("sync_provider", self.peer(sync.provider)),
+                Field::new("sync_provider", self.format_peer(sync.provider)),
                 Field::new("sync_cookie", sync.cookie.map_or(0, |cookie| cookie.0)),
             ];
             Field::new("sync", sync_fields)
@@ -364,20 +373,20 @@ impl<'a> Printer<'a> {
         fields
     }
 
-    fn monmap(&self, map: &MonMap) -> Field {
+    fn monmap_field(&self, map: &MonMap) -> Field {
         let fsid = self.player.scenario().fsid.as_deref();
         let mut fields = vec![Field::new("epoch", map.epoch), Field::new("fsid", fsid.unwrap_or(DEFAULT_FSID))];
-        let is_new = map.epoch == 0;
+        let is_seed_map = map.epoch == 0;
         if self.release >= Release::NAUTILUS {
             let min_release = map.rules.min_release;
-            let (number, name) = if is_new { (0, "unknown") } else { (min_release.0, min_release.name()) };
+            let (number, name) = if is_seed_map { (0, "unknown") } else { (min_release.0, min_release.name()) };
             fields.push(Field::new("min_mon_release", u32::from(number)));
             fields.push(Field::new("min_mon_release_name", name));
         }
         if self.release >= Release::PACIFIC {
-            fields.extend(self.rules(map));
+            fields.extend(self.election_rule_fields(map));
         }
-        let persistent = if is_new { Vec::new() } else { self.feature_names(self.monitor.required) };
+        let persistent = if is_seed_map { Vec::new() } else { self.feature_names(self.monitor.required) };
         let features = vec![
             Field::new("persistent", persistent.into_iter().collect::<Value>()),
             Field::new("optional", Vec::<Value>::new()),
@@ -390,21 +399,21 @@ impl<'a> Printer<'a> {
     }
 
     /// Returns the monmap's election settings.
-    fn rules(&self, map: &MonMap) -> [Field; 5] {
+    fn election_rule_fields(&self, map: &MonMap) -> [Field; 5] {
         let rules = &map.rules;
         // Before Reef, these two keys end in a colon and a space.
         let is_before_reef = self.release < Release::REEF;
-        let key = |plain, with_colon| if is_before_reef { with_colon } else { plain };
-        let disallowed = key("disallowed_leaders", "disallowed_leaders: ");
-        let removed = key("removed_ranks", "removed_ranks: ");
+        let select_key = |plain, with_colon| if is_before_reef { with_colon } else { plain };
+        let disallowed_key = select_key("disallowed_leaders", "disallowed_leaders: ");
+        let removed_key = select_key("removed_ranks", "removed_ranks: ");
         let tiebreaker = rules.tiebreaker.map(|entry| name(self.player, MonId(entry.0)));
         let ranks: Vec<String> = rules.removed.iter().map(|rank| rank.0.to_string()).collect();
         [
             Field::new("election_strategy", rules.strategy as u64),
-            Field::new(disallowed, self.names(rules.barred()).join(",")),
+            Field::new(disallowed_key, self.sorted_names(rules.barred()).join(",")),
             Field::new("stretch_mode", rules.tiebreaker.is_some()),
             Field::new("tiebreaker_mon", tiebreaker.unwrap_or_default()),
-            Field::new(removed, ranks.join(",")),
+            Field::new(removed_key, ranks.join(",")),
         ]
     }
 
@@ -427,13 +436,13 @@ impl<'a> Printer<'a> {
         }
         if self.release >= Release::PACIFIC {
             let site = member.site.and_then(|site| self.player.world().location(site));
-            fields.push(Field::new("crush_location", self.location(site)));
+            fields.push(Field::new("crush_location", self.format_location(site)));
         }
         fields
     }
 
     /// Formats a CRUSH location: a string, or since 19.2.4 a list of key-value pairs.
-    fn location(&self, site: Option<&str>) -> Value {
+    fn format_location(&self, site: Option<&str>) -> Value {
         if self.release < Release::SQUID {
             let site = site.map_or_else(String::new, |site| ["datacenter=", site].concat());
             return ["{", &site, "}"].concat().into();

@@ -80,17 +80,17 @@ fn timer_change(lang: Lang, timer: Timer, before: &Monitor, after: &Monitor, at:
     }
     let time_left = |armed: crate::mon::monitor::Armed| {
         let remaining = Span(armed.at.0.saturating_sub(at.0));
-        let span = Phrase::Seconds.with("n", hundredths(remaining.0)).text(lang);
-        (remaining, span)
+        let remaining_text = Phrase::Seconds.with("n", hundredths(remaining.0)).text(lang);
+        (remaining, remaining_text)
     };
     let old = old.map(time_left).map_or_else(
         || lang.owned(Phrase::WhyTimerOff),
-        |(remaining, span)| match remaining {
+        |(remaining, remaining_text)| match remaining {
             Span::ZERO => lang.owned(Phrase::WhyTimerOut),
-            _ => Phrase::WhyTimerLeft.with("span", &span).text(lang),
+            _ => Phrase::WhyTimerLeft.with("span", &remaining_text).text(lang),
         },
     );
-    let new = new.map(time_left).map_or_else(|| lang.owned(Phrase::WhyTimerOff), |(_, span)| span);
+    let new = new.map(time_left).map_or_else(|| lang.owned(Phrase::WhyTimerOff), |(_, remaining_text)| remaining_text);
     Some(Story {
         name: timer_name(timer),
         words: Phrase::WhyChange.with("before", &old).with("after", &new).line(lang),
@@ -146,7 +146,7 @@ impl FieldWriter<'_> {
     /// Adds a rank field, annotated with the monitor that has the rank.
     fn rank(&mut self, name: &'static str, rank: Option<Rank>) {
         let value = rank.map_or_else(|| String::from("-1"), |rank| decimal(rank.0.into()));
-        let owner = match rank {
+        let mon_name = match rank {
             Some(rank) => self.names.rank(&self.monitor.monmap, rank),
             // A monitor's own rank of -1 only means that it is not in the monmap, so it gets no annotation.
             None if name == "rank" => None,
@@ -156,7 +156,7 @@ impl FieldWriter<'_> {
             home: Home::Memory,
             name,
             value,
-            who: owner.unwrap_or_default(),
+            who: mon_name.unwrap_or_default(),
             note: String::new(),
         });
     }
@@ -178,8 +178,8 @@ impl FieldWriter<'_> {
         self.push_flag(Home::Disk, "joined", store.joined);
         let map = store.latest_map();
         let with_values = |phrase: Phrase| phrase.with("epoch", u64::from(map.epoch)).with("n", map.len() as u64);
-        let members = with_values(Phrase::FieldMap).text(self.names.lang);
-        self.push(Home::Disk, "monmap", members, String::new());
+        let monmap_summary = with_values(Phrase::FieldMap).text(self.names.lang);
+        self.push(Home::Disk, "monmap", monmap_summary, String::new());
         let paxos = &store.paxos;
         self.push_disk("first_committed", paxos.first_committed);
         self.push_disk("last_committed", paxos.last_committed);
@@ -205,8 +205,8 @@ impl FieldWriter<'_> {
         self.push_flag(Home::Memory, "electing_me", elector.electing_me());
         self.push_ranks("acked_me", elector.voters());
         self.rank("leader_acked", elector.leader_acked());
-        if let AnyElector::Modern(owner) = elector {
-            let logic = &owner.logic;
+        if let AnyElector::Modern(modern_elector) = elector {
+            let logic = &modern_elector.logic;
             self.rank("last_election_winner", logic.last_election_winner);
             self.rank("last_voted_for", logic.last_voted_for);
         }

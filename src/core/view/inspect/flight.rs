@@ -56,8 +56,8 @@ pub fn coming(player: &Player, limit: usize, lang: Lang) -> (Vec<Coming>, usize)
     flights.sort_by_cached_key(|flight| u64::from(flight.sent_by.get()));
     flights.sort_by_cached_key(|flight| flight.due.map_or(u64::MAX, |due| due.0));
     // Duplicates share an ID, so only the first can be selected.
-    let mut seen = std::collections::BTreeSet::new();
-    flights.retain(|flight| seen.insert(flight.sent_by));
+    let mut seen_ids = std::collections::BTreeSet::new();
+    flights.retain(|flight| seen_ids.insert(flight.sent_by));
     let to_row = |flight: &&Flight| {
         let message = message_label(flight, lang);
         Coming {
@@ -74,8 +74,8 @@ pub fn coming(player: &Player, limit: usize, lang: Lang) -> (Vec<Coming>, usize)
             },
         }
     };
-    let omitted = flights.len().saturating_sub(limit);
-    (flights.iter().take(limit).map(to_row).collect(), omitted)
+    let omitted_count = flights.len().saturating_sub(limit);
+    (flights.iter().take(limit).map(to_row).collect(), omitted_count)
 }
 
 /// Whether the message has arrived and is waiting for a paused receiver. Such a message can no longer be manipulated.
@@ -115,16 +115,16 @@ fn describe_arrival(player: &Player, flight: &Flight, lang: Lang) -> (String, St
         let is_final = matches!(event.kind, EventKind::Deliver | EventKind::Drop);
         is_final && event.cause == Some(flight.sent_by)
     };
-    let Some(end) = future_events.iter().find(ends_flight) else {
+    let Some(final_event) = future_events.iter().find(ends_flight) else {
         // Before the message arrives, it will be held or its receiver will be paused.
         return without_branches(Phrase::FlightWillWait);
     };
-    let remaining = lang.span_fine(end.at.since(player.now()));
-    let outcome = log::outcome(player, end, &future_events, lang);
-    let phrase = match (end.kind, outcome.is_empty()) {
+    let remaining = lang.span_fine(final_event.at.since(player.now()));
+    let outcome = log::outcome(player, final_event, &future_events, lang);
+    let phrase = match (final_event.kind, outcome.is_empty()) {
         (EventKind::Drop, _) => Phrase::FlightLost,
         (_, true) => Phrase::FlightLands,
         (_, false) => Phrase::FlightLandsAnd,
     };
-    (phrase.with("left", &remaining).with("what", &outcome).text(lang), log::branches(end))
+    (phrase.with("left", &remaining).with("what", &outcome).text(lang), log::branches(final_event))
 }

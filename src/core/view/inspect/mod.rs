@@ -131,7 +131,7 @@ pub fn inspect(player: &Player, mon: MonId, before: Option<&Before>, lang: Lang)
         beliefs: inspector.beliefs(),
         disk: home(Home::Disk),
         memory: home(Home::Memory),
-        timers: inspector.timers(),
+        timers: inspector.timer_countdowns(),
         wire,
         wire_count,
         scores: inspector.scores(),
@@ -182,14 +182,14 @@ impl Inspector<'_> {
         if !self.is_up() {
             return Vec::new();
         }
-        let mut beliefs = vec![self.leader(), self.quorum(), self.newest_epoch()];
+        let mut beliefs = vec![self.leader_belief(), self.quorum_belief(), self.epoch_belief()];
         if self.monitor.elector.electing_me() {
-            beliefs.push(self.votes());
+            beliefs.push(self.votes_belief());
         }
         beliefs
     }
 
-    fn belief(&self, label: Phrase, believed: String, actual: &str, suffix: &str) -> Belief {
+    fn build_belief(&self, label: Phrase, believed: String, actual: &str, suffix: &str) -> Belief {
         let mut line = Line::default();
         let role = if actual == believed { Role::Plain } else { Role::Strong };
         line.push(role, actual);
@@ -197,47 +197,47 @@ impl Inspector<'_> {
         Belief { what: self.lang.say(label), believes: believed, truth: line }
     }
 
-    fn leader(&self) -> Belief {
-        let none = || self.lang.owned(Phrase::InspectNone);
+    fn leader_belief(&self) -> Belief {
+        let none_label = || self.lang.owned(Phrase::InspectNone);
         let monitor = self.monitor;
         let believed = monitor.leader.filter(|_| monitor.state.in_quorum());
         let believed = believed.and_then(|rank| self.names.rank(&monitor.monmap, rank));
         let leader = self.player().world().leader();
-        let actual = leader.map_or_else(none, |leader| self.names.mon(leader));
-        self.belief(Phrase::InspectLeader, believed.unwrap_or_else(none), &actual, "")
+        let actual = leader.map_or_else(none_label, |leader| self.names.mon(leader));
+        self.build_belief(Phrase::InspectLeader, believed.unwrap_or_else(none_label), &actual, "")
     }
 
-    fn quorum(&self) -> Belief {
+    fn quorum_belief(&self) -> Belief {
         let format_quorum = |monitor: Option<&Monitor>| match monitor.filter(|monitor| !monitor.quorum.is_empty()) {
             Some(monitor) => self.names.ranks(&monitor.monmap, monitor.quorum),
             None => self.lang.owned(Phrase::InspectNone),
         };
         let world = self.player().world();
         let leader = world.leader().map(|leader| world.monitor(leader));
-        self.belief(Phrase::InspectQuorum, format_quorum(Some(self.monitor)), &format_quorum(leader), "")
+        self.build_belief(Phrase::InspectQuorum, format_quorum(Some(self.monitor)), &format_quorum(leader), "")
     }
 
-    fn newest_epoch(&self) -> Belief {
+    fn epoch_belief(&self) -> Belief {
         let running = || {
             let monitors = self.player().world().monitors().iter();
             monitors.filter(|monitor| monitor.state != State::Down)
         };
-        let newest = running().map(|monitor| monitor.elector.epoch()).max().unwrap_or(0);
+        let max_epoch = running().map(|monitor| monitor.elector.epoch()).max().unwrap_or(0);
         let own_epoch = self.monitor.elector.epoch();
         let newest_mons: Vec<String> = running()
-            .filter(|monitor| monitor.elector.epoch() == newest)
+            .filter(|monitor| monitor.elector.epoch() == max_epoch)
             .map(|monitor| self.names.mon(monitor.id))
             .collect();
         let suffix = Phrase::InspectAt.with("mons", self.lang.list(&newest_mons)).text(self.lang);
-        self.belief(
+        self.build_belief(
             Phrase::InspectEpoch,
             decimal(own_epoch.into()),
-            &decimal(newest.into()),
-            if newest == own_epoch { "" } else { &suffix },
+            &decimal(max_epoch.into()),
+            if max_epoch == own_epoch { "" } else { &suffix },
         )
     }
 
-    fn votes(&self) -> Belief {
+    fn votes_belief(&self) -> Belief {
         let monitor = self.monitor;
         let world = self.player().world();
         let voters = monitor.elector.voters();
@@ -266,20 +266,20 @@ impl Inspector<'_> {
                 .with("mons", self.lang.list(&former_voters))
                 .text(self.lang)
         };
-        self.belief(Phrase::InspectVotes, believed, &actual, "")
+        self.build_belief(Phrase::InspectVotes, believed, &actual, "")
     }
 
     fn field_rows(&self) -> Vec<(Home, Known)> {
         let current_fields = fields::fields(self.names, self.monitor);
         let elapsed = self.before.map(|before| self.lang.span_fine(self.now().since(before.at)));
         let elapsed = elapsed.unwrap_or_default();
-        let changed_from = |field: &Field| {
+        let previous_if_changed = |field: &Field| {
             let mut before = self.before?.fields.iter();
             let matching = before.find(|b| b.home == field.home && b.name == field.name);
             matching.filter(|previous| previous.value != field.value)
         };
         let to_row = |field: Field| {
-            let previous = changed_from(&field);
+            let previous = previous_if_changed(&field);
             let note = match previous {
                 Some(previous) => Phrase::InspectWas.with("was", &previous.value).with("ago", &elapsed).text(self.lang),
                 None if field.note.is_empty() => field.who,
@@ -290,7 +290,7 @@ impl Inspector<'_> {
         current_fields.into_iter().map(to_row).collect()
     }
 
-    fn timers(&self) -> Vec<Countdown> {
+    fn timer_countdowns(&self) -> Vec<Countdown> {
         let countdown = |timer: &Timer| {
             let armed = self.monitor.armed(*timer);
             let remaining = armed.map(|armed| armed.at.since(self.now()));
@@ -362,29 +362,29 @@ impl Inspector<'_> {
                 due,
             }
         };
-        let count = Phrase::InspectWireCount
+        let count_label = Phrase::InspectWireCount
             .with("n", incoming_count as u64)
             .with("mon", self.names.mon(mon))
             .with("own", (flights.len() - incoming_count) as u64)
             .text(self.lang);
-        (flights.iter().map(to_row).collect(), count)
+        (flights.iter().map(to_row).collect(), count_label)
     }
 
     fn scores(&self) -> Option<Scores> {
         let logic = &self.monitor.elector.modern()?.logic;
         let tracker = &logic.peer_tracker;
         let ranks: Vec<Rank> = RankSet::below(self.monitor.monmap.len()).iter().collect();
-        let cell = |from: &Rank, to: &Rank| {
+        let score_cell = |from: &Rank, to: &Rank| {
             let report = tracker.peer_reports.get(*from)?;
-            Some(Cell { score: ten_thousandths(report.score(*to)?.billionths()) as u16, alive: report.alive(*to)? })
+            Some(Cell { score: to_ten_thousandths(report.score(*to)?.billionths()) as u16, alive: report.alive(*to)? })
         };
         let totals = |tracker: &ConnectionTracker| {
-            let total = |rank: &Rank| ten_thousandths(tracker.total(Some(*rank)).0.billionths());
+            let total = |rank: &Rank| to_ten_thousandths(tracker.total(Some(*rank)).0.billionths());
             ranks.iter().map(total).collect::<Vec<u32>>()
         };
         Some(Scores {
             decide: logic.strategy == Strategy::Connectivity,
-            cells: ranks.iter().map(|from| ranks.iter().map(|to| cell(from, to)).collect()).collect(),
+            cells: ranks.iter().map(|from| ranks.iter().map(|to| score_cell(from, to)).collect()).collect(),
             live: totals(tracker),
             frozen: logic.stable_tracker.as_ref().map_or_else(Vec::new, totals),
             ranks,
@@ -392,7 +392,7 @@ impl Inspector<'_> {
     }
 }
 
-pub(super) fn ten_thousandths(billionths: i64) -> u32 {
+pub(super) fn to_ten_thousandths(billionths: i64) -> u32 {
     ((billionths.max(0) + 50_000) / 100_000) as u32
 }
 
@@ -403,7 +403,7 @@ pub fn first(player: &Player) -> MonId {
         let rank = world.seat_of(monitor.id).map_or(u8::MAX, |rank| rank.0);
         (monitor.state == State::Down, rank)
     };
-    let lowest = || world.monitors().iter().min_by_key(sort_key);
-    let lowest = || lowest().map_or(MonId(0), |monitor| monitor.id);
-    world.leader().unwrap_or_else(lowest)
+    let lowest_ranked = || world.monitors().iter().min_by_key(sort_key);
+    let lowest_ranked = || lowest_ranked().map_or(MonId(0), |monitor| monitor.id);
+    world.leader().unwrap_or_else(lowest_ranked)
 }

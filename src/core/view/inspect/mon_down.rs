@@ -16,11 +16,11 @@ pub(super) fn is_in_grace_period(player: &Player, member: &Monitor, absent: MonI
     let world = player.world();
     let leader = member.leader.and_then(|rank| world.owner(member.monmap.addr(rank)?));
     let leader = leader.map_or(member, |leader| world.monitor(leader));
-    let created = player.scenario().is_new().then_some(Time::ZERO);
+    let created_at = player.scenario().is_new().then_some(Time::ZERO);
     let periods = [
-        (Release::PACIFIC, created, MKFS_GRACE),
+        (Release::PACIFIC, created_at, MKFS_GRACE),
         (Release::REEF, Some(leader.started), UPTIME_GRACE),
-        (Release::TENTACLE, time_added(player, absent).or(created), ADDED_GRACE),
+        (Release::TENTACLE, time_added(player, absent).or(created_at), ADDED_GRACE),
     ];
     leader.edition == Edition::Modern
         && periods.into_iter().any(|(first_release, start, length)| {
@@ -31,17 +31,17 @@ pub(super) fn is_in_grace_period(player: &Player, member: &Monitor, absent: MonI
 /// Returns the time at which the script last added `mon` to the monmap, or `None` if it never did.
 fn time_added(player: &Player, mon: MonId) -> Option<Time> {
     let mut is_member = player.scenario().monitors.get(mon.index())?.seat;
-    let mut added = None;
-    for entry in &player.script()[..player.actions_done()] {
-        let joins = match &entry.action {
+    let mut added_at = None;
+    for entry in &player.script()[..player.applied_action_count()] {
+        let is_join_action = match &entry.action {
             Action::Add(other) => *other == mon,
             Action::Boot(mons) | Action::Wipe(mons) => mons.contains(&mon),
             _ => false,
         };
-        if joins && !is_member {
-            (is_member, added) = (true, Some(entry.at));
+        if is_join_action && !is_member {
+            (is_member, added_at) = (true, Some(entry.at));
         }
         is_member &= entry.action != Action::Remove(mon);
     }
-    added
+    added_at
 }

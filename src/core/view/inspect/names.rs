@@ -34,11 +34,11 @@ impl Names<'_> {
     /// Formats the names of the monitors with these ranks in `map`, without the `mon.` prefix: `b c d e`.
     pub(in crate::view) fn ranks(&self, map: &MonMap, ranks: RankSet) -> String {
         let owner = |rank| self.player.world().owner(map.addr(rank)?);
-        self.short_list(ranks.iter().map(owner))
+        self.join_short_names(ranks.iter().map(owner))
     }
 
     /// Formats the quorum of a victory event as names, using the ranks that applied at that time.
-    pub(in crate::view) fn quorum_of(&self, victory: &Event) -> String {
+    pub(in crate::view) fn format_quorum(&self, victory: &Event) -> String {
         let changes_ranks = |entry: &Scripted| matches!(entry.action, Action::Add(_) | Action::Remove(_));
         let scenario = self.player.scenario();
         if scenario.is_new() || self.player.script().iter().any(changes_ranks) {
@@ -46,14 +46,14 @@ impl Names<'_> {
             let winner = victory.cause.and_then(|cause| self.player.look(cause));
             return match winner {
                 Some(winner) => self.ranks(&winner.after.monmap, victory.quorum),
-                None => self.short_list(victory.quorum.iter().map(|_| None)),
+                None => self.join_short_names(victory.quorum.iter().map(|_| None)),
             };
         }
         let by_rank = scenario.by_rank();
-        self.short_list(victory.quorum.iter().map(|rank| by_rank.get(rank.index()).copied()))
+        self.join_short_names(victory.quorum.iter().map(|rank| by_rank.get(rank.index()).copied()))
     }
 
-    pub(in crate::view) fn short_list(&self, mons: impl Iterator<Item = Option<MonId>>) -> String {
+    pub(in crate::view) fn join_short_names(&self, mons: impl Iterator<Item = Option<MonId>>) -> String {
         mons.map(|mon| mon.map_or("?", |mon| name(self.player, mon))).collect::<Vec<_>>().join(" ")
     }
 

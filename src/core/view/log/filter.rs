@@ -64,7 +64,8 @@ impl Kinds {
             }
             Self::Probes => has_message(&[Kind::Probe, Kind::ProbeReply]) || event.timer == Some(Timer::Probe),
             Self::Paxos => {
-                let timers = [Timer::Collect, Timer::Accept, Timer::LeaseRenew, Timer::LeaseAck, Timer::LeaseTimeout];
+                let paxos_timers =
+                    [Timer::Collect, Timer::Accept, Timer::LeaseRenew, Timer::LeaseAck, Timer::LeaseTimeout];
                 has_message(&[
                     Kind::Collect,
                     Kind::Last,
@@ -74,7 +75,7 @@ impl Kinds {
                     Kind::Lease,
                     Kind::LeaseAck,
                 ]) || event.kind == EventKind::Write
-                    || event.timer.is_some_and(|timer| timers.contains(&timer))
+                    || event.timer.is_some_and(|timer| paxos_timers.contains(&timer))
             }
             Self::Sync => has_message(&[Kind::Sync]) || event.timer == Some(Timer::Sync),
             Self::Timers => event.kind == EventKind::Timer,

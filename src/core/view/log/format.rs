@@ -29,7 +29,7 @@ pub struct LogLine {
 pub fn line(player: &Player, event: &Event, lang: Lang) -> LogLine {
     let writer = LineWriter { player, event, future_events: &[], lang };
     let mut description = writer.description();
-    let outcome = writer.outcome();
+    let outcome = writer.describe_outcome();
     if !outcome.is_empty() {
         description.append(&Phrase::LogOutcome.with("what", &outcome).line(lang));
     }
@@ -57,7 +57,7 @@ pub fn line(player: &Player, event: &Event, lang: Lang) -> LogLine {
 /// events from now until then.
 pub fn outcome(player: &Player, event: &Event, future_events: &[Event], lang: Lang) -> String {
     let writer = LineWriter { player, event, future_events, lang };
-    writer.outcome()
+    writer.describe_outcome()
 }
 /// The longest name that fits the log's column.
 const MAX_NAME_LEN: usize = 9;
@@ -77,8 +77,8 @@ pub fn short_name(player: &Player, mon: MonId) -> String {
             _ => host.to_owned(),
         }
     };
-    let short = shorten(name);
-    if monitors.iter().filter(|spec| shorten(&spec.name) == short).count() == 1 { short } else { name.clone() }
+    let shortened = shorten(name);
+    if monitors.iter().filter(|spec| shorten(&spec.name) == shortened).count() == 1 { shortened } else { name.clone() }
 }
 
 /// Returns the monitor's state after an event, or `None` for an action, which takes effect only in later events.
@@ -134,7 +134,7 @@ struct LineWriter<'a> {
 }
 
 impl LineWriter<'_> {
-    fn peer(&self) -> &str {
+    fn peer_name(&self) -> &str {
         self.event.peer.map_or("", |peer| name(self.player, peer))
     }
 
@@ -142,32 +142,32 @@ impl LineWriter<'_> {
         let event = self.event;
         let phrase = match event.kind {
             EventKind::User => return self.describe_action(),
-            EventKind::Timer => return self.timer(),
+            EventKind::Timer => return self.describe_timer(),
             EventKind::Boot => Phrase::LogBoots,
-            EventKind::Command => self.command(),
+            EventKind::Command => self.command_phrase(),
             EventKind::Write => Phrase::LogWrites,
             EventKind::Deliver => Phrase::LogGot,
             EventKind::Drop => Phrase::LogDropped,
             EventKind::Victory => Phrase::LogVictory,
             EventKind::Exit => Phrase::LogExits,
             EventKind::Abort => Phrase::LogAborted,
-            EventKind::Violation => return self.violation(),
+            EventKind::Violation => return self.describe_violation(),
             EventKind::Timecheck => return timecheck(self.player, event, self.lang),
             EventKind::Send | EventKind::State | EventKind::Epoch => return Line::default(),
         };
         let message = message(self.lang, event);
         let names = Names { player: self.player, lang: self.lang };
-        let quorum = if event.kind == EventKind::Victory { names.quorum_of(event) } else { String::new() };
+        let quorum = if event.kind == EventKind::Victory { names.format_quorum(event) } else { String::new() };
         phrase
             .with("message", &message)
-            .with("peer", self.peer())
+            .with("peer", self.peer_name())
             .with("epoch", u64::from(event.epoch))
             .with("quorum", &quorum)
             .with("branch", event.branch().map_or("", Branch::id))
             .line(self.lang)
     }
 
-    fn command(&self) -> Phrase {
+    fn command_phrase(&self) -> Phrase {
         let took_branch = |branch| has_branch(self.event, branch);
         if took_branch(Branch::Exit1) {
             Phrase::LogExit
@@ -194,7 +194,7 @@ impl LineWriter<'_> {
         phrase.with("what", &description).line(self.lang)
     }
 
-    fn timer(&self) -> Line {
+    fn describe_timer(&self) -> Line {
         let Some(timer) = self.event.timer else {
             return Line::default();
         };
@@ -204,14 +204,14 @@ impl LineWriter<'_> {
         self.lang.timer(timer).with("length", &length).line(self.lang)
     }
 
-    fn violation(&self) -> Line {
+    fn describe_violation(&self) -> Line {
         let property = Property::ALL.get(self.event.index as usize);
         let (id, explanation) = property.map_or(("?", ""), |property| (property.id(), self.lang.broken(*property)));
         Phrase::LogViolation.with("what", id).with("why", explanation).line(self.lang)
     }
 
     /// Briefly describes the event's outcome.
-    fn outcome(&self) -> String {
+    fn describe_outcome(&self) -> String {
         if let Some(loss) = self.event.loss {
             return self.lang.owned(loss_phrase(loss));
         }
@@ -222,14 +222,14 @@ impl LineWriter<'_> {
             return String::new();
         };
         if branch.outcome() == VOTE {
-            return self.vote();
+            return self.describe_vote_count();
         }
         let state = self.lang.state(self.event.state_before);
         Phrase::verbatim(self.lang.outcome(branch)).with("state", state).text(self.lang)
     }
 
     /// Describes the candidate's vote count, as reconstructed from the trace: `vote 2 of 3`.
-    fn vote(&self) -> String {
+    fn describe_vote_count(&self) -> String {
         let event = self.event;
         let member_count = self.player.scenario().seats();
         let mut voters = RankSet::EMPTY;
@@ -242,13 +242,13 @@ impl LineWriter<'_> {
                 voters.0 |= earlier.peer.map_or(0, |peer| 1 << peer.0);
             }
         }
-        let (votes, majority) = (voters.len() + 1, member_count / 2 + 1);
-        let phrase = match votes {
+        let (vote_count, majority) = (voters.len() + 1, member_count / 2 + 1);
+        let phrase = match vote_count {
             v if v == member_count => Phrase::OutcomeVoteAll,
             v if v > majority => Phrase::OutcomeVoteMore,
             _ => Phrase::OutcomeVote,
         };
-        phrase.with("votes", votes as u64).with("need", majority as u64).text(self.lang)
+        phrase.with("votes", vote_count as u64).with("need", majority as u64).text(self.lang)
     }
 }
 

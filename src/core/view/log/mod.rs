@@ -96,10 +96,10 @@ impl Log {
             if !self.filter.passes(event) {
                 continue;
             }
-            if let Some(last) = self.last_line_time
-                && event.at.since(last) >= MIN_QUIET_GAP
+            if let Some(previous_time) = self.last_line_time
+                && event.at.since(previous_time) >= MIN_QUIET_GAP
             {
-                self.rows.push(LogRow::Quiet(event.at.since(last)));
+                self.rows.push(LogRow::Quiet(event.at.since(previous_time)));
             }
             self.last_line_time = Some(event.at);
             self.rows.push(LogRow::Event(self.last_read_id - 1));
@@ -108,8 +108,8 @@ impl Log {
     }
 
     /// Returns the number of rows that belong to the run's first `event_count` events.
-    pub fn rows_upto(&self, events: u32) -> usize {
-        let is_later = |row: &LogRow| matches!(row, LogRow::Event(index) if *index >= events);
+    pub fn rows_upto(&self, event_count: u32) -> usize {
+        let is_later = |row: &LogRow| matches!(row, LogRow::Event(index) if *index >= event_count);
         // A gap row belongs to the event that ends the gap.
         let (mut low, mut high) = (0, self.rows.len());
         while low < high {

@@ -76,7 +76,7 @@ impl Item {
     }
 
     /// Disables the item with `reason`, unless `reason` is empty or the item is already disabled.
-    fn with_refusal(mut self, reason: &str) -> Self {
+    fn with_disabled_reason(mut self, reason: &str) -> Self {
         if self.refused.is_empty() {
             self.refused.push_str(reason);
         }
@@ -109,7 +109,7 @@ pub fn monitor(player: &Player, id: MonId, lang: Lang) -> Option<Menu> {
     Some(Menu {
         name: with_values(Phrase::MenuMonitor).text(lang),
         title,
-        groups: groups.into_iter().chain(builder.what_if(&[id])).collect(),
+        groups: groups.into_iter().chain(builder.what_if_group(&[id])).collect(),
         ..Menu::default()
     })
 }
@@ -124,7 +124,7 @@ pub fn link(player: &Player, a: MonId, b: MonId, lang: Lang) -> Menu {
     Menu {
         name: format_with_names(Phrase::MenuLink),
         title,
-        groups: groups.into_iter().chain(builder.what_if(&[a, b])).collect(),
+        groups: groups.into_iter().chain(builder.what_if_group(&[a, b])).collect(),
         ..Menu::default()
     }
 }
@@ -150,26 +150,26 @@ pub fn several(player: &Player, mons: &[MonId], lang: Lang) -> Menu {
     title.push(Role::Strong, &names);
     let is_running = |id: &MonId| player.world().process(*id).up;
     let is_paused = |id: &MonId| player.world().process(*id).paused_by.is_some();
-    let down_refusal = if mons.iter().any(is_running) { "" } else { lang.say(Phrase::RefusedNoneRuns) };
+    let down_reason = if mons.iter().any(is_running) { "" } else { lang.say(Phrase::RefusedNoneRuns) };
     let targets = || mons.to_vec();
     let cut = cut_off(player, mons);
-    let cut_refusal = cut.is_none().then(|| lang.say(Phrase::RefusedEverybody));
+    let cut_disabled_reason = cut.is_none().then(|| lang.say(Phrase::RefusedEverybody));
     let cut = cut.unwrap_or(Action::Partition { groups: Vec::new(), how: How::Drop });
-    let pause = if mons.iter().filter(|id| is_running(id)).all(is_paused) && down_refusal.is_empty() {
-        builder.item(Action::Resume(targets()))
+    let pause = if mons.iter().filter(|id| is_running(id)).all(is_paused) && down_reason.is_empty() {
+        builder.action_item(Action::Resume(targets()))
     } else {
-        builder.item(Action::Pause(targets())).with_refusal(down_refusal)
+        builder.action_item(Action::Pause(targets())).with_disabled_reason(down_reason)
     };
     let actions = untitled_group(vec![
-        builder.item(cut).with_refusal(cut_refusal.unwrap_or_default()),
-        builder.item(Action::Kill(targets())).with_refusal(down_refusal),
-        builder.item(Action::Restart(targets())),
+        builder.action_item(cut).with_disabled_reason(cut_disabled_reason.unwrap_or_default()),
+        builder.action_item(Action::Kill(targets())).with_disabled_reason(down_reason),
+        builder.action_item(Action::Restart(targets())),
         pause,
     ]);
     Menu {
         name: Phrase::MenuSeveral.with("mons", &names).text(lang),
         title,
-        groups: std::iter::once(actions).chain(builder.what_if(mons)).collect(),
+        groups: std::iter::once(actions).chain(builder.what_if_group(mons)).collect(),
         ..Menu::default()
     }
 }
@@ -194,7 +194,7 @@ pub fn cut_off(player: &Player, side: &[MonId]) -> Option<Action> {
 
 impl MenuBuilder<'_> {
     /// Returns the What if item for the failure of one or two monitors.
-    fn what_if(&self, mons: &[MonId]) -> Option<Group> {
+    fn what_if_group(&self, mons: &[MonId]) -> Option<Group> {
         let scenario = self.player.scenario();
         let is_live_member = |id: &MonId| {
             let spec = scenario.monitors.get(id.index());
@@ -221,7 +221,7 @@ impl MenuBuilder<'_> {
     }
 
     /// Creates an item for an action, with the action's standard label.
-    fn item(&self, action: Action) -> Item {
+    fn action_item(&self, action: Action) -> Item {
         let [.., phrase] = action.told();
         let (mon, peer) = action.about();
         let label = self.format_with_names(phrase, mon, peer);
@@ -245,8 +245,8 @@ impl MenuBuilder<'_> {
         presets: &[T],
         to_option: impl Fn(T) -> (String, Action),
     ) -> Group {
-        let custom = (!presets.contains(&current)).then_some(current);
-        let values: Vec<T> = custom.into_iter().chain(presets.iter().copied()).collect();
+        let custom_value = (!presets.contains(&current)).then_some(current);
+        let values: Vec<T> = custom_value.into_iter().chain(presets.iter().copied()).collect();
         let mut group = self.presets(true, values.iter().map(|value| to_option(*value)).collect());
         for (item, value) in group.items.iter_mut().zip(values) {
             item.in_force = value == current;
@@ -255,7 +255,7 @@ impl MenuBuilder<'_> {
     }
 
     /// Returns the reason why a monitor cannot accept commands, or an empty string if it can.
-    fn command_refusal(&self, monitor: &Monitor) -> String {
+    fn command_disabled_reason(&self, monitor: &Monitor) -> String {
         let process = self.player.world().process(monitor.id);
         let phrase = match (process.up, process.paused_by) {
             (false, _) => Phrase::RefusedDown,
@@ -268,31 +268,31 @@ impl MenuBuilder<'_> {
     fn process_group(&self, monitor: &Monitor) -> Group {
         let process = self.player.world().process(monitor.id);
         let target = || vec![monitor.id];
-        let down_refusal = if process.up { String::new() } else { self.command_refusal(monitor) };
+        let down_reason = if process.up { String::new() } else { self.command_disabled_reason(monitor) };
         let pause = match process.paused_by {
             Some(_) => Action::Resume(target()),
             None => Action::Pause(target()),
         };
         untitled_group(vec![
-            self.item(Action::Kill(target())).with_refusal(&down_refusal),
-            self.item(Action::Restart(target())),
-            self.item(pause).with_refusal(&down_refusal),
-            self.item(Action::Wipe(target())),
+            self.action_item(Action::Kill(target())).with_disabled_reason(&down_reason),
+            self.action_item(Action::Restart(target())),
+            self.action_item(pause).with_disabled_reason(&down_reason),
+            self.action_item(Action::Wipe(target())),
         ])
     }
 
     fn quorum_group(&self, monitor: &Monitor) -> Group {
-        let participation = if monitor.elector.participating() {
+        let quorum_action = if monitor.elector.participating() {
             Action::QuorumExit(monitor.id)
         } else {
             Action::QuorumEnter(monitor.id)
         };
         let map = self.player.world().newest_map();
         let is_disallowed = map.is_some_and(|map| map.rules.disallowed.contains(monitor.name));
-        let eligibility = if is_disallowed { Action::Allow(monitor.id) } else { Action::Disallow(monitor.id) };
+        let eligibility_action = if is_disallowed { Action::Allow(monitor.id) } else { Action::Disallow(monitor.id) };
         // Mirrors the checks in `Monitor::prepare_map`.
         let is_last_eligible = map.is_some_and(|map| map.rules.disallowed.len() + 1 >= map.len());
-        let refusal = if !self.player.scenario().edition.has_rules() {
+        let disabled_reason = if !self.player.scenario().edition.has_rules() {
             self.translate(Phrase::RefusedNoRules)
         } else if map.is_some_and(|map| map.rules.strategy == Strategy::Classic) {
             self.translate(Phrase::RefusedClassic)
@@ -304,17 +304,17 @@ impl MenuBuilder<'_> {
             ""
         };
         untitled_group(vec![
-            self.item(participation).with_refusal(&self.command_refusal(monitor)),
-            self.item(eligibility).with_refusal(refusal),
+            self.action_item(quorum_action).with_disabled_reason(&self.command_disabled_reason(monitor)),
+            self.action_item(eligibility_action).with_disabled_reason(disabled_reason),
         ])
     }
 
     fn commit_group(&self, monitor: &Monitor) -> Group {
         let mon = Some(monitor.id);
-        let commit = |count: u32| (count.to_string(), Action::Commit { count, mon });
-        let mut group = self.presets(false, COMMIT_COUNTS.map(commit).into());
-        let refusal = self.command_refusal(monitor);
-        group.items = group.items.into_iter().map(|item| item.with_refusal(&refusal)).collect();
+        let commit_preset = |count: u32| (count.to_string(), Action::Commit { count, mon });
+        let mut group = self.presets(false, COMMIT_COUNTS.map(commit_preset).into());
+        let disabled_reason = self.command_disabled_reason(monitor);
+        group.items = group.items.into_iter().map(|item| item.with_disabled_reason(&disabled_reason)).collect();
         group
     }
 
@@ -335,21 +335,21 @@ impl MenuBuilder<'_> {
     fn cut_group(&self, a: MonId, b: MonId) -> Group {
         let wire = self.player.world().wire();
         let is_cut = |from, to| wire.link(from, to).cut_by.is_some();
-        let cut = |from, to, both| {
+        let cut_item = |from, to, both| {
             let how = How::Drop;
-            self.item(Action::Cut { from, to, both, how })
+            self.action_item(Action::Cut { from, to, both, how })
         };
         let directions = [(a, b), (b, a)].into_iter();
-        let intact = directions.filter(|(from, to)| !is_cut(*from, *to));
-        let mut items: Vec<Item> = intact.map(|(from, to)| cut(from, to, false)).collect();
+        let uncut_directions = directions.filter(|(from, to)| !is_cut(*from, *to));
+        let mut items: Vec<Item> = uncut_directions.map(|(from, to)| cut_item(from, to, false)).collect();
         let is_intact = items.len() == 2;
         if is_intact {
-            items.push(cut(a, b, true));
+            items.push(cut_item(a, b, true));
         }
         let is_filtered = |from, to| wire.link(from, to).filter.is_some();
         if !is_intact || is_filtered(a, b) || is_filtered(b, a) {
             let link = HealLink { from: a, to: b, both: true };
-            items.push(self.item(Action::Heal(Some(link))));
+            items.push(self.action_item(Action::Heal(Some(link))));
         }
         untitled_group(items)
     }
@@ -386,18 +386,20 @@ impl MenuBuilder<'_> {
         let action = |action| Action::Message { message, deed: action };
         let wire = self.player.world().wire();
         // Sessions preserve order, so delivering this message also delivers the earlier ones on its link.
-        let earlier = wire.flights().filter(|other| {
+        let earlier_flights = wire.flights().filter(|other| {
             let is_same_link = (other.message.from, other.to) == (message.from, message.to);
             is_same_link && other.sent_by < flight.sent_by && !flight::has_arrived(self.player, other)
         });
-        let earlier_count = earlier.count() as u64;
-        let mut deliver = self.item(action(Deed::Deliver));
+        let earlier_count = earlier_flights.count() as u64;
+        let mut deliver_item = self.action_item(action(Deed::Deliver));
         if wire.session() != Session::Lossy && earlier_count > 0 {
-            deliver.words = Phrase::MenuDeliverWith.with("n", earlier_count).text(self.lang);
+            deliver_item.words = Phrase::MenuDeliverWith.with("n", earlier_count).text(self.lang);
         }
-        let delay = |span: Span| (self.lang.span_fine(span), action(Deed::Delay(span)));
-        let immediate = [self.item(action(Deed::Drop)), self.item(action(Deed::Duplicate)), deliver];
-        let mut groups = vec![untitled_group(immediate.into()), self.presets(false, DELAYS.map(delay).into())];
+        let delay_preset = |span: Span| (self.lang.span_fine(span), action(Deed::Delay(span)));
+        let immediate_items =
+            [self.action_item(action(Deed::Drop)), self.action_item(action(Deed::Duplicate)), deliver_item];
+        let mut groups =
+            vec![untitled_group(immediate_items.into()), self.presets(false, DELAYS.map(delay_preset).into())];
         if flight::has_arrived(self.player, flight) {
             for item in groups.iter_mut().flat_map(|group| &mut group.items) {
                 item.refused = self.translate(Phrase::RefusedArrived).to_owned();

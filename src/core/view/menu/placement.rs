@@ -14,15 +14,15 @@ type Point = (f32, f32);
 
 /// Returns the top left corner for a menu of `size` within `bounds`, near `anchor` on the link between `ends`.
 pub fn beside_link(bounds: Rect, size: Point, anchor: Point, gap: f32, ends: (Point, Point)) -> Point {
-    let (w, h) = size;
-    let x_candidates = [anchor.0 + gap, anchor.0 - gap - w, anchor.0 - w / 2.0];
-    let y_candidates = [anchor.1 - h / 2.0, anchor.1 + gap, anchor.1 - gap - h];
+    let (width, height) = size;
+    let x_candidates = [anchor.0 + gap, anchor.0 - gap - width, anchor.0 - width / 2.0];
+    let y_candidates = [anchor.1 - height / 2.0, anchor.1 + gap, anchor.1 - gap - height];
     let mut best = (f32::MAX, (0.0, 0.0));
     for x in x_candidates {
         for y in y_candidates {
-            let x = x.min(bounds.right - MARGIN_PX - w).max(bounds.left + MARGIN_PX);
-            let y = y.min(bounds.bottom - MARGIN_PX - h).max(bounds.top + MARGIN_PX);
-            let menu = Rect { left: x, top: y, right: x + w, bottom: y + h };
+            let x = x.min(bounds.right - MARGIN_PX - width).max(bounds.left + MARGIN_PX);
+            let y = y.min(bounds.bottom - MARGIN_PX - height).max(bounds.top + MARGIN_PX);
+            let menu = Rect { left: x, top: y, right: x + width, bottom: y + height };
             let overlap = covered_length(menu, ends);
             if overlap < best.0 {
                 best = (overlap, (x, y));
@@ -35,7 +35,7 @@ pub fn beside_link(bounds: Rect, size: Point, anchor: Point, gap: f32, ends: (Po
 /// Returns how much of a link and its two monitors a menu covers, in pixels along the link.
 fn covered_length(menu: Rect, (a, b): (Point, Point)) -> f32 {
     let length = f32::hypot(b.0 - a.0, b.1 - a.1);
-    let steps = (length / 4.0).max(1.0) as u16;
+    let step_count = (length / 4.0).max(1.0) as u16;
     let is_covered = |(x, y): Point, clearance: f32| {
         x > menu.left - clearance
             && x < menu.right + clearance
@@ -43,10 +43,10 @@ fn covered_length(menu: Rect, (a, b): (Point, Point)) -> f32 {
             && y < menu.bottom + clearance
     };
     let point_at = |step: u16| {
-        let fraction = f32::from(step) / f32::from(steps);
+        let fraction = f32::from(step) / f32::from(step_count);
         (a.0 + (b.0 - a.0) * fraction, a.1 + (b.1 - a.1) * fraction)
     };
-    let covered_samples = (0..=steps).filter(|step| is_covered(point_at(*step), LINK_CLEARANCE)).count();
+    let covered_samples = (0..=step_count).filter(|step| is_covered(point_at(*step), LINK_CLEARANCE)).count();
     let covered_monitors = [a, b].into_iter().filter(|end| is_covered(*end, MONITOR_CLEARANCE)).count();
     covered_samples as f32 * 4.0 + covered_monitors as f32 * MONITOR_CLEARANCE
 }

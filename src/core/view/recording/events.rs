@@ -43,7 +43,7 @@ const MAX_COMMAND_US: i64 = 5 * SECOND_US;
 /// The maximum number of log lines quoted for one event.
 const MAX_PROOF_LINES: usize = 20;
 
-fn entries(run: &Run) -> Vec<Entry> {
+fn collect_entries(run: &Run) -> Vec<Entry> {
     let mut entries: Vec<Entry> = Vec::new();
     let mut push = |at, kind| entries.push(Entry { at, kind, cause: None });
     for (index, election) in run.elections.iter().enumerate() {
@@ -65,26 +65,29 @@ fn entries(run: &Run) -> Vec<Entry> {
     for index in 0..entries.len() {
         let earlier = &entries[..index];
         entries[index].cause = match entries[index].kind {
-            EntryKind::Victory(election) => {
-                let since_call =
-                    earlier.iter().enumerate().rev().take_while(|(_, entry)| entry.at >= run.elections[election].at);
+            EntryKind::Victory(election_index) => {
+                let since_call = earlier
+                    .iter()
+                    .enumerate()
+                    .rev()
+                    .take_while(|(_, entry)| entry.at >= run.elections[election_index].at);
                 since_call
                     .into_iter()
-                    .find(|(_, entry)| entry.kind == EntryKind::Call(election))
+                    .find(|(_, entry)| entry.kind == EntryKind::Call(election_index))
                     .map(|(index, _)| index)
             }
-            EntryKind::Call(election) => {
-                let election = &run.elections[election];
+            EntryKind::Call(election_index) => {
+                let election = &run.elections[election_index];
                 let recent = earlier
                     .iter()
                     .enumerate()
                     .rev()
                     .take_while(|(_, entry)| election.at.since(entry.at) <= MAX_PROBE_US);
-                let explains = |(_, entry): &(usize, &Entry)| match entry.kind {
-                    EntryKind::Incident(index) => explains(election, incidents[index]),
+                let is_cause = |(_, entry): &(usize, &Entry)| match entry.kind {
+                    EntryKind::Incident(index) => is_caused_by(election, incidents[index]),
                     _ => false,
                 };
-                recent.into_iter().find(explains).map(|(index, _)| index)
+                recent.into_iter().find(is_cause).map(|(index, _)| index)
             }
             EntryKind::Incident(_) => None,
         };
@@ -93,7 +96,7 @@ fn entries(run: &Run) -> Vec<Entry> {
 }
 
 /// Whether the incident caused the election.
-fn explains(election: &Election, (kind, mons, when): (Kind, &[usize], When)) -> bool {
+fn is_caused_by(election: &Election, (kind, mons, when): (Kind, &[usize], When)) -> bool {
     let age_us = election.at.since(when.to);
     let is_loss = matches!(
         kind,
@@ -137,7 +140,7 @@ const fn reason(reason: Reason) -> Phrase {
 }
 
 /// The description of an event, with its evidence.
-pub(super) struct Sentence {
+pub(super) struct DescribedEvent {
     pub at: Instant,
     pub text: String,
     pub known: Known,
@@ -150,9 +153,9 @@ pub(super) struct Sentence {
     pub lines: Vec<Proof>,
 }
 
-pub(super) fn sentences(run: &Run, lang: Lang) -> Vec<Sentence> {
+pub(super) fn describe_events(run: &Run, lang: Lang) -> Vec<DescribedEvent> {
     let incidents: Vec<(Kind, &[usize], When)> = run.incidents().collect();
-    let sentence = |Entry { at, kind, cause }| {
+    let describe_event = |Entry { at, kind, cause }| {
         let (text, known, lines) = describe_entry(run, kind, lang);
         let (incident, monitors) = match kind {
             EntryKind::Call(index) => (None, run.elections[index].called_by.clone()),
@@ -162,14 +165,14 @@ pub(super) fn sentences(run: &Run, lang: Lang) -> Vec<Sentence> {
             }
             EntryKind::Incident(index) => (Some(incidents[index].0), incidents[index].1.to_vec()),
         };
-        let lines = lines.into_iter().take(MAX_PROOF_LINES).map(|line| proof(run, line)).collect();
-        Sentence { at, text, known, incident, monitors, cause, lines }
+        let lines = lines.into_iter().take(MAX_PROOF_LINES).map(|line| quote_line(run, line)).collect();
+        DescribedEvent { at, text, known, incident, monitors, cause, lines }
     };
-    entries(run).into_iter().map(sentence).collect()
+    collect_entries(run).into_iter().map(describe_event).collect()
 }
 
-pub(crate) fn proof(run: &Run, line: u32) -> Proof {
-    let Line { file, number, text } = run.line(line);
+pub(crate) fn quote_line(run: &Run, line_index: u32) -> Proof {
+    let Line { file, number, text } = run.line(line_index);
     let file = run.files.get(file).map(|file| file.name.clone()).unwrap_or_default();
     Proof { file, number, text }
 }
@@ -194,13 +197,13 @@ fn describe_entry(run: &Run, kind: EntryKind, lang: Lang) -> (String, Known, Vec
             let phrase = if election.epoch.is_some() { Phrase::RecordedWonIn } else { Phrase::RecordedWon };
             let text = phrase.with("mons", run.names(&[winner]));
             let text = text.with("epoch", election.epoch.unwrap_or_default().to_string());
-            let others: Vec<usize> = election.quorum.iter().flatten().copied().filter(|mon| *mon != winner).collect();
-            let others = match &others[..] {
+            let peons: Vec<usize> = election.quorum.iter().flatten().copied().filter(|mon| *mon != winner).collect();
+            let peons = match &peons[..] {
                 [] => Phrase::RecordedNobody.into(),
-                others => run.names(others),
+                peons => run.names(peons),
             };
             let line = election.lines.get(1).or(election.lines.last()).copied();
-            (text.with("quorum", others).text(lang), certainty(line.is_some()), line.into_iter().collect())
+            (text.with("quorum", peons).text(lang), certainty(line.is_some()), line.into_iter().collect())
         }
         EntryKind::Incident(index) => {
             let Some(episode) = run.episode(index) else {

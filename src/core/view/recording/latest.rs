@@ -3,7 +3,7 @@
 use super::{Monitor, Origin, Period, Quorum, Recording, Status};
 use crate::diagnosis::{Cause, Report};
 use crate::input::Evidence;
-use crate::input::observation::unnamed_rank;
+use crate::input::observation::parse_placeholder;
 use crate::mon::Time;
 use crate::mon::rank::MONITORS_MAX;
 use crate::text::Lang;
@@ -14,8 +14,8 @@ const LATEST_STATE_DURATION_US: u64 = 1_000;
 
 /// Converts a name from the report for the cluster view. An unnamed monitor, such as `rank 2`, becomes `2`, which is
 /// displayed as `mon.2`, as in Ceph.
-pub(super) fn stage_name(name: &str) -> String {
-    unnamed_rank(name).map_or_else(|| name.to_owned(), |rank| rank.to_string())
+pub(super) fn display_name(name: &str) -> String {
+    parse_placeholder(name).map_or_else(|| name.to_owned(), |rank| rank.to_string())
 }
 
 impl Recording {
@@ -24,7 +24,7 @@ impl Recording {
         let mut recording = match (timeline, Self::of_report(report, evidence)) {
             (Some(mut timeline), Some(latest)) if timeline.has_duration() => {
                 timeline.has_status = evidence.has_status();
-                timeline.end_with(latest);
+                timeline.append_latest_state(latest);
                 timeline.retract_unconfirmed_stops(report);
                 timeline
             }
@@ -37,22 +37,23 @@ impl Recording {
     /// Changes the final state from down to unknown for monitors that the report finds absent or hung. The timeline
     /// infers a stop from the end of a log, but a hung monitor stops logging too.
     fn retract_unconfirmed_stops(&mut self, report: &Report) {
-        let uncertain = report.findings.iter().filter(|finding| matches!(finding.kind, Cause::Absent | Cause::Hung));
-        for name in uncertain.flat_map(|finding| &finding.monitors) {
-            let last = self.id_of(name).and_then(|id| self.monitors[id].periods.last_mut());
-            if let Some(period) = last.filter(|period| period.1 == Status::Down) {
+        let uncertain_findings =
+            report.findings.iter().filter(|finding| matches!(finding.kind, Cause::Absent | Cause::Hung));
+        for name in uncertain_findings.flat_map(|finding| &finding.monitors) {
+            let last_period = self.id_of(name).and_then(|id| self.monitors[id].periods.last_mut());
+            if let Some(period) = last_period.filter(|period| period.1 == Status::Down) {
                 *period = Period(period.0, Status::Unknown, Known::Unknown);
             }
         }
     }
 
-    fn end_with(&mut self, mut latest: Self) {
+    fn append_latest_state(&mut self, mut latest: Self) {
         let ids = (0..latest.names.len()).map(|id| self.find_or_add(&latest, id));
         let Some(ids) = ids.collect::<Option<Vec<u8>>>() else { return };
-        let is_ranked = latest.monitors.iter().any(|monitor| monitor.is_rank_known);
+        let has_known_ranks = latest.monitors.iter().any(|monitor| monitor.is_rank_known);
         latest.renumber(&ids, &self.names);
         // If the report has no ranks, keep those from the logs, so that the monitors don't move in the cluster view.
-        for (monitor, logged) in latest.monitors.iter_mut().zip(&self.monitors).filter(|_| !is_ranked) {
+        for (monitor, logged) in latest.monitors.iter_mut().zip(&self.monitors).filter(|_| !has_known_ranks) {
             if monitor.rank.is_some() || monitor.periods.is_empty() {
                 (monitor.rank, monitor.is_rank_known) = (logged.rank, logged.is_rank_known);
             }
@@ -66,16 +67,16 @@ impl Recording {
 
     /// The appended state, if `now` is after the logs.
     pub(super) fn latest_at(&self, now: Time) -> Option<&Self> {
-        self.latest.as_deref().filter(|_| self.latest_from() <= Some(now.0))
+        self.latest.as_deref().filter(|_| self.latest_start_us() <= Some(now.0))
     }
 
     /// The first instant after the logs, if a state was appended.
-    pub(super) fn latest_from(&self) -> Option<u64> {
+    pub(super) fn latest_start_us(&self) -> Option<u64> {
         self.latest.as_ref().map(|_| self.end_us.saturating_sub(LATEST_STATE_DURATION_US) + 1)
     }
 
     pub(super) fn id_of(&self, name: &str) -> Option<usize> {
-        let name = stage_name(name);
+        let name = display_name(name);
         self.names.iter().position(|other| *other == name)
     }
 
@@ -106,8 +107,8 @@ impl Recording {
         for (monitor, id) in monitors.into_iter().zip(ids) {
             self.monitors[usize::from(*id)] = monitor;
         }
-        let elected = self.elections.iter_mut().flat_map(|it| it.winner.iter_mut().chain(&mut it.quorum));
-        elected.chain(self.groups.iter_mut().flatten()).for_each(|id| *id = ids[usize::from(*id)]);
+        let ids_in_elections = self.elections.iter_mut().flat_map(|it| it.winner.iter_mut().chain(&mut it.quorum));
+        ids_in_elections.chain(self.groups.iter_mut().flatten()).for_each(|id| *id = ids[usize::from(*id)]);
         self.names = names.to_vec();
     }
 }

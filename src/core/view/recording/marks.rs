@@ -12,7 +12,7 @@ use crate::text::{Lang, Phrase, Strings};
 
 /// The maximum interval between repeats of a Ceph warning. A warning this close to the end of the logs is treated as
 /// still active.
-const MAX_REPEAT_US: u64 = 10_000_000;
+const MAX_WARNING_INTERVAL_US: u64 = 10_000_000;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct TimedMark {
@@ -37,7 +37,7 @@ enum MarkLifetime {
 }
 
 impl MarkLifetime {
-    const fn of(finding: &Finding) -> Self {
+    const fn from_finding(finding: &Finding) -> Self {
         use Cause::*;
         match finding.kind {
             EarlierCrash | EarlierOutOfMemory | Interruption | Maintenance | EarlierOutage => Self::UntilRejoined,
@@ -49,7 +49,7 @@ impl MarkLifetime {
     }
 }
 
-const fn label(finding: &Finding) -> Phrase {
+const fn mark_label(finding: &Finding) -> Phrase {
     use Cause::*;
     match finding.kind {
         ClockSkew | LeaderClockSkew => Strings::MarkClockSkew,
@@ -106,7 +106,7 @@ const fn label(finding: &Finding) -> Phrase {
 }
 
 /// Returns the symbol for a finding on one monitor. `peers` are the finding's other monitors.
-fn symbol(finding: &Finding, peers: &[u8]) -> MarkSymbol {
+fn mark_symbol(finding: &Finding, peers: &[u8]) -> MarkSymbol {
     use Cause::*;
     match (finding.kind, peers) {
         (BrokenLink | Netsplit, [peer]) => MarkSymbol::Link(*peer),
@@ -124,12 +124,12 @@ impl Recording {
             let peers: Vec<u8> = ids.iter().copied().filter(|id| *id != monitor).collect();
             let mark = FindingMark {
                 monitor,
-                label: lang.owned(label(finding)),
-                symbol: symbol(finding, &peers),
+                label: lang.owned(mark_label(finding)),
+                symbol: mark_symbol(finding, &peers),
                 is_possible: finding.confidence == Confidence::Possible,
                 is_active: false,
             };
-            self.marks.push(TimedMark { spans: self.spans(finding, &mark), mark });
+            self.marks.push(TimedMark { spans: self.active_spans(finding, &mark), mark });
         }
         self.marks.retain(|timed| !timed.spans.is_empty());
     }
@@ -144,26 +144,31 @@ impl Recording {
         marks.any(|timed| matches!(timed.mark.symbol, MarkSymbol::Link(_)) && !timed.mark.is_possible)
     }
 
-    fn spans(&self, finding: &Finding, mark: &FindingMark) -> Vec<Range<u64>> {
-        let latest = self.latest_from().unwrap_or(self.end_us);
-        let logged = finding.when.as_ref().map(|when| [when.span.from, when.span.to].map(|at| self.time_of(at).0));
-        let [first, last] = logged.unwrap_or([latest; 2]);
+    fn active_spans(&self, finding: &Finding, mark: &FindingMark) -> Vec<Range<u64>> {
+        let logs_end_us = self.latest_start_us().unwrap_or(self.end_us);
+        let evidence_range =
+            finding.when.as_ref().map(|when| [when.span.from, when.span.to].map(|at| self.time_of(at).0));
+        let [first_us, last_us] = evidence_range.unwrap_or([logs_end_us; 2]);
         let monitor = &self.monitors[usize::from(mark.monitor)];
-        let span = match MarkLifetime::of(finding) {
-            MarkLifetime::Ongoing => first.max(self.last_recovery(finding, mark)).min(latest)..u64::MAX,
-            MarkLifetime::WhileLogged if last + MAX_REPEAT_US >= latest => first..u64::MAX,
-            MarkLifetime::WhileLogged => first..last + 1,
+        let span = match MarkLifetime::from_finding(finding) {
+            MarkLifetime::Ongoing => first_us.max(self.last_recovery_us(finding, mark)).min(logs_end_us)..u64::MAX,
+            MarkLifetime::WhileLogged if last_us + MAX_WARNING_INTERVAL_US >= logs_end_us => first_us..u64::MAX,
+            MarkLifetime::WhileLogged => first_us..last_us + 1,
             MarkLifetime::UntilRejoined => {
-                let absence = |at: u64| {
+                let absence_from = |at: u64| {
                     let rejoined = monitor.periods.iter().find(|period| period.0 > at && period.1.is_in_quorum());
-                    let is_back = monitor.status(Time(at)).0.is_in_quorum();
-                    at..if is_back { at + 1 } else { rejoined.map_or(latest, |period| period.0) }
+                    let has_rejoined = monitor.status(Time(at)).0.is_in_quorum();
+                    at..if has_rejoined { at + 1 } else { rejoined.map_or(logs_end_us, |period| period.0) }
                 };
                 // If the finding recurs, mark only its first and last absence, because absences in between may have
                 // other causes.
                 let is_single = finding.when.as_ref().is_some_and(|when| when.count == 1);
-                let final_absence = if is_single { first } else { last }..absence(last).end.min(latest);
-                return [absence(first), final_absence].into_iter().filter(|span| span.start < latest).collect();
+                let final_absence =
+                    if is_single { first_us } else { last_us }..absence_from(last_us).end.min(logs_end_us);
+                return [absence_from(first_us), final_absence]
+                    .into_iter()
+                    .filter(|span| span.start < logs_end_us)
+                    .collect();
             }
         };
         vec![span]
@@ -171,7 +176,7 @@ impl Recording {
 
     /// Returns the time after which the timeline no longer contradicts a finding. The finding's evidence may include
     /// earlier occurrences from which the monitor recovered.
-    fn last_recovery(&self, finding: &Finding, mark: &FindingMark) -> u64 {
+    fn last_recovery_us(&self, finding: &Finding, mark: &FindingMark) -> u64 {
         if let MarkSymbol::Link(peer) = mark.symbol {
             let last_shared_quorum = self
                 .elections

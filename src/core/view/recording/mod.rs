@@ -200,7 +200,7 @@ impl Recording {
                     let separator = if names.is_empty() { "" } else { ": " };
                     [&names.join(", "), separator, &kind.replace('_', " ")].concat()
                 }
-                None => rename_in(&event.text, &pairs),
+                None => replace_mon_names(&event.text, &pairs),
             };
         }
         if let Some(latest) = &mut self.latest {
@@ -217,12 +217,12 @@ impl Recording {
         let (past, future) = self.events.split_at(self.events.partition_point(|it| it.at / 1_000 <= now.0 / 1_000));
         let (events, past_count) =
             window_around_now(past.iter().filter(is_wanted), future.iter().filter(is_wanted), count);
-        (events.into_iter().map(|event| self.row(event)).collect(), past_count)
+        (events.into_iter().map(|event| self.log_row(event)).collect(), past_count)
     }
 
-    fn row(&self, event: &Event) -> Told {
-        let cause = |event: &Event| self.events.get(event.cause?);
-        let causes = std::iter::successors(cause(event), |event| cause(event));
+    fn log_row(&self, event: &Event) -> Told {
+        let cause_of = |event: &Event| self.events.get(event.cause?);
+        let causes = std::iter::successors(cause_of(event), |event| cause_of(event));
         Told {
             at_ms: event.at / 1_000,
             clock: self.clock(Time(event.at)),
@@ -235,16 +235,16 @@ impl Recording {
 }
 
 /// Replaces the name after each `mon.`. Longer names must come first in `pairs`.
-fn rename_in(text: &str, pairs: &[(&String, &String)]) -> String {
+fn replace_mon_names(text: &str, pairs: &[(&String, &String)]) -> String {
     let (mut renamed, mut rest) = (String::new(), text);
     while let Some((before, after)) = rest.split_once("mon.") {
         let pair = pairs.iter().find(|(old, _)| after.starts_with(old.as_str()));
         // A monitor that has left the monmap has no new name.
         let unlisted_name_len = || after.find(|c: char| !c.is_ascii_graphic()).unwrap_or(after.len());
-        let (length, new_name) =
+        let (old_name_len, new_name) =
             pair.map_or_else(|| (unlisted_name_len(), "?"), |(old, new_name)| (old.len(), new_name.as_str()));
         renamed.extend([before, "mon.", new_name]);
-        rest = &after[length..];
+        rest = &after[old_name_len..];
     }
     renamed + rest
 }

@@ -1,6 +1,6 @@
 //! Builds a recording from analyzed logs.
 
-use super::events::{self, Sentence};
+use super::events::{self, DescribedEvent};
 use super::{Election, Event, Monitor, Period, Recording, Status};
 use crate::input::logs::{Instant, Kind, Run, State, Stretch};
 use crate::mon::rank::MONITORS_MAX;
@@ -11,8 +11,8 @@ impl Recording {
     /// Builds a recording from logs, with the events described in `lang`.
     pub(crate) fn from_run(run: &Run, lang: Lang) -> Self {
         let mut recording = Self::from_run_without_events(run);
-        let members = Members::of(run);
-        let event = |Sentence { at, text, known, incident, monitors, cause, lines }| Event {
+        let members = Members::from_run(run);
+        let to_event = |DescribedEvent { at, text, known, incident, monitors, cause, lines }| Event {
             at: recording.time_of(at).0,
             known,
             text,
@@ -21,15 +21,15 @@ impl Recording {
             cause,
             lines,
         };
-        recording.events = events::sentences(run, lang).into_iter().map(event).collect();
+        recording.events = events::describe_events(run, lang).into_iter().map(to_event).collect();
         recording
     }
 
     /// Builds a recording without the events, which depend on the language.
     pub(crate) fn from_run_without_events(run: &Run) -> Self {
-        let (members, start) = (Members::of(run), run.from.unwrap_or_default());
-        let time = |at: Instant| u64::try_from(at.since(start)).unwrap_or_default();
-        let monitor = |(id, mon): (u8, &usize)| Monitor {
+        let (members, start) = (Members::from_run(run), run.from.unwrap_or_default());
+        let to_offset_us = |at: Instant| u64::try_from(at.since(start)).unwrap_or_default();
+        let build_monitor = |(id, mon): (u8, &usize)| Monitor {
             rank: run.monitors[*mon].rank.or(Some(id)),
             is_rank_known: run.monitors[*mon].rank.is_some(),
             periods: run
@@ -37,13 +37,13 @@ impl Recording {
                 .get(*mon)
                 .into_iter()
                 .flatten()
-                .map(|stretch| period(time(stretch.from), stretch))
+                .map(|stretch| build_period(to_offset_us(stretch.from), stretch))
                 .collect(),
             ..Monitor::default()
         };
         let elections = run.elections.iter().map(|election| Election {
-            at: time(election.at),
-            won_at: election.won_at.map(time),
+            at: to_offset_us(election.at),
+            won_at: election.won_at.map(to_offset_us),
             winner: election.won_by.and_then(|mon| members.id(mon)),
             quorum: members.ids(election.quorum.as_deref().unwrap_or_default()),
             epoch: election.epoch,
@@ -51,14 +51,18 @@ impl Recording {
         let votes = run.votes.iter();
         let mut recording = Self {
             start_us: start.0,
-            end_us: time(run.to.unwrap_or_default()),
+            end_us: to_offset_us(run.to.unwrap_or_default()),
             names: members.0.iter().map(|mon| run.name(*mon).to_owned()).collect(),
-            monitors: (0..).zip(&members.0).map(monitor).collect(),
+            monitors: (0..).zip(&members.0).map(build_monitor).collect(),
             elections: elections.collect(),
             votes: votes
-                .filter_map(|vote| Some((time(vote.at), members.id(vote.from)?, members.id(vote.to)?)))
+                .filter_map(|vote| Some((to_offset_us(vote.at), members.id(vote.from)?, members.id(vote.to)?)))
                 .collect(),
-            outages: run.outages.iter().map(|outage| (time(outage.from), outage.to.map(time))).collect(),
+            outages: run
+                .outages
+                .iter()
+                .map(|outage| (to_offset_us(outage.from), outage.to.map(to_offset_us)))
+                .collect(),
             ..Self::default()
         };
         // By default, date an incident at the end of its possible time range, by which it has certainly happened.
@@ -72,7 +76,7 @@ impl Recording {
                 }
                 _ => when.to,
             };
-            (time(at), kind, members.ids(mons))
+            (to_offset_us(at), kind, members.ids(mons))
         });
         let mut incidents: Vec<_> = incidents.collect();
         incidents.sort_by_key(|(at, ..)| *at);
@@ -80,8 +84,8 @@ impl Recording {
             recording.add_process_change(at, kind, &ids);
             recording.add_network_change(at, kind, &ids);
         }
-        let first_election = recording.elections.first().map_or(0, |election| election.at);
-        recording.monitors.iter_mut().for_each(|monitor| monitor.extend_first_role(first_election));
+        let first_election_us = recording.elections.first().map_or(0, |election| election.at);
+        recording.monitors.iter_mut().for_each(|monitor| monitor.extend_first_role(first_election_us));
         recording
     }
 
@@ -129,10 +133,10 @@ impl Recording {
 impl Monitor {
     /// Extends a leader or peon role seen before the first election back to the start, because a change of role would
     /// have been logged.
-    fn extend_first_role(&mut self, first_election: u64) {
+    fn extend_first_role(&mut self, first_election_us: u64) {
         if let [Period(start, Status::Unknown, _), Period(from, Status::Leader | Status::Peon, _), ..] =
             self.periods[..]
-            && from < first_election
+            && from < first_election_us
             && self.starts.first().is_none_or(|at| *at > from)
         {
             self.periods.remove(0);
@@ -141,23 +145,23 @@ impl Monitor {
     }
 }
 
-fn period(from: u64, stretch: &Stretch) -> Period {
+fn build_period(start_us: u64, stretch: &Stretch) -> Period {
     let status = match stretch.state {
         State::Leader => Status::Leader,
         State::Peon => Status::Peon,
         State::Electing => Status::Electing,
         State::Outside => Status::Outside,
         State::Down => Status::Down,
-        State::Unknown => return Period(from, Status::Unknown, Known::Unknown),
+        State::Unknown => return Period(start_us, Status::Unknown, Known::Unknown),
     };
-    Period(from, status, stretch.is.into())
+    Period(start_us, status, stretch.is.into())
 }
 
 /// The indices into [`Run::monitors`] of the displayed monitors, in rank order.
 struct Members(Vec<usize>);
 
 impl Members {
-    fn of(run: &Run) -> Self {
+    fn from_run(run: &Run) -> Self {
         Self(run.members().into_iter().take(MONITORS_MAX).collect())
     }
 

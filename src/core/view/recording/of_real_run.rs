@@ -8,17 +8,17 @@ use crate::scenario::Scenario;
 use crate::view::{Known, Scene};
 
 pub fn real_recording(real: &RealRun, scenario: &Scenario) -> Recording {
-    let monitor = |mon: MonId| {
+    let build_monitor = |mon: MonId| {
         let rank = scenario.rank_of(mon).map(|rank| rank.0);
         // Each monitor starts as down. That state is inferred, because a stopped process logs nothing.
         let periods = real.events.first().map(|_| Period(0, Status::Down, Known::Concluded)).into_iter().collect();
         Monitor { rank, is_rank_known: rank.is_some(), periods, ..Monitor::default() }
     };
-    let mut monitors: Vec<Monitor> = (0..scenario.monitors.len() as u8).map(MonId).map(monitor).collect();
+    let mut monitors: Vec<Monitor> = (0..scenario.monitors.len() as u8).map(MonId).map(build_monitor).collect();
     for (at, mon, event) in &real.events {
         let monitor = &mut monitors[mon.index()];
         let period = match event {
-            RealEvent::Role { state, .. } => Period(at.0, status(*state), Known::InLog),
+            RealEvent::Role { state, .. } => Period(at.0, status_from_state(*state), Known::InLog),
             RealEvent::Stop => {
                 monitor.stops.push(at.0);
                 Period(at.0, Status::Down, Known::Concluded)
@@ -40,7 +40,7 @@ pub fn real_recording(real: &RealRun, scenario: &Scenario) -> Recording {
     }
 }
 
-const fn status(state: State) -> Status {
+const fn status_from_state(state: State) -> Status {
     match state {
         State::Leader => Status::Leader,
         State::Peon => Status::Peon,
@@ -53,21 +53,22 @@ const fn status(state: State) -> Status {
 
 /// Adds the logged epochs, votes, leaders and cuts to a scene that has only the monitors' states.
 pub(super) fn add_details(scene: &mut Scene, state: &RealState) {
-    let ranks = scene.monitors.iter().map(|mon| mon.rank.or(state.joined.get(&mon.id).map(|id| Rank(id.0))));
+    let ranks = scene.monitors.iter().map(|mon| mon.rank.or(state.ever_in_quorum.get(&mon.id).map(|id| Rank(id.0))));
     let ranks: Vec<Option<Rank>> = ranks.collect();
-    let rank = |mon: MonId| ranks[mon.index()];
+    let rank_of = |mon: MonId| ranks[mon.index()];
     for mon in &mut scene.monitors {
         let logged = state.monitor(mon.id);
         let leader = logged.leader.filter(|_| logged.state.in_quorum());
-        mon.rank = rank(mon.id);
+        mon.rank = rank_of(mon.id);
         mon.epoch = Some(logged.epoch).filter(|epoch| *epoch > 0);
-        mon.leader = leader.and_then(rank);
-        mon.quorum = leader.iter().flat_map(|leader| state.quorum_of(*leader)).copied().filter_map(rank).collect();
+        mon.leader = leader.and_then(rank_of);
+        mon.quorum = leader.iter().flat_map(|leader| state.quorum_of(*leader)).copied().filter_map(rank_of).collect();
         // An even epoch means that the monitor has not joined the new election yet.
         let is_voting = logged.state == State::Electing && !logged.has_exited_quorum && !logged.epoch.is_multiple_of(2);
         mon.electing_me = is_voting && logged.leader == Some(mon.id);
-        mon.leader_acked = logged.leader.filter(|_| is_voting && !mon.electing_me).and_then(rank);
-        mon.acked_me = state.voters_for(mon.id).iter().copied().filter(|_| mon.electing_me).filter_map(rank).collect();
+        mon.leader_acked = logged.leader.filter(|_| is_voting && !mon.electing_me).and_then(rank_of);
+        mon.acked_me =
+            state.voters_for(mon.id).iter().copied().filter(|_| mon.electing_me).filter_map(rank_of).collect();
         (mon.paused, mon.participating) = (logged.is_paused, !logged.has_exited_quorum);
     }
     scene.leader = state.serving_leader();

@@ -1,6 +1,6 @@
 //! Builds a recording of one instant from a report.
 
-use super::latest::stage_name;
+use super::latest::display_name;
 use super::{Election, Monitor, Origin, Period, Quorum, Recording, Status};
 use crate::diagnosis::observed::{self, ObservedMonitor};
 use crate::diagnosis::{QuorumState, Report};
@@ -22,10 +22,11 @@ impl Recording {
         let election = Election { winner, quorum: ids_where(&is_member), ..Election::default() };
         // Show a reachable group only if exactly one monitor answered. Otherwise the evidence does not say which
         // monitor reached which.
-        let mut answers = observed.iter().filter(|monitor| monitor.has_answered);
-        let prober = answers.next().filter(|_| answers.next().is_none());
-        let reached = prober.map(|prober| ids_where(&|monitor| prober.reached.contains(&monitor.name)));
-        let groups = reached.filter(|group| group.len() > 1).into_iter().collect();
+        let mut responders = observed.iter().filter(|monitor| monitor.has_answered);
+        let sole_responder = responders.next().filter(|_| responders.next().is_none());
+        let reached_ids =
+            sole_responder.map(|sole_responder| ids_where(&|monitor| sole_responder.reached.contains(&monitor.name)));
+        let groups = reached_ids.filter(|group| group.len() > 1).into_iter().collect();
         (!observed.is_empty()).then(|| Self {
             origin: Origin::Status(match report.quorum.state {
                 QuorumState::Shown => Quorum::Present,
@@ -33,8 +34,8 @@ impl Recording {
                 QuorumState::Lost => Quorum::Lost,
                 QuorumState::Unknown => Quorum::Unknown,
             }),
-            names: observed.iter().map(|monitor| stage_name(&monitor.name)).collect(),
-            monitors: (0..).zip(&observed).map(|(id, it)| monitor(id, it, is_member(it))).collect(),
+            names: observed.iter().map(|monitor| display_name(&monitor.name)).collect(),
+            monitors: (0..).zip(&observed).map(|(id, it)| build_monitor(id, it, is_member(it))).collect(),
             elections: winner.map(|_| election).into_iter().collect(),
             groups,
             ..Self::default()
@@ -42,7 +43,7 @@ impl Recording {
     }
 }
 
-fn monitor(id: u8, observed: &ObservedMonitor, is_in_quorum: bool) -> Monitor {
+fn build_monitor(id: u8, observed: &ObservedMonitor, is_in_quorum: bool) -> Monitor {
     let status = match observed.state {
         Some(State::Leader) => Status::Leader,
         Some(State::Peon) => Status::Peon,
@@ -56,7 +57,7 @@ fn monitor(id: u8, observed: &ObservedMonitor, is_in_quorum: bool) -> Monitor {
         None if observed.in_quorum == Some(false) => Status::Missing,
         None => Status::Unknown,
     };
-    let known = match observed.state {
+    let certainty = match observed.state {
         None if is_in_quorum => Known::InLog,
         None if observed.is_running => Known::Concluded,
         None => Known::Unknown,
@@ -67,7 +68,7 @@ fn monitor(id: u8, observed: &ObservedMonitor, is_in_quorum: bool) -> Monitor {
         rank: observed.is_member.then_some(id),
         is_rank_known: observed.is_ranked,
         epoch: observed.epoch.and_then(|epoch| epoch.try_into().ok()),
-        periods: vec![Period(0, status, known)],
+        periods: vec![Period(0, status, certainty)],
         ..Monitor::default()
     }
 }

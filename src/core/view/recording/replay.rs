@@ -21,7 +21,7 @@ const PIXELS_PER_SECOND: f64 = 40.0;
 pub struct Replay {
     recording: Rc<Recording>,
     facts: Facts,
-    changes: Vec<u64>,
+    change_times_us: Vec<u64>,
     now: Time,
     /// `now` on the compressed scale. A float preserves the fractions that a slow speed adds each frame.
     position: f64,
@@ -30,8 +30,13 @@ pub struct Replay {
 impl Replay {
     /// Creates a replay positioned at the end of the recording, which is the last observed state.
     pub fn new(recording: Rc<Recording>) -> Self {
-        let mut replay =
-            Self { facts: recording.facts(), changes: recording.changes(), recording, now: Time::ZERO, position: 0.0 };
+        let mut replay = Self {
+            facts: recording.facts(),
+            change_times_us: recording.change_times_us(),
+            recording,
+            now: Time::ZERO,
+            position: 0.0,
+        };
         replay.seek(replay.end());
         replay
     }
@@ -50,9 +55,9 @@ impl Recording {
     pub(crate) fn adjacent_event_time(&self, now: Time, direction: Direction, only_elections: bool) -> Option<Time> {
         let events = self.events.iter().filter(|event| !only_elections || event.incident.is_none());
         // Chaining keeps the times sorted, because a recording never has both `events` and a lab run.
-        let real = self.real.iter().flat_map(|real| &real.events);
-        let real = real.filter(|(.., event)| !matches!(event, RealEvent::Role { .. })).map(|(at, ..)| at.0);
-        adjacent_time(events.map(|event| event.at).chain(real), now, direction)
+        let lab_events = self.real.iter().flat_map(|lab_events| &lab_events.events);
+        let lab_times = lab_events.filter(|(.., event)| !matches!(event, RealEvent::Role { .. })).map(|(at, ..)| at.0);
+        adjacent_time(events.map(|event| event.at).chain(lab_times), now, direction)
     }
 }
 
@@ -103,7 +108,7 @@ impl Source for Replay {
 
     fn skip(&mut self, stride: Stride, direction: Direction) {
         let to = match stride {
-            Stride::Event => adjacent_time(self.changes.iter().copied(), self.now, direction),
+            Stride::Event => adjacent_time(self.change_times_us.iter().copied(), self.now, direction),
             Stride::Election | Stride::Mark => {
                 self.recording.adjacent_event_time(self.now, direction, stride == Stride::Election)
             }
@@ -112,7 +117,7 @@ impl Source for Replay {
     }
 
     fn version(&self) -> u64 {
-        started_by(&self.changes, self.now, |at| *at).len() as u64
+        started_by(&self.change_times_us, self.now, |at| *at).len() as u64
     }
 
     fn scene(&self) -> Scene {

@@ -12,7 +12,7 @@ use crate::view::timeline::{Annotations, Facts, Folding, LaneAnnotations};
 use crate::view::{Known, MonScene, Provenance, Scene};
 
 /// The nominal duration of an election. The compressed timeline gives it the width of one simulated message.
-const TYPICAL_ELECTION: Span = Span::from_secs(2);
+const TYPICAL_ELECTION_TIME: Span = Span::from_secs(2);
 
 impl Monitor {
     pub(super) fn status(&self, now: Time) -> (Status, Known) {
@@ -32,7 +32,7 @@ impl Monitor {
 
 impl Recording {
     pub fn scene(&self, now: Time) -> Scene {
-        let mut scene = self.latest_at(now).unwrap_or(self).unmarked_scene(now);
+        let mut scene = self.latest_at(now).unwrap_or(self).scene_without_findings(now);
         if let Some(real) = &self.real {
             super::of_real_run::add_details(&mut scene, &real.state_at(now));
         }
@@ -48,15 +48,15 @@ impl Recording {
         scene
     }
 
-    fn unmarked_scene(&self, now: Time) -> Scene {
+    fn scene_without_findings(&self, now: Time) -> Scene {
         let (votes, election) = (self.votes_at(now), self.last_victory(now));
         let monitors = (0..self.monitors.len()).map(|id| self.mon_scene(id, now, &votes, election));
         let monitors: Vec<MonScene> = monitors.collect();
         let outage = started_by(&self.outages, now, |outage| outage.0).last();
         let outage = outage.filter(|(_, to)| to.is_none_or(|to| now.0 < to));
-        let may_lead = outage.is_none() && matches!(self.origin, Origin::Logs | Origin::Status(Quorum::Present));
+        let may_have_leader = outage.is_none() && matches!(self.origin, Origin::Logs | Origin::Status(Quorum::Present));
         // Prefer a leader in the latest quorum, because a deposed leader may still report that it leads.
-        let leaders = || monitors.iter().filter(|mon| may_lead && mon.state == Some(State::Leader));
+        let leaders = || monitors.iter().filter(|mon| may_have_leader && mon.state == Some(State::Leader));
         let leader = leaders().find(|mon| !mon.quorum.is_empty()).or_else(|| leaders().next());
         let cuts = started_by(&self.cuts, now, |change| change.0).last().into_iter().flat_map(|(_, cuts)| cuts);
         Scene {
@@ -94,8 +94,10 @@ impl Recording {
     /// Each monitor's last logged vote in the current election.
     fn votes_at(&self, now: Time) -> Vec<Option<usize>> {
         let mut votes = vec![None; self.monitors.len()];
-        let since = started_by(&self.elections, now, |election| election.at).last().map_or(u64::MAX, |last| last.at);
-        for (_, from, to) in started_by(&self.votes, now, |vote| vote.0).iter().rev().take_while(|vote| vote.0 >= since)
+        let election_start_us =
+            started_by(&self.elections, now, |election| election.at).last().map_or(u64::MAX, |last| last.at);
+        for (_, from, to) in
+            started_by(&self.votes, now, |vote| vote.0).iter().rev().take_while(|vote| vote.0 >= election_start_us)
         {
             if let Some(vote) = votes.get_mut(usize::from(*from)) {
                 vote.get_or_insert(usize::from(*to));
@@ -107,30 +109,30 @@ impl Recording {
     fn mon_scene(&self, id: usize, now: Time, votes: &[Option<usize>], election: Option<&Election>) -> MonScene {
         let monitor = &self.monitors[id];
         let state = monitor.status(now).0.state();
-        let rank = |id: usize| self.monitors.get(id)?.rank.map(Rank);
+        let rank_of = |id: usize| self.monitors.get(id)?.rank.map(Rank);
         let in_quorum = state.is_some_and(State::in_quorum);
         let participating = state != Some(State::Electing) || !monitor.has_exited(now);
         let is_electing = state == Some(State::Electing) && participating;
-        let acked = votes[id].filter(|_| is_electing);
+        let acked_candidate = votes[id].filter(|_| is_electing);
         let voters: Vec<usize> = (0..votes.len()).filter(|voter| *voter == id || votes[*voter] == Some(id)).collect();
         // Only a logged vote from a peer shows that a monitor is a candidate.
-        let is_candidate = is_electing && acked.is_none() && voters.len() > 1;
+        let is_candidate = is_electing && acked_candidate.is_none() && voters.len() > 1;
         let election = election
             .filter(|election| in_quorum && (election.quorum.is_empty() || election.quorum.contains(&(id as u8))));
         MonScene {
             id: MonId(id as u8),
             name: self.names.get(id).cloned().unwrap_or_default(),
-            rank: rank(id),
+            rank: rank_of(id),
             state,
             epoch: monitor.epoch.or_else(|| election?.epoch),
             electing_me: is_candidate,
-            acked_me: voters.into_iter().filter(|_| is_candidate).filter_map(rank).collect(),
-            leader_acked: acked.and_then(rank),
-            leader: election.and_then(|election| rank(election.winner?.into())),
+            acked_me: voters.into_iter().filter(|_| is_candidate).filter_map(rank_of).collect(),
+            leader_acked: acked_candidate.and_then(rank_of),
+            leader: election.and_then(|election| rank_of(election.winner?.into())),
             quorum: election
                 .iter()
                 .flat_map(|election| &election.quorum)
-                .filter_map(|mon| rank((*mon).into()))
+                .filter_map(|mon| rank_of((*mon).into()))
                 .collect(),
             participating,
             paused: false,
@@ -143,7 +145,7 @@ impl Recording {
     }
 
     pub(crate) fn facts(&self) -> Facts {
-        let mut facts = Facts::new(self.names.clone(), Folding::new(TYPICAL_ELECTION, TYPICAL_ELECTION));
+        let mut facts = Facts::new(self.names.clone(), Folding::new(TYPICAL_ELECTION_TIME, TYPICAL_ELECTION_TIME));
         for (id, monitor) in (0..).zip(&self.monitors) {
             for Period(at, status, _) in &monitor.periods {
                 let event = EventId(NonZeroU32::MIN);
@@ -153,8 +155,8 @@ impl Recording {
         let changes = self.outages.iter().flat_map(|&(from, to)| [(Some(from), false), (to, true)]);
         facts.set_writable(changes.filter_map(|(at, is_writable)| Some((Time(at?), is_writable))).collect());
         let elections = self.elections.iter().map(|election| (election.at, election.won_at.unwrap_or(election.at)));
-        let processes = self.monitors.iter().flat_map(|monitor| monitor.starts.iter().chain(&monitor.stops));
-        let instants = processes.copied().chain(self.events.iter().map(|event| event.at));
+        let start_stop_times = self.monitors.iter().flat_map(|monitor| monitor.starts.iter().chain(&monitor.stops));
+        let instants = start_stop_times.copied().chain(self.events.iter().map(|event| event.at));
         let mut active_periods: Vec<(u64, u64)> = elections.chain(instants.map(|at| (at, at))).collect();
         // Sort first, because `Facts::open` takes quadratic time on unsorted periods.
         active_periods.sort_unstable();
@@ -174,14 +176,14 @@ impl Recording {
         let ends = monitor.periods.iter().skip(1).map(|next| next.0).chain([self.end_us]);
         let uncertain = monitor.periods.iter().zip(ends).filter(|(period, _)| period.2 != Known::InLog);
         LaneAnnotations {
-            uncertain: uncertain.map(|(period, to)| (Time(period.0), Time(to), period.1.state())).collect(),
-            starts: monitor.starts.iter().copied().map(Time).collect(),
-            stops: monitor.stops.iter().copied().map(Time).collect(),
+            uncertain_periods: uncertain.map(|(period, to)| (Time(period.0), Time(to), period.1.state())).collect(),
+            start_times: monitor.starts.iter().copied().map(Time).collect(),
+            stop_times: monitor.stops.iter().copied().map(Time).collect(),
         }
     }
 
     /// Every instant at which the scene or the log changes, in order.
-    pub(super) fn changes(&self) -> Vec<u64> {
+    pub(super) fn change_times_us(&self) -> Vec<u64> {
         let monitors = self.monitors.iter();
         let periods = monitors.clone().flat_map(|monitor| &monitor.periods).map(|period| period.0);
         let marks = self.marks.iter().flat_map(|mark| &mark.spans).flat_map(|span| [span.start, span.end]);
@@ -193,7 +195,7 @@ impl Recording {
             .chain(self.events.iter().map(|event| event.at))
             .chain(marks.filter(|at| *at <= self.end_us))
             .chain(self.real.iter().flat_map(|real| &real.events).map(|(at, ..)| at.0))
-            .chain(self.latest_from())
+            .chain(self.latest_start_us())
             .collect();
         changes.sort_unstable();
         changes.dedup();

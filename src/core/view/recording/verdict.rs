@@ -4,7 +4,7 @@ use super::{Origin, Quorum, Recording, Status};
 use crate::mon::{MonId, State};
 use crate::text::Strings;
 use crate::view::stage::label::state_word;
-use crate::view::verdict::{blocked_for, lacks_majority, quorum_line};
+use crate::view::verdict::{lacks_majority, outage_duration_line, quorum_line};
 use crate::view::wording::{Lang, Line, Phrase, Said, Tone};
 use crate::view::{Known, MonScene, Scene, Verdict};
 
@@ -18,7 +18,9 @@ impl Recording {
             return Verdict { headline, line: self.states_line(scene, lang), ..Verdict::default() };
         }
         let describe_group = |group: &Vec<MonId>| {
-            Phrase::RecordedReach.with("mons", names(group.iter().filter_map(|id| scene.mon(*id)), lang)).text(lang)
+            Phrase::RecordedReach
+                .with("mons", format_names(group.iter().filter_map(|id| scene.mon(*id)), lang))
+                .text(lang)
         };
         let since = Line::plain(scene.groups.iter().map(describe_group).collect::<Vec<_>>().join(" "));
         if let Some(leader) = scene.leader.and_then(|id| scene.mon(id)) {
@@ -45,7 +47,7 @@ impl Recording {
         };
         Verdict {
             headline: Said::from(phrase).line(lang),
-            count: blocked_for(scene.unwritable_since, scene.now, lang),
+            count: outage_duration_line(scene.unwritable_since, scene.now, lang),
             line: self.states_line(scene, lang),
             since,
         }
@@ -67,7 +69,10 @@ impl Recording {
             }
         }
         let describe_state = |(state_name, mons): (&str, Vec<&MonScene>)| {
-            Phrase::RecordedInState.with("state", state_name).with("mons", names(mons.into_iter(), lang)).text(lang)
+            Phrase::RecordedInState
+                .with("state", state_name)
+                .with("mons", format_names(mons.into_iter(), lang))
+                .text(lang)
         };
         Line::plain(groups.into_iter().map(describe_state).collect::<Vec<_>>().join(" · "))
     }
@@ -76,12 +81,14 @@ impl Recording {
 /// Returns the headline for an election in progress or a double victory, worded as in a simulation. Requires each
 /// monitor's own epoch, which lab runs provide.
 fn election_headline(scene: &Scene, lang: Lang) -> Option<Line> {
-    let leaders =
+    let leaders_in_epoch =
         |epoch| scene.monitors.iter().filter(move |mon| mon.state == Some(State::Leader) && mon.epoch == Some(epoch));
-    if let Some(epoch) = scene.monitors.iter().filter_map(|mon| mon.epoch).find(|epoch| leaders(*epoch).count() == 2) {
+    if let Some(epoch) =
+        scene.monitors.iter().filter_map(|mon| mon.epoch).find(|epoch| leaders_in_epoch(*epoch).count() == 2)
+    {
         return Some(
             Strings::VerdictBothWon
-                .with("mons", names(leaders(epoch), lang))
+                .with("mons", format_names(leaders_in_epoch(epoch), lang))
                 .with("epoch", u64::from(epoch))
                 .line(lang),
         );
@@ -91,6 +98,6 @@ fn election_headline(scene: &Scene, lang: Lang) -> Option<Line> {
     (scene.leader.is_none() && !lacks_majority(scene)).then(|| headline.toned_line(Tone::of(State::Electing), lang))
 }
 
-fn names<'a>(mons: impl Iterator<Item = &'a MonScene>, lang: Lang) -> String {
+fn format_names<'a>(mons: impl Iterator<Item = &'a MonScene>, lang: Lang) -> String {
     lang.list(&mons.map(|mon| Phrase::Mon.with("mon", &mon.name).text(lang)).collect::<Vec<_>>())
 }

@@ -1,7 +1,7 @@
 //! The labels of a sequence diagram, and its description for screen readers.
 
 use super::rounds::MAX_ROUNDS;
-use super::rows::{Content, Family, Fate, GapEnd, Message, Monitors, Row, Sequence};
+use super::rows::{Content, DeliveryOutcome, GapEnd, Message, MessageFamily, Monitors, Row, Sequence};
 use crate::mon::{Kind, MonId, Span, Time, Timer};
 use crate::scenario::Action;
 use crate::text::{Lang, Phrase, Strings};
@@ -27,7 +27,7 @@ impl<'a> Labels<'a> {
         Phrase::Mon.with("mon", self.short_name(monitor)).text(self.lang)
     }
 
-    fn names(self, monitors: &Monitors) -> String {
+    fn name_list(self, monitors: &Monitors) -> String {
         if monitors.len() > MAX_NAMES {
             return self.count(Strings::SequenceMonitors, monitors.len());
         }
@@ -46,7 +46,7 @@ impl<'a> Labels<'a> {
         verdict::action(action, &|monitor| self.short_name(*monitor), Telling::Command, self.lang)
     }
 
-    pub fn exit(self, monitor: MonId) -> String {
+    pub fn exit_label(self, monitor: MonId) -> String {
         Strings::SequenceExit.with("mon", self.name(monitor)).text(self.lang)
     }
 
@@ -58,12 +58,13 @@ impl<'a> Labels<'a> {
         if message.is_merged() { format!("{} × {text}", message.transfers.len()) } else { text }
     }
 
-    pub fn gap(self, span: Span, end: &GapEnd) -> Line {
+    pub fn gap_label(self, span: Span, end: &GapEnd) -> Line {
         let text = match end {
-            GapEnd::Timer { monitor, timer, missing } => {
-                let phrase = if missing.is_empty() { Strings::SequenceGapTimer } else { Strings::SequenceGapVotes };
+            GapEnd::Timer { monitor, timer, missing_voters } => {
+                let phrase =
+                    if missing_voters.is_empty() { Strings::SequenceGapTimer } else { Strings::SequenceGapVotes };
                 let phrase = phrase.with("mon", self.name(*monitor)).with("timer", timer_name(*timer));
-                phrase.with("missing", self.names(missing))
+                phrase.with("missing", self.name_list(missing_voters))
             }
             GapEnd::Arrival(monitor, kind) => {
                 Strings::SequenceGapArrival.with("mon", self.name(*monitor)).with("kind", self.lang.kind(*kind))
@@ -77,23 +78,26 @@ impl<'a> Labels<'a> {
     }
 
     /// Returns a group's label, such as `16 probes (4 lost), 12 replies`.
-    pub fn group(self, family: Family, messages: &[usize]) -> String {
-        let mut fates: Vec<(Kind, Vec<Fate>)> = Vec::new();
+    pub fn group_label(self, family: MessageFamily, messages: &[usize]) -> String {
+        let mut fates_by_kind: Vec<(Kind, Vec<DeliveryOutcome>)> = Vec::new();
         for message in messages.iter().map(|index| &self.sequence.messages[*index]) {
-            let copies = message.transfers.iter().map(|transfer| transfer.fate);
-            match fates.iter_mut().find(|(kind, _)| *kind == message.kind) {
-                Some((_, existing)) => existing.extend(copies),
-                None => fates.push((message.kind, copies.collect())),
+            let transfer_fates = message.transfers.iter().map(|transfer| transfer.outcome);
+            match fates_by_kind.iter_mut().find(|(kind, _)| *kind == message.kind) {
+                Some((_, existing)) => existing.extend(transfer_fates),
+                None => fates_by_kind.push((message.kind, transfer_fates.collect())),
             }
         }
-        let tally = |(kind, fates): &(Kind, Vec<Fate>)| {
+        let format_tally = |(kind, fates): &(Kind, Vec<DeliveryOutcome>)| {
             let phrase = match (kind, fates.len()) {
                 (Kind::Probe, 2..) => Strings::SequenceProbes,
                 (Kind::ProbeReply, 2..) => Strings::SequenceReplies,
                 _ => Strings::SequenceCount,
             };
             let mut text = phrase.with("count", fates.len() as u64).with("kind", self.lang.kind(*kind)).text(self.lang);
-            let failures = [(Fate::Lost, Strings::SequenceLostCount), (Fate::Undelivered, Strings::SequenceHeldCount)];
+            let failures = [
+                (DeliveryOutcome::Lost, Strings::SequenceLostCount),
+                (DeliveryOutcome::Undelivered, Strings::SequenceHeldCount),
+            ];
             for (fate, phrase) in failures {
                 let count = fates.iter().filter(|it| **it == fate).count();
                 if count > 0 {
@@ -102,27 +106,30 @@ impl<'a> Labels<'a> {
             }
             text
         };
-        let counts = fates.iter().map(tally).collect::<Vec<_>>().join(", ");
+        let counts = fates_by_kind.iter().map(format_tally).collect::<Vec<_>>().join(", ");
         match family {
-            Family::Probe => counts,
-            Family::Paxos => Strings::SequencePaxos.with("counts", counts).text(self.lang),
-            Family::OtherCandidates => Strings::SequenceOtherVotes.with("counts", counts).text(self.lang),
+            MessageFamily::Probe => counts,
+            MessageFamily::Paxos => Strings::SequencePaxos.with("counts", counts).text(self.lang),
+            MessageFamily::OtherCandidates => Strings::SequenceOtherVotes.with("counts", counts).text(self.lang),
         }
     }
 
-    pub fn quorum(self, members: &Monitors) -> String {
+    pub fn quorum_label(self, members: &Monitors) -> String {
         let names: Vec<_> = members.iter().map(|member| self.short_name(*member)).collect();
         Strings::SequenceQuorum.with("mons", names.join(" ")).text(self.lang)
     }
 
     /// Returns the footnotes that list what the diagram omits.
     pub fn notes(self) -> Vec<String> {
-        let Sequence { omits_earlier, omits_later, is_truncated, ref hidden, .. } = *self.sequence;
+        let Sequence { omits_earlier, omits_later, is_truncated, ref hidden_monitors, .. } = *self.sequence;
         let notes = [
             (omits_earlier, self.count(Strings::SequenceOmitsEarlier, MAX_ROUNDS)),
             (omits_later && !is_truncated, self.count(Strings::SequenceOmitsLater, MAX_ROUNDS)),
             (is_truncated, self.lang.owned(Strings::SequenceTruncated)),
-            (!hidden.is_empty(), Strings::SequenceHidden.with("mons", self.names(hidden)).text(self.lang)),
+            (
+                !hidden_monitors.is_empty(),
+                Strings::SequenceHidden.with("mons", self.name_list(hidden_monitors)).text(self.lang),
+            ),
         ];
         notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| note).collect()
     }
@@ -131,40 +138,41 @@ impl<'a> Labels<'a> {
         let text = match &row.content {
             Content::Message(index) => return self.describe_message(&self.sequence.messages[*index]),
             Content::Action(action) => self.action(action),
-            Content::Exit(monitor) => self.exit(*monitor),
-            Content::Gap { span, end } => self.gap(*span, end).text(),
-            Content::Group(family, messages) => self.group(*family, messages),
-            Content::Quorum(members) => self.quorum(members),
+            Content::Exit(monitor) => self.exit_label(*monitor),
+            Content::Gap { span, end } => self.gap_label(*span, end).text(),
+            Content::Group(family, messages) => self.group_label(*family, messages),
+            Content::Quorum(members) => self.quorum_label(members),
         };
         self.with_timestamp(row.at, text)
     }
 
     pub fn describe_message(self, message: &Message) -> String {
-        let receivers = |fate: Option<Fate>| -> Monitors {
+        let receivers = |fate: Option<DeliveryOutcome>| -> Monitors {
             message
                 .transfers
                 .iter()
-                .filter(|transfer| fate.is_none_or(|fate| transfer.fate == fate))
+                .filter(|transfer| fate.is_none_or(|fate| transfer.outcome == fate))
                 .map(|transfer| transfer.to)
                 .collect()
         };
         let senders = message.transfers.iter().map(|transfer| transfer.from).chain([message.sender]).collect();
         let phrase = if message.transfers.is_empty() { Strings::SequenceWinsAlone } else { Strings::SequenceSends };
-        let summary = phrase.with("from", self.names(&senders)).with("message", self.message(message));
-        let mut summary = summary.with("to", self.names(&receivers(None))).text(self.lang);
-        let lost = message.transfers.iter().filter(|transfer| transfer.fate == Fate::Lost).count();
-        if message.is_merged() && lost > 0 {
-            summary = Strings::SequenceLostCount.with("messages", summary).with("count", lost as u64).text(self.lang);
+        let summary = phrase.with("from", self.name_list(&senders)).with("message", self.message(message));
+        let mut summary = summary.with("to", self.name_list(&receivers(None))).text(self.lang);
+        let lost_count = message.transfers.iter().filter(|transfer| transfer.outcome == DeliveryOutcome::Lost).count();
+        if message.is_merged() && lost_count > 0 {
+            summary =
+                Strings::SequenceLostCount.with("messages", summary).with("count", lost_count as u64).text(self.lang);
         }
         let mut parts = vec![summary];
         for (fate, phrase) in [
-            (Fate::Lost, Strings::SequenceLostTo),
-            (Fate::Undelivered, Strings::SequenceHeldTo),
-            (Fate::Unanswered, Strings::SequenceNoAckFrom),
+            (DeliveryOutcome::Lost, Strings::SequenceLostTo),
+            (DeliveryOutcome::Undelivered, Strings::SequenceHeldTo),
+            (DeliveryOutcome::Unanswered, Strings::SequenceNoAckFrom),
         ] {
             let monitors = receivers(Some(fate));
             if !monitors.is_empty() && !message.is_merged() {
-                parts.push(phrase.with("mons", self.names(&monitors)).text(self.lang));
+                parts.push(phrase.with("mons", self.name_list(&monitors)).text(self.lang));
             }
         }
         parts.extend(message.votes.as_ref().map(|votes| {

@@ -46,16 +46,16 @@ pub(super) struct Lanes {
 impl Lanes {
     /// Spreads the lifelines between `left` and `right`, in order of rank.
     pub fn new(sequence: &Sequence, left: f32, right: f32) -> Self {
-        let capacity = ((right - left) / MIN_SPACING) as usize + 1;
+        let max_lanes = ((right - left) / MIN_SPACING) as usize + 1;
         let mut monitors: Vec<_> = (0..sequence.participants.len()).map(|index| MonId(index as u8)).collect();
         monitors.sort_by_key(|monitor| sequence.participants[monitor.index()].rank.unwrap_or(u8::MAX));
-        let (candidates, voters) = roles(sequence);
-        let candidates = &candidates[..candidates.len().min(capacity.saturating_sub(SHARED_LANES))];
+        let (candidates, voters) = candidates_and_voters(sequence);
+        let candidates = &candidates[..candidates.len().min(max_lanes.saturating_sub(SHARED_LANES))];
         let is_down = |monitor: MonId| sequence.rows.iter().all(|row| row.states[monitor.index()] == State::Down);
         let mut all: Vec<Lane> = Vec::new();
         for &monitor in &monitors {
             let role = match monitor {
-                _ if monitors.len() <= capacity || candidates.contains(&monitor) => LaneRole::Dedicated(monitor),
+                _ if monitors.len() <= max_lanes || candidates.contains(&monitor) => LaneRole::Dedicated(monitor),
                 _ if voters.contains(&monitor) => LaneRole::Voter,
                 _ if is_down(monitor) => LaneRole::Down,
                 _ => LaneRole::Other,
@@ -65,13 +65,13 @@ impl Lanes {
                 None => all.push(Lane { role, members: vec![monitor], x: 0.0 }),
             }
         }
-        let gaps = all.len().saturating_sub(1) as f32;
+        let gap_count = all.len().saturating_sub(1) as f32;
         // Leave extra room on the right if any lifeline is shared, because its heading is longer.
         let right = if all.len() < monitors.len() { right - 16.0 } else { right };
-        let spacing = ((right - left) / gaps.max(1.0)).min(MAX_SPACING);
-        let first = (left + right - spacing * gaps) / 2.0;
+        let spacing = ((right - left) / gap_count.max(1.0)).min(MAX_SPACING);
+        let first_x = (left + right - spacing * gap_count) / 2.0;
         for (index, lane) in all.iter_mut().enumerate() {
-            lane.x = (first + spacing * index as f32).round();
+            lane.x = (first_x + spacing * index as f32).round();
         }
         Self { all, spacing }
     }
@@ -96,7 +96,7 @@ impl Lanes {
 }
 
 /// The leading candidates, the latest first, and the monitors that acked them.
-fn roles(sequence: &Sequence) -> (Vec<MonId>, Monitors) {
+fn candidates_and_voters(sequence: &Sequence) -> (Vec<MonId>, Monitors) {
     let (mut candidates, mut voters) = (Vec::new(), Monitors::new());
     for row in sequence.rows.iter().rev() {
         let Content::Message(index) = row.content else { continue };

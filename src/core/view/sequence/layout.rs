@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::labels::Labels;
 use super::lanes::{LaneRole, Lanes};
 use super::messages::{Arrows, fate_mark};
-use super::rows::{Content, Family, Fate, Monitors, Row, Sequence, SequenceTarget};
+use super::rows::{Content, DeliveryOutcome, MessageFamily, Monitors, Row, Sequence, SequenceTarget};
 use crate::mon::{Kind, MonId, State, Time};
 use crate::scenario::Action;
 use crate::text::xml::escape_xml;
@@ -94,7 +94,7 @@ impl SequenceLayout {
         let body = [bands, lifelines, std::mem::take(&mut canvas.arrows.shapes), std::mem::take(&mut canvas.shapes)];
         Self {
             size: (width, canvas.y.ceil()),
-            header: canvas.header(),
+            header: canvas.header_shapes(),
             header_height: HEADER_HEIGHT,
             body: body.concat(),
             areas: canvas.areas,
@@ -152,7 +152,7 @@ impl Canvas<'_> {
         (((extent.0 + extent.1 - width) / 2.0).min(self.right - width).max(self.left), width)
     }
 
-    fn header(&self) -> Vec<Shape> {
+    fn header_shapes(&self) -> Vec<Shape> {
         let Labels { sequence, lang } = self.labels;
         let states: Vec<_> = sequence.participants.iter().map(|participant| participant.state).collect();
         let mut shapes = Vec::new();
@@ -172,7 +172,7 @@ impl Canvas<'_> {
             let style = Type::new("ink", FONT_SIZE).weight(600).anchor(Anchor::Middle);
             shapes.push(Shape::text(Line::plain(name), (lane.x, 19.0), style));
             let state = lane.state(&states);
-            shapes.extend(lifeline(state, lane.x, 40.0, HEADER_HEIGHT));
+            shapes.extend(lifeline_segment(state, lane.x, 40.0, HEADER_HEIGHT));
             let [edge, fill, text_color] = state_colors(state);
             shapes.push(Shape::circle(Pen::fill(fill).edged(edge, 2.0), (lane.x, 40.0), 12.0));
             let rank = match lane.sole_member() {
@@ -196,14 +196,14 @@ impl Canvas<'_> {
     /// Draws the rows, and returns their background: the epoch bands and the lifelines.
     fn draw_rows(&mut self) -> (Vec<Shape>, Vec<Shape>) {
         let sequence = self.labels.sequence;
-        let (mut bands, mut changes) = (Vec::new(), Vec::new());
+        let (mut bands, mut states_by_y) = (Vec::new(), Vec::new());
         let (mut index, mut last_phase) = (0, None);
         for band in sequence.rows.chunk_by(|a, b| a.epoch == b.epoch) {
             let top = self.y;
             self.y += if self.is_wide && band[0].phase.is_some() { 20.0 } else { 4.0 };
             for row in band {
                 let y = self.draw_row(index, row);
-                changes.push((y, &row.states));
+                states_by_y.push((y, &row.states));
                 if let Some(phase) = row.phase.filter(|phase| self.is_wide && last_phase != Some(*phase))
                     && y > top + 36.0
                 {
@@ -218,26 +218,26 @@ impl Canvas<'_> {
                 index += 1;
             }
             self.y = (self.y + 4.0).max(top + 48.0);
-            bands.extend(self.band(band[0].epoch, top));
+            bands.extend(self.epoch_band_shapes(band[0].epoch, top));
         }
-        let initial: Vec<_> = sequence.participants.iter().map(|participant| participant.state).collect();
+        let initial_states: Vec<_> = sequence.participants.iter().map(|participant| participant.state).collect();
         let mut lifelines = Vec::new();
         for lane in &self.lanes.all {
-            let (mut top, mut state) = (HEADER_HEIGHT, lane.state(&initial));
-            for (y, next) in changes.iter().map(|(y, states)| (*y, lane.state(states))) {
-                if next != state {
-                    lifelines.extend(lifeline(state, lane.x, top, y));
-                    (top, state) = (y, next);
+            let (mut top, mut state) = (HEADER_HEIGHT, lane.state(&initial_states));
+            for (y, next_state) in states_by_y.iter().map(|(y, states)| (*y, lane.state(states))) {
+                if next_state != state {
+                    lifelines.extend(lifeline_segment(state, lane.x, top, y));
+                    (top, state) = (y, next_state);
                 }
             }
-            lifelines.extend(lifeline(state, lane.x, top, self.y));
+            lifelines.extend(lifeline_segment(state, lane.x, top, self.y));
         }
         (bands, lifelines)
     }
 
     /// Returns the background and epoch label for the rows drawn since `top`. An odd epoch gets the color of an
     /// election in progress.
-    fn band(&self, epoch: u32, top: f32) -> Vec<Shape> {
+    fn epoch_band_shapes(&self, epoch: u32, top: f32) -> Vec<Shape> {
         let (color, text_color) = if epoch % 2 == 1 { ("electing", "electing-ink") } else { ("leader", "leader-ink") };
         let rectangle = |radius, pen, bounds| Shape::new(Form::Boxes(radius), pen, vec![bounds]);
         let mut shapes = vec![
@@ -270,9 +270,9 @@ impl Canvas<'_> {
                 self.draw_kill(monitors[0])
             }
             Content::Action(action) => self.draw_banner(&self.labels.action(action), &action.monitors().collect()),
-            Content::Exit(monitor) => self.draw_banner(&self.labels.exit(*monitor), &Monitors::from([*monitor])),
-            Content::Gap { span, end } => self.draw_gap(&self.labels.gap(*span, end)),
-            Content::Message(message) => self.draw_message(*message),
+            Content::Exit(monitor) => self.draw_banner(&self.labels.exit_label(*monitor), &Monitors::from([*monitor])),
+            Content::Gap { span, end } => self.draw_gap(&self.labels.gap_label(*span, end)),
+            Content::Message(message_index) => self.draw_message(*message_index),
             Content::Group(family, messages) => self.draw_group(*family, messages, is_expanded),
             Content::Quorum(members) => self.draw_quorum(members),
         };
@@ -375,7 +375,7 @@ impl Canvas<'_> {
     }
 
     fn draw_quorum(&mut self, members: &Monitors) -> f32 {
-        let full_text = self.labels.quorum(members);
+        let full_text = self.labels.quorum_label(members);
         let fits = self.measure(&full_text, true) + 24.0 <= self.right - self.left;
         let text = if fits { full_text } else { self.labels.count(Strings::SequenceQuorumOf, members.len()) };
         self.draw_pill(&text, members, &[Pen::fill("bg"), Pen::fill("leader").opacity(0.2)], "leader-ink")
@@ -386,24 +386,28 @@ impl Canvas<'_> {
         let width = self.right - self.left;
         let lines = self.wrap(text, width - 12.0);
         let (top, height) = (self.y + 7.0, 12.0 + LINE_HEIGHT * lines.len() as f32);
-        let teeth = (width / 12.0) as usize;
-        let step = svg::number(width / teeth as f32 / 2.0);
-        let edge = format!("l{step} -3 {step} 3").repeat(teeth);
+        let tooth_count = (width / 12.0) as usize;
+        let step = svg::number(width / tooth_count as f32 / 2.0);
+        let zigzag_path = format!("l{step} -3 {step} 3").repeat(tooth_count);
         self.shapes.push(Shape::filled_box("bg", [self.left, top - 1.5, width, height]));
         let instances = vec![[self.left, top, 0.0, 1.0], [self.left, top + height, 0.0, 1.0]];
-        self.shapes.push(Shape::new(Form::Path(format!("M0 0{edge}").into()), Pen::line("edge", 0.75), instances));
+        self.shapes.push(Shape::new(
+            Form::Path(format!("M0 0{zigzag_path}").into()),
+            Pen::line("edge", 0.75),
+            instances,
+        ));
         self.draw_text(lines, self.left + width / 2.0, top + 4.5, TEXT_STYLE.anchor(Anchor::Middle));
         self.y += height + 12.0;
         top + height / 2.0
     }
 
-    fn draw_group(&mut self, family: Family, messages: &[usize], is_expanded: Option<bool>) -> f32 {
+    fn draw_group(&mut self, family: MessageFamily, messages: &[usize], is_expanded: Option<bool>) -> f32 {
         let group_messages = || messages.iter().map(|index| &self.labels.sequence.messages[*index]);
-        let ends =
+        let involved_mons =
             group_messages().flat_map(|message| &message.transfers).flat_map(|transfer| [transfer.from, transfer.to]);
-        let text = self.labels.group(family, messages);
+        let text = self.labels.group_label(family, messages);
         let padding = if is_expanded.is_some() { 52.0 } else { 36.0 };
-        let (left, width) = self.fit_box(self.lanes.extent(ends), self.measure(&text, false) + padding + 1.0);
+        let (left, width) = self.fit_box(self.lanes.extent(involved_mons), self.measure(&text, false) + padding + 1.0);
         let lines = self.wrap(&Line::plain(text), width - padding);
         let (top, height) = (self.y + 6.0, 10.0 + LINE_HEIGHT * lines.len() as f32);
         let y = top + height / 2.0;
@@ -425,14 +429,17 @@ impl Canvas<'_> {
 
     fn draw_legend(&mut self) {
         let Labels { sequence, lang } = self.labels;
-        let is_used = |fate| sequence.messages.iter().flat_map(|it| &it.transfers).any(|it| it.fate == fate);
+        let is_used = |fate| sequence.messages.iter().flat_map(|it| &it.transfers).any(|it| it.outcome == fate);
         let mut entries = vec![
             (None, Strings::SequenceSent),
-            (Some(Fate::Received), Strings::SequenceReceived),
-            (Some(Fate::Unanswered), Strings::SequenceNoAck),
-            (Some(Fate::Lost), Strings::SequenceLost),
+            (Some(DeliveryOutcome::Received), Strings::SequenceReceived),
+            (Some(DeliveryOutcome::Unanswered), Strings::SequenceNoAck),
+            (Some(DeliveryOutcome::Lost), Strings::SequenceLost),
         ];
-        entries.extend(is_used(Fate::Undelivered).then_some((Some(Fate::Undelivered), Strings::SequenceHeld)));
+        entries.extend(
+            is_used(DeliveryOutcome::Undelivered)
+                .then_some((Some(DeliveryOutcome::Undelivered), Strings::SequenceHeld)),
+        );
         let mut x = 12.0;
         self.y += 10.0;
         for (fate, phrase) in entries {
@@ -442,7 +449,9 @@ impl Canvas<'_> {
             }
             let y = self.y + 8.0;
             self.shapes.push(match fate {
-                Some(fate) => fate_mark(fate, "electing", (x + if fate < Fate::Lost { 9.0 } else { 5.0 }, y), 1.0),
+                Some(fate) => {
+                    fate_mark(fate, "electing", (x + if fate < DeliveryOutcome::Lost { 9.0 } else { 5.0 }, y), 1.0)
+                }
                 None => Shape::circle(Pen::fill("electing"), (x + 5.0, y), 4.0),
             });
             self.draw_text(vec![lang.plain(phrase)], x + 16.0, self.y, TEXT_STYLE);
@@ -473,7 +482,7 @@ const fn state_colors(state: Option<State>) -> [&'static str; 3] {
 }
 
 /// Returns one segment of a lifeline. Each state has its own line style, so that color is not the only cue.
-fn lifeline(state: Option<State>, x: f32, top: f32, bottom: f32) -> Option<Shape> {
+fn lifeline_segment(state: Option<State>, x: f32, top: f32, bottom: f32) -> Option<Shape> {
     let [color, ..] = state_colors(state);
     let pen = match state {
         _ if bottom <= top => return None,

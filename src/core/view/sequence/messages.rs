@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::labels::Labels;
 use super::lanes::Lanes;
-use super::rows::{Fate, Message, Transfer, Votes};
+use super::rows::{DeliveryOutcome, Message, Transfer, Votes};
 use crate::mon::Kind;
 use crate::view::draw::svg::tenths;
 use crate::view::draw::text_width::text_width;
@@ -23,13 +23,13 @@ const MAX_VOTE_BOXES: usize = 9;
 
 /// Returns the mark that shows a message's outcome at one receiver. `direction` is 1 if the message travels right, and
 /// otherwise −1.
-pub(super) fn fate_mark(fate: Fate, color: &'static str, (x, y): Point, direction: f32) -> Shape {
+pub(super) fn fate_mark(fate: DeliveryOutcome, color: &'static str, (x, y): Point, direction: f32) -> Shape {
     let head = |pen| Shape::path(pen, ARROWHEAD, [x, y, if direction < 0.0 { 180.0 } else { 0.0 }, 1.0]);
     match fate {
-        Fate::Received => head(Pen::fill(color)),
-        Fate::Unanswered => head(Pen::fill("bg").edged(color, 1.0)),
-        Fate::Lost => Shape::path(Pen::line("fault", 2.0).round(), glyph::KILLED, [x, y, 0.0, 1.0]),
-        Fate::Undelivered => Shape::path(Pen::line("fault", 2.0), PAUSE_ICON, [x, y, 0.0, 1.0]),
+        DeliveryOutcome::Received => head(Pen::fill(color)),
+        DeliveryOutcome::Unanswered => head(Pen::fill("bg").edged(color, 1.0)),
+        DeliveryOutcome::Lost => Shape::path(Pen::line("fault", 2.0).round(), glyph::KILLED, [x, y, 0.0, 1.0]),
+        DeliveryOutcome::Undelivered => Shape::path(Pen::line("fault", 2.0), PAUSE_ICON, [x, y, 0.0, 1.0]),
     }
 }
 
@@ -41,7 +41,7 @@ pub(super) struct Arrows<'a> {
     text_scale: f32,
     is_wide: bool,
     /// The y coordinate of each proposal that has been drawn, by message index.
-    proposals: BTreeMap<usize, f32>,
+    proposal_y_by_index: BTreeMap<usize, f32>,
     /// The points at which an emphasized proposal's arrow bends down to an ack, as
     /// `(message index, x of the voter's lifeline)`.
     bends: BTreeSet<(usize, i32)>,
@@ -54,29 +54,32 @@ impl<'a> Arrows<'a> {
     pub fn new(labels: Labels<'a>, lanes: &'a Lanes, bounds: (f32, f32), text_scale: f32, is_wide: bool) -> Self {
         let acks = labels.sequence.messages.iter().filter(|message| message.is_emphasized);
         let bends = acks.filter_map(|ack| Some((ack.in_reply_to?, lanes.x(ack.sender) as i32))).collect();
-        let (proposals, open_bends, shapes) = Default::default();
-        Self { labels, lanes, bounds, text_scale, is_wide, proposals, bends, open_bends, shapes }
+        let (proposal_y_by_index, open_bends, shapes) = Default::default();
+        Self { labels, lanes, bounds, text_scale, is_wide, proposal_y_by_index, bends, open_bends, shapes }
     }
 
     pub fn draw(&mut self, index: usize, y: f32) {
         let message = &self.labels.sequence.messages[index];
         let color = glyph::of(message.kind).hue;
         let pen = if message.is_emphasized { Pen::line(color, 1.75) } else { Pen::line(color, 1.0).opacity(0.6) };
-        let origin = self.lanes.x(message.sender);
+        let sender_x = self.lanes.x(message.sender);
         self.draw_bend(message, y);
-        let ends =
-            |transfer: &Transfer| (self.lanes.x(transfer.from) as i32, self.lanes.x(transfer.to) as i32, transfer.fate);
-        let copies: BTreeSet<_> = message.transfers.iter().map(ends).filter(|(from, to, _)| from != to).collect();
-        let (mut left, mut right, mut marks) = (origin, origin, Vec::new());
+        let ends = |transfer: &Transfer| {
+            (self.lanes.x(transfer.from) as i32, self.lanes.x(transfer.to) as i32, transfer.outcome)
+        };
+        let lane_transfers: BTreeSet<_> =
+            message.transfers.iter().map(ends).filter(|(from, to, _)| from != to).collect();
+        let (mut left, mut right, mut marks) = (sender_x, sender_x, Vec::new());
         let mut previous = None;
-        for &(from, to, fate) in &copies {
+        for &(from, to, fate) in &lane_transfers {
             let (from_x, to_x) = (from as f32, to as f32);
             let direction = (to_x - from_x).signum();
             // On a shared lifeline, the marks of different outcomes are drawn side by side.
             let earlier_marks = previous.filter(|(lane, _)| *lane == to).map_or(0.0, |(_, count)| count + 1.0);
             previous = Some((to, earlier_marks));
-            let x = to_x - direction * (earlier_marks * 14.0 + if fate < Fate::Lost { TIP_OFFSET } else { 0.0 });
-            let end = if fate == Fate::Received && self.bends.contains(&(index, to)) {
+            let x =
+                to_x - direction * (earlier_marks * 14.0 + if fate < DeliveryOutcome::Lost { TIP_OFFSET } else { 0.0 });
+            let end = if fate == DeliveryOutcome::Received && self.bends.contains(&(index, to)) {
                 self.open_bends.push(to_x - direction * BEND_OFFSET);
                 to_x - direction * (BEND_OFFSET + 6.0)
             } else {
@@ -84,29 +87,31 @@ impl<'a> Arrows<'a> {
                 x - direction * 7.0
             };
             (left, right) = (left.min(end).min(from_x), right.max(end).max(from_x));
-            if from_x != origin {
+            if from_x != sender_x {
                 marks.push(Shape::circle(Pen::fill(color), (from_x, y), 4.5));
             }
         }
         self.shapes.push(Shape::line(pen, (left, y), (right, y)));
         self.shapes.extend(marks);
-        self.shapes.push(Shape::circle(Pen::fill(color), (origin, y), 4.5));
-        self.draw_label(message, origin, (left, right), y);
+        self.shapes.push(Shape::circle(Pen::fill(color), (sender_x, y), 4.5));
+        self.draw_label(message, sender_x, (left, right), y);
         if message.kind == Kind::Propose {
-            self.proposals.insert(index, y);
+            self.proposal_y_by_index.insert(index, y);
         } else if message.kind == Kind::Victory {
-            let y = if left < origin { y - 6.0 } else { y + 4.0 };
-            self.shapes.push(Shape::path(Pen::fill("leader"), glyph::CROWN, [origin - 15.0, y, 0.0, 0.55]));
+            let y = if left < sender_x { y - 6.0 } else { y + 4.0 };
+            self.shapes.push(Shape::path(Pen::fill("leader"), glyph::CROWN, [sender_x - 15.0, y, 0.0, 0.55]));
         }
         if let (Some(votes), Some(transfer), true) = (&message.votes, message.transfers.first(), message.is_emphasized)
         {
-            self.draw_votes(votes, self.lanes.x(transfer.to), origin, y);
+            self.draw_votes(votes, self.lanes.x(transfer.to), sender_x, y);
         }
     }
 
     /// Continues the proposal that caused an ack down to that ack's row.
     fn draw_bend(&mut self, ack: &Message, y: f32) {
-        let Some((index, &top)) = ack.in_reply_to.and_then(|index| Some((index, self.proposals.get(&index)?))) else {
+        let Some((index, &top)) =
+            ack.in_reply_to.and_then(|index| Some((index, self.proposal_y_by_index.get(&index)?)))
+        else {
             return;
         };
         let (from, to) = (self.lanes.x(self.labels.sequence.messages[index].sender), self.lanes.x(ack.sender));
@@ -116,14 +121,20 @@ impl<'a> Arrows<'a> {
         let direction = (to - from).signum();
         let (x, bottom) = (to - direction * BEND_OFFSET, y - 12.0);
         self.open_bends.retain(|open| *open != x);
-        let [start, turn, top, drop] = [x - direction * 6.0, direction * 6.0, top, bottom - top - 12.0].map(tenths);
-        let path = format!("M{start} {top}q{turn} 0 {turn} 6v{drop}q0 6 {turn} 6");
+        let [start, turn, top, drop_height] =
+            [x - direction * 6.0, direction * 6.0, top, bottom - top - 12.0].map(tenths);
+        let path = format!("M{start} {top}q{turn} 0 {turn} 6v{drop_height}q0 6 {turn} 6");
         self.shapes.push(Shape::path(Pen::line("electing", 1.75), path, [0.0, 0.0, 0.0, 1.0]));
-        self.shapes.push(fate_mark(Fate::Received, "electing", (to - direction * TIP_OFFSET, bottom), direction));
+        self.shapes.push(fate_mark(
+            DeliveryOutcome::Received,
+            "electing",
+            (to - direction * TIP_OFFSET, bottom),
+            direction,
+        ));
     }
 
     /// Writes the label above the line, in the free column that is nearest to the sender.
-    fn draw_label(&mut self, message: &Message, origin: f32, (left, right): (f32, f32), y: f32) {
+    fn draw_label(&mut self, message: &Message, sender_x: f32, (left, right): (f32, f32), y: f32) {
         let mut text = self.labels.message(message);
         if self.lanes.is_shared(message.sender) && !message.is_merged() {
             text = format!("{}: {text}", self.labels.short_name(message.sender));
@@ -146,10 +157,10 @@ impl<'a> Arrows<'a> {
         // An ack's label leaves room for the proposal that arrives above it.
         let sender_gap = if message.in_reply_to.is_some() && message.is_emphasized { BEND_OFFSET + 5.0 } else { inset };
         let preferred_start =
-            if right > origin || left == origin { origin + sender_gap } else { origin - sender_gap - width };
+            if right > sender_x || left == sender_x { sender_x + sender_gap } else { sender_x - sender_gap - width };
         let mut columns: Vec<_> = self.lanes.all.iter().map(|lane| lane.x + inset).collect();
         columns.retain(|start| *start + inset >= left && start + width <= right + inset && message.kind != Kind::Ack);
-        columns.sort_by_key(|start| (start - origin).abs() as i32);
+        columns.sort_by_key(|start| (start - sender_x).abs() as i32);
         let start = std::iter::once(preferred_start).chain(columns).find(is_clear).unwrap_or(preferred_start);
         let start = start.min(self.bounds.1 - width).max(self.bounds.0);
         if icon_width > 0.0 {
@@ -171,37 +182,39 @@ impl<'a> Arrows<'a> {
 
     /// Draws the vote count beside the candidate's lifeline: one box per monitor, with a line at the majority
     /// threshold.
-    fn draw_votes(&mut self, votes: &Votes, candidate: f32, voter: f32, y: f32) {
-        let total = votes.electorate.len().max(1);
-        let is_bar = total > MAX_VOTE_BOXES;
+    fn draw_votes(&mut self, votes: &Votes, candidate_x: f32, voter_x: f32, y: f32) {
+        let member_count = votes.electorate.len().max(1);
+        let is_bar = member_count > MAX_VOTE_BOXES;
         // The left margin is free in an ack's row, apart from a short phase name.
         let margin = if self.is_wide { 48.0 } else { 4.0 };
-        let available_width = if voter >= candidate { candidate - margin } else { self.bounds.1 - candidate } - 14.0;
+        let available_width =
+            if voter_x >= candidate_x { candidate_x - margin } else { self.bounds.1 - candidate_x } - 14.0;
         let names: Vec<_> = votes.voters.iter().map(|voter| self.labels.short_name(*voter)).collect();
-        let has_names = !is_bar && available_width >= 17.0 * total as f32 && names.iter().all(|name| name.len() == 1);
+        let has_names =
+            !is_bar && available_width >= 17.0 * member_count as f32 && names.iter().all(|name| name.len() == 1);
         let pitch = if is_bar {
-            48.0 / total as f32
+            48.0 / member_count as f32
         } else if has_names {
             17.0
         } else {
             10.0
         };
-        let width = pitch * total as f32 + 4.0;
+        let width = pitch * member_count as f32 + 4.0;
         // Without room beside the candidate, the boxes go below the arrow.
-        let (left, y) = match (width <= available_width + 4.0, voter >= candidate) {
-            (true, true) => (candidate - 10.0 - width, y),
-            (true, false) => (candidate + 10.0, y),
-            (false, true) => (candidate + 16.0, y + 8.0),
-            (false, false) => (candidate - 16.0 - width, y + 8.0),
+        let (left, y) = match (width <= available_width + 4.0, voter_x >= candidate_x) {
+            (true, true) => (candidate_x - 10.0 - width, y),
+            (true, false) => (candidate_x + 10.0, y),
+            (false, true) => (candidate_x + 16.0, y + 8.0),
+            (false, false) => (candidate_x - 16.0 - width, y + 8.0),
         };
         let (filled, empty) = (Pen::fill("electing").edged("electing", 1.0), Pen::fill("bg").edged("electing", 1.0));
         let rectangle = |pen, bounds| Shape::new(Form::Boxes(2.0), pen, vec![bounds]);
         let size = if is_bar { 7.0 } else { pitch - 3.0 };
         if is_bar {
-            self.shapes.push(rectangle(empty, [left, y - 3.5, pitch * total as f32, size]));
+            self.shapes.push(rectangle(empty, [left, y - 3.5, pitch * member_count as f32, size]));
             self.shapes.push(rectangle(filled, [left, y - 3.5, pitch * names.len() as f32, size]));
         }
-        for index in (0..total).filter(|_| !is_bar) {
+        for index in (0..member_count).filter(|_| !is_bar) {
             let x = left + pitch * index as f32 + if index < votes.majority() { 0.0 } else { 4.0 };
             self.shapes
                 .push(rectangle(if index < names.len() { filled } else { empty }, [x, y - size / 2.0, size, size]));

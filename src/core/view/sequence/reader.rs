@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 
 use super::rounds::SequenceRounds;
-use super::rows::{Content, Family, Fate, GapEnd, Message, Monitors, Participant, Row, Sequence, Transfer, Votes};
+use super::rows::{
+    Content, DeliveryOutcome, GapEnd, Message, MessageFamily, Monitors, Participant, Row, Sequence, Transfer, Votes,
+};
 use crate::mon::branches::VOTE;
 use crate::mon::{Kind, MonId, RankSet, Span, State, Time, Timer};
 use crate::player::Player;
@@ -14,10 +16,10 @@ use crate::sim::{Event, EventId, EventKind, World};
 const MIN_GAP: Span = Span::from_ms(500);
 
 /// How long the replay continues after the last row, to find out which messages arrive.
-const ARRIVAL_SPAN: Span = Span::from_secs(1);
+const MAX_ARRIVAL_WAIT: Span = Span::from_secs(1);
 
 /// The idle time after which the replay of a round without a known end stops.
-const STALL_SPAN: Span = Span::from_secs(120);
+const MAX_IDLE_TIME: Span = Span::from_secs(120);
 
 const MAX_ROWS: usize = 150;
 const MAX_EVENTS: u32 = 150_000;
@@ -32,22 +34,23 @@ const MAX_MONITORS_WITH_SEPARATE_ACKS: usize = 12;
 impl Sequence {
     /// Builds the diagram for `rounds` of the player's run, including future events up to the next unanswered question.
     pub fn new(player: &Player, phases: &Phases, rounds: &SequenceRounds) -> Self {
-        let Some(first) = rounds.phases.first() else { return Self::default() };
-        let mut replay = player.replay_before(first.first_event);
+        let Some(first_phase) = rounds.phases.first() else { return Self::default() };
+        let mut replay = player.replay_before(first_phase.first_event);
         let mut reader = Reader::new(player, rounds, replay.world());
-        let mut end = None;
-        while let Some(at) = replay.next_at().filter(|at| rounds.question.is_none_or(|question| *at <= question)) {
+        let mut end_time = None;
+        while let Some(at) = replay.next_at().filter(|at| rounds.question_time.is_none_or(|question| *at <= question)) {
             let previous_event = replay.world().last_event();
             let is_over =
-                rounds.to.is_some_and(|to| at > to) || rounds.last_event.is_some_and(|last| previous_event >= last);
+                rounds.to.is_some_and(|to| at > to) || rounds.end_event.is_some_and(|last| previous_event >= last);
             let is_full = reader.sequence.rows.len() >= MAX_ROWS
-                || previous_event >= first.first_event.saturating_add(MAX_EVENTS);
-            let is_stalled = rounds.last_event.is_none() && at > reader.last_activity.1.max(first.start) + STALL_SPAN;
-            if end.is_none() && (is_over || is_full || is_stalled) {
+                || previous_event >= first_phase.first_event.saturating_add(MAX_EVENTS);
+            let is_stalled =
+                rounds.end_event.is_none() && at > reader.last_activity.1.max(first_phase.start) + MAX_IDLE_TIME;
+            if end_time.is_none() && (is_over || is_full || is_stalled) {
                 reader.sequence.is_truncated = is_full && !is_over;
-                end = Some(replay.now());
+                end_time = Some(replay.now());
             }
-            if end.is_some_and(|end| at > end + ARRIVAL_SPAN) {
+            if end_time.is_some_and(|end_time| at > end_time + MAX_ARRIVAL_WAIT) {
                 break;
             }
             replay.go_on();
@@ -55,15 +58,18 @@ impl Sequence {
             let events = replay.known_between(previous_event, world.last_event());
             let Some(trigger) = events.first() else { continue };
             // The step that ends the last round belongs to it, unless it starts the next one.
-            let starts_next = rounds.last_event == Some(trigger.id.get())
+            let starts_next_round = rounds.end_event == Some(trigger.id.get())
                 && !matches!(trigger.kind, EventKind::Deliver | EventKind::Drop | EventKind::Write);
-            let is_shown = end.is_none() && !starts_next && trigger.id.get() >= first.first_event && at >= rounds.from;
+            let is_shown = end_time.is_none()
+                && !starts_next_round
+                && trigger.id.get() >= first_phase.first_event
+                && at >= rounds.from;
             reader.read_step(events, world, phases.followed_side(world), is_shown);
             if !is_shown && reader.sequence.rows.is_empty() {
                 reader.reset_participants(world);
             }
         }
-        reader.settle_rows();
+        reader.fill_row_states();
         reader.sequence
     }
 }
@@ -77,14 +83,14 @@ struct Reader<'a> {
     /// The votes that each monitor had received before the current step.
     votes: Vec<Votes>,
     /// The index of the first row whose `states` have not been filled in yet.
-    first_unsettled_row: usize,
+    first_unfilled_row: usize,
     /// The states after the latest activity.
     last_states: Vec<State>,
     epoch: u32,
     /// The message index and transfer index for each send event.
-    copies_by_send: BTreeMap<EventId, (usize, usize)>,
+    transfers_by_send: BTreeMap<EventId, (usize, usize)>,
     /// The family and row index of each group that can still take more messages.
-    open_groups: Vec<(Family, usize)>,
+    open_groups: Vec<(MessageFamily, usize)>,
     /// The latest step that added to the diagram or delivered one of its messages.
     last_activity: (Option<EventId>, Time),
     /// The epoch and members of a new quorum, until every member has joined it.
@@ -102,10 +108,10 @@ impl<'a> Reader<'a> {
             sequence: Sequence { participants, omits_earlier, omits_later, ..Sequence::default() },
             states: world.monitors().iter().map(|monitor| monitor.state).collect(),
             votes: world.monitors().iter().map(|monitor| votes_of(world, monitor.id)).collect(),
-            first_unsettled_row: 0,
+            first_unfilled_row: 0,
             last_states: Vec::new(),
             epoch: 0,
-            copies_by_send: BTreeMap::new(),
+            transfers_by_send: BTreeMap::new(),
             open_groups: Vec::new(),
             last_activity: (None, Time::ZERO),
             pending_quorum: None,
@@ -122,11 +128,11 @@ impl<'a> Reader<'a> {
     }
 
     /// Fills in `states` for all remaining rows, using the monitors' states after the latest activity.
-    fn settle_rows(&mut self) {
-        self.sequence.rows[self.first_unsettled_row..]
+    fn fill_row_states(&mut self) {
+        self.sequence.rows[self.first_unfilled_row..]
             .iter_mut()
             .for_each(|row| row.states.clone_from(&self.last_states));
-        self.first_unsettled_row = self.sequence.rows.len();
+        self.first_unfilled_row = self.sequence.rows.len();
     }
 
     /// Reads the events of one step. `world` is the state after them, and `side` is the followed side of a partition.
@@ -150,14 +156,14 @@ impl<'a> Reader<'a> {
                     self.add_interruption(trigger, Content::Exit(monitor));
                 }
                 (EventKind::Victory, Some(winner)) if is_followed(winner) => {
-                    self.message_for(trigger, Kind::Victory, event.epoch, winner, winner);
-                    self.pending_quorum = Some((event.epoch, members(world, winner, event.quorum).collect()));
+                    self.find_or_add_message(trigger, Kind::Victory, event.epoch, winner, winner);
+                    self.pending_quorum = Some((event.epoch, mons_with_ranks(world, winner, event.quorum).collect()));
                 }
                 (EventKind::Send, Some(sender)) if is_drawn(event, trigger) && is_followed(sender) => {
                     self.read_send(event, trigger);
                 }
                 (EventKind::Send, Some(sender)) if is_drawn(event, trigger) => {
-                    self.sequence.hidden.insert(sender);
+                    self.sequence.hidden_monitors.insert(sender);
                 }
                 _ => {}
             }
@@ -182,18 +188,21 @@ impl<'a> Reader<'a> {
     }
 
     fn read_arrival(&mut self, event: &Event, trigger: &Event, is_shown: bool) {
-        let Some(&(index, copy)) = event.cause.and_then(|send| self.copies_by_send.get(&send)) else { return };
+        let Some(&(index, transfer_index)) = event.cause.and_then(|send| self.transfers_by_send.get(&send)) else {
+            return;
+        };
         let message = &mut self.sequence.messages[index];
-        let transfer = &mut message.transfers[copy];
+        let transfer = &mut message.transfers[transfer_index];
         // Ignore duplicates of a message that has already arrived.
-        if !matches!(transfer.fate, Fate::Undelivered | Fate::Lost) {
+        if !matches!(transfer.outcome, DeliveryOutcome::Undelivered | DeliveryOutcome::Lost) {
             return;
         }
         if event.kind == EventKind::Drop {
-            transfer.fate = Fate::Lost;
+            transfer.outcome = DeliveryOutcome::Lost;
             return;
         }
-        transfer.fate = if message.kind == Kind::Propose { Fate::Unanswered } else { Fate::Received };
+        transfer.outcome =
+            if message.kind == Kind::Propose { DeliveryOutcome::Unanswered } else { DeliveryOutcome::Received };
         if message.kind == Kind::Ack && event.branches().any(|branch| branch.outcome() == VOTE) {
             let mut votes = self.votes[transfer.to.index()].clone();
             votes.voters.insert(transfer.from);
@@ -206,20 +215,21 @@ impl<'a> Reader<'a> {
 
     fn read_send(&mut self, event: &Event, trigger: &Event) {
         let (Some(kind), Some(from), Some(to)) = (event.message, event.mon, event.peer) else { return };
-        let index = self.message_for(trigger, kind, event.message_epoch, from, to);
+        let index = self.find_or_add_message(trigger, kind, event.message_epoch, from, to);
         let transfers = &mut self.sequence.messages[index].transfers;
-        self.copies_by_send.insert(event.id, (index, transfers.len()));
-        transfers.push(Transfer { from, to, fate: Fate::Undelivered });
+        self.transfers_by_send.insert(event.id, (index, transfers.len()));
+        transfers.push(Transfer { from, to, outcome: DeliveryOutcome::Undelivered });
         if (kind, trigger.kind, trigger.message) == (Kind::Ack, EventKind::Deliver, Some(Kind::Propose))
-            && let Some(&(proposal, copy)) = trigger.cause.and_then(|send| self.copies_by_send.get(&send))
+            && let Some(&(proposal_index, transfer_index)) =
+                trigger.cause.and_then(|send| self.transfers_by_send.get(&send))
         {
-            self.sequence.messages[proposal].transfers[copy].fate = Fate::Received;
-            self.sequence.messages[index].in_reply_to = Some(proposal);
+            self.sequence.messages[proposal_index].transfers[transfer_index].outcome = DeliveryOutcome::Received;
+            self.sequence.messages[index].in_reply_to = Some(proposal_index);
         }
     }
 
     /// Returns the index of the diagram message that a send belongs to, adding the message if this is its first send.
-    fn message_for(&mut self, trigger: &Event, kind: Kind, epoch: u32, sender: MonId, to: MonId) -> usize {
+    fn find_or_add_message(&mut self, trigger: &Event, kind: Kind, epoch: u32, sender: MonId, to: MonId) -> usize {
         let this_step =
             self.sequence.messages.iter().enumerate().rev().take_while(|(_, message)| message.event == trigger.id);
         let mut matching =
@@ -230,13 +240,13 @@ impl<'a> Reader<'a> {
         self.begin_step(trigger);
         let monitor_count = self.states.len();
         let is_emphasized = match kind {
-            Kind::Propose => self.is_leading(trigger, sender, epoch),
-            Kind::Ack => self.is_leading(trigger, to, epoch),
+            Kind::Propose => self.is_leading_candidate(trigger, sender, epoch),
+            Kind::Ack => self.is_leading_candidate(trigger, to, epoch),
             _ => matches!(kind, Kind::Victory | Kind::Nak),
         };
         if kind == Kind::Ack && is_emphasized && monitor_count > MAX_MONITORS_WITH_SEPARATE_ACKS {
-            let last = self.sequence.rows.iter().rev().find(|row| !matches!(row.content, Content::Group(..)));
-            if let Some(&Row { content: Content::Message(index), .. }) = last
+            let last_row = self.sequence.rows.iter().rev().find(|row| !matches!(row.content, Content::Group(..)));
+            if let Some(&Row { content: Content::Message(index), .. }) = last_row
                 && let message = &self.sequence.messages[index]
                 && (message.kind, message.epoch) == (kind, epoch)
                 && message.transfers.iter().all(|transfer| transfer.to == to)
@@ -251,13 +261,13 @@ impl<'a> Reader<'a> {
         self.sequence.messages.push(message);
         match kind {
             Kind::Probe | Kind::ProbeReply | Kind::Sync | Kind::Join => {
-                self.add_to_group(trigger, Family::Probe, index)
+                self.add_to_group(trigger, MessageFamily::Probe, index)
             }
             Kind::Propose | Kind::Ack if !is_emphasized && monitor_count > MAX_MONITORS_WITH_ALL_CANDIDATES => {
-                self.add_to_group(trigger, Family::OtherCandidates, index);
+                self.add_to_group(trigger, MessageFamily::OtherCandidates, index);
             }
             Kind::Propose | Kind::Ack | Kind::Nak => {
-                self.open_groups.retain(|(family, _)| *family != Family::Paxos);
+                self.open_groups.retain(|(family, _)| *family != MessageFamily::Paxos);
                 let phase = match kind {
                     Kind::Propose => Some(PhaseKind::Propose),
                     _ => (kind == Kind::Ack && is_emphasized).then_some(PhaseKind::Vote),
@@ -268,33 +278,33 @@ impl<'a> Reader<'a> {
                 self.open_groups.clear();
                 self.add_row(trigger, Some(PhaseKind::Victory), Content::Message(index));
             }
-            _ => self.add_to_group(trigger, Family::Paxos, index),
+            _ => self.add_to_group(trigger, MessageFamily::Paxos, index),
         }
         index
     }
 
-    fn is_leading(&self, trigger: &Event, monitor: MonId, epoch: u32) -> bool {
+    fn is_leading_candidate(&self, trigger: &Event, monitor: MonId, epoch: u32) -> bool {
         // While a question is unanswered, treat every candidate as leading, so that the emphasis does not reveal the
         // winner.
-        let hides_outcome = self.rounds.question.is_some();
+        let hides_outcome = self.rounds.question_time.is_some();
         let phase = self.rounds.phase_at(trigger.id.get());
         hides_outcome || phase.is_some_and(|phase| (phase.candidate, phase.epoch) == (Some(monitor), epoch))
     }
 
-    fn add_to_group(&mut self, trigger: &Event, family: Family, message: usize) {
+    fn add_to_group(&mut self, trigger: &Event, family: MessageFamily, message_index: usize) {
         let open = self.open_groups.iter().find(|(open, _)| *open == family);
         if let Some(Row { content: Content::Group(_, messages), .. }) =
             open.map(|(_, row)| &mut self.sequence.rows[*row])
         {
-            return messages.push(message);
+            return messages.push(message_index);
         }
-        let phase = match (family, self.sequence.messages[message].kind) {
-            (Family::Probe, _) => Some(PhaseKind::Probe),
-            (Family::Paxos, Kind::Collect) => Some(PhaseKind::Recover),
+        let phase = match (family, self.sequence.messages[message_index].kind) {
+            (MessageFamily::Probe, _) => Some(PhaseKind::Probe),
+            (MessageFamily::Paxos, Kind::Collect) => Some(PhaseKind::Recover),
             _ => None,
         };
         self.open_groups.push((family, self.sequence.rows.len()));
-        self.add_row(trigger, phase, Content::Group(family, vec![message]));
+        self.add_row(trigger, phase, Content::Group(family, vec![message_index]));
     }
 
     /// Adds a row and closes all open groups, so that later messages start new groups below it.
@@ -314,7 +324,7 @@ impl<'a> Reader<'a> {
         }
         let end = match (trigger.kind, trigger.mon, trigger.timer, trigger.message) {
             (EventKind::Timer, Some(monitor), Some(timer), _) => {
-                GapEnd::Timer { monitor, timer, missing: self.missing_votes(monitor, timer) }
+                GapEnd::Timer { monitor, timer, missing_voters: self.missing_votes(monitor, timer) }
             }
             (EventKind::Deliver, Some(monitor), _, Some(kind)) => GapEnd::Arrival(monitor, kind),
             _ => GapEnd::Other,
@@ -322,7 +332,7 @@ impl<'a> Reader<'a> {
         let phase = self.rounds.phase_at(trigger.id.get() - 1).map(|phase| phase.kind);
         let phase = phase.filter(|kind| matches!(kind, PhaseKind::Detect | PhaseKind::Wait));
         let (epoch, content) = (previous_row.epoch, Content::Gap { span, end });
-        self.settle_rows();
+        self.fill_row_states();
         self.sequence.rows.push(Row { event, at: since, phase, epoch, states: Vec::new(), content });
         self.open_groups.clear();
     }
@@ -338,10 +348,9 @@ impl<'a> Reader<'a> {
     fn add_row(&mut self, trigger: &Event, phase: Option<PhaseKind>, content: Content) {
         self.begin_step(trigger);
         // Arrowheads are drawn on the sending row, so a lifeline shows the state at the start of the next row.
-        while let Some(row) = self.sequence.rows.get_mut(self.first_unsettled_row).filter(|row| row.event < trigger.id)
-        {
+        while let Some(row) = self.sequence.rows.get_mut(self.first_unfilled_row).filter(|row| row.event < trigger.id) {
             row.states.clone_from(&self.states);
-            self.first_unsettled_row += 1;
+            self.first_unfilled_row += 1;
         }
         let (event, at, epoch) = (trigger.id, trigger.at, self.epoch);
         self.sequence.rows.push(Row { event, at, phase, epoch, states: Vec::new(), content });
@@ -359,7 +368,7 @@ fn is_drawn(send: &Event, trigger: &Event) -> bool {
 }
 
 /// The monitors that have these ranks in the monmap of `owner`.
-fn members(world: &World, owner: MonId, ranks: RankSet) -> impl Iterator<Item = MonId> {
+fn mons_with_ranks(world: &World, owner: MonId, ranks: RankSet) -> impl Iterator<Item = MonId> {
     let members = world.members(&world.monitor(owner).monmap);
     members.filter(move |(rank, _)| ranks.contains(*rank)).map(|(_, monitor)| monitor)
 }
@@ -371,5 +380,5 @@ fn votes_of(world: &World, candidate: MonId) -> Votes {
         return Votes::default();
     }
     let electorate = world.members(&monitor.monmap).map(|(_, member)| member).collect();
-    Votes { voters: members(world, candidate, monitor.elector.voters()).collect(), electorate }
+    Votes { voters: mons_with_ranks(world, candidate, monitor.elector.voters()).collect(), electorate }
 }

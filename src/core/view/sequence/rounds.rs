@@ -18,11 +18,11 @@ const SEARCH_STEP: Span = Span::from_secs(5);
 pub struct SequenceRounds {
     pub(super) phases: Vec<Phase>,
     /// The first event after the last round, if that round is known to end.
-    pub(super) last_event: Option<u32>,
+    pub(super) end_event: Option<u32>,
     pub(super) from: Time,
     pub(super) to: Option<Time>,
     /// The time of an unanswered question, if it falls within these rounds.
-    pub(super) question: Option<Time>,
+    pub(super) question_time: Option<Time>,
     pub(super) omits_earlier: bool,
     pub(super) omits_later: bool,
 }
@@ -39,27 +39,33 @@ impl SequenceRounds {
     /// Selects the election in progress, or else the latest one. A long election is split into pages of `MAX_ROUNDS`
     /// rounds, and only the current page is selected.
     pub fn current(phases: &Phases, player: &Player) -> Self {
-        let (now, question) = (player.world().last_event(), player.question_time());
+        let (current_event, question_time) = (player.world().last_event(), player.question_time());
         let all_phases = phases.all();
         let rounds = split_rounds(
-            &all_phases[..all_phases.partition_point(|phase| question.is_none_or(|at| phase.start <= at))],
+            &all_phases[..all_phases.partition_point(|phase| question_time.is_none_or(|at| phase.start <= at))],
         );
-        let Some(current) = rounds.iter().rposition(|round| is_election(round) && round[0].first_event <= now) else {
+        let Some(current_index) =
+            rounds.iter().rposition(|round| is_election(round) && round[0].first_event <= current_event)
+        else {
             return Self::default();
         };
-        let first = rounds[..current].iter().rposition(|round| !is_election(round)).map_or(0, |index| index + 1);
-        let length = rounds[first..].iter().take_while(|round| is_election(round)).count();
-        let skipped = (current - first) / MAX_ROUNDS * MAX_ROUNDS;
-        let mut selection = Self::from_rounds(&rounds[first + skipped..first + length], all_phases);
+        let first_index =
+            rounds[..current_index].iter().rposition(|round| !is_election(round)).map_or(0, |index| index + 1);
+        let round_count = rounds[first_index..].iter().take_while(|round| is_election(round)).count();
+        let skipped_rounds = (current_index - first_index) / MAX_ROUNDS * MAX_ROUNDS;
+        let mut selection =
+            Self::from_rounds(&rounds[first_index + skipped_rounds..first_index + round_count], all_phases);
         let end = selection.phases.last().and_then(|phase| phase.end);
-        selection.question = question.filter(|at| end.is_none_or(|end| *at < end));
-        Self { omits_earlier: skipped > 0, ..selection }
+        selection.question_time = question_time.filter(|at| end.is_none_or(|end| *at < end));
+        Self { omits_earlier: skipped_rounds > 0, ..selection }
     }
 
     /// Selects the election rounds that overlap a period. Without an end time, selects only the first election.
     fn between(phases: &Phases, from: Time, to: Option<Time>) -> Self {
-        let is_over = |round: &[Phase]| round.last().and_then(|phase| phase.end).is_some_and(|end| end < from);
-        let rounds = split_rounds(phases.all()).into_iter().skip_while(|round| is_over(round) || !is_election(round));
+        let ends_before_period =
+            |round: &[Phase]| round.last().and_then(|phase| phase.end).is_some_and(|end| end < from);
+        let rounds =
+            split_rounds(phases.all()).into_iter().skip_while(|round| ends_before_period(round) || !is_election(round));
         let rounds: Vec<_> = match to {
             Some(to) => rounds.filter(|round| is_election(round) && round[0].start <= to).collect(),
             None => rounds.take_while(|round| is_election(round)).collect(),
@@ -69,9 +75,10 @@ impl SequenceRounds {
 
     fn from_rounds(rounds: &[&[Phase]], all_phases: &[Phase]) -> Self {
         let phases = rounds[..rounds.len().min(MAX_ROUNDS)].concat();
-        let next = phases.last().and_then(|last| all_phases.iter().find(|phase| phase.first_event > last.first_event));
-        let last_event = next.map(|phase| phase.first_event);
-        Self { phases, last_event, omits_later: rounds.len() > MAX_ROUNDS, ..Self::default() }
+        let next_phase =
+            phases.last().and_then(|last| all_phases.iter().find(|phase| phase.first_event > last.first_event));
+        let end_event = next_phase.map(|phase| phase.first_event);
+        Self { phases, end_event, omits_later: rounds.len() > MAX_ROUNDS, ..Self::default() }
     }
 
     /// Returns the last selected phase that starts at or before `event`.
@@ -85,22 +92,23 @@ impl Sequence {
     /// fault, or else the startup election.
     pub fn of_scenario(scenario: &Scenario, from: Option<Time>, to: Option<Time>) -> Self {
         if let Some(from) = from {
-            return Self::search(scenario, from, to, from);
+            return Self::simulate_period(scenario, from, to, from);
         }
-        let start = Player::new(scenario.clone());
-        let fault = start.script().iter().find(|entry| !matches!(entry.action, Action::Boot(_)));
-        let fault = fault.map(|entry| entry.at).filter(|at| to.is_none_or(|to| *at < to));
-        let after_fault = fault.map(|at| Self::search(scenario, at, to, Time::ZERO)).filter(|it| !it.is_empty());
-        after_fault.unwrap_or_else(|| Self::search(scenario, Time::ZERO, to, Time::ZERO))
+        let player = Player::new(scenario.clone());
+        let fault = player.script().iter().find(|entry| !matches!(entry.action, Action::Boot(_)));
+        let fault_time = fault.map(|entry| entry.at).filter(|at| to.is_none_or(|to| *at < to));
+        let after_fault =
+            fault_time.map(|at| Self::simulate_period(scenario, at, to, Time::ZERO)).filter(|it| !it.is_empty());
+        after_fault.unwrap_or_else(|| Self::simulate_period(scenario, Time::ZERO, to, Time::ZERO))
     }
 
-    fn search(scenario: &Scenario, start: Time, to: Option<Time>, first_row: Time) -> Self {
+    fn simulate_period(scenario: &Scenario, start: Time, to: Option<Time>, rows_from: Time) -> Self {
         let mut player = Player::new(scenario.clone());
         player.advance_to(start);
         let mut phases = Phases::new(&player);
         loop {
-            let rounds = SequenceRounds { from: first_row, ..SequenceRounds::between(&phases, start, to) };
-            let is_complete = rounds.omits_later || to.is_none() && rounds.last_event.is_some();
+            let rounds = SequenceRounds { from: rows_from, ..SequenceRounds::between(&phases, start, to) };
+            let is_complete = rounds.omits_later || to.is_none() && rounds.end_event.is_some();
             if is_complete || player.now() >= to.unwrap_or(start + SEARCH_SPAN) || player.is_full() {
                 return Self::new(&player, &phases, &rounds);
             }

@@ -20,7 +20,7 @@ pub struct Sequence {
     /// All messages. Rows and groups refer to them by index.
     pub(super) messages: Vec<Message>,
     /// Monitors whose messages were left out, because they were on another side of a partition.
-    pub(super) hidden: Monitors,
+    pub(super) hidden_monitors: Monitors,
     pub(super) omits_earlier: bool,
     pub(super) omits_later: bool,
     /// Whether the diagram was cut off at its limit on rows or events.
@@ -60,7 +60,7 @@ pub(super) enum Content {
         end: GapEnd,
     },
     Message(usize),
-    Group(Family, Vec<usize>),
+    Group(MessageFamily, Vec<usize>),
     /// Every member has accepted the leader.
     Quorum(Monitors),
 }
@@ -72,7 +72,7 @@ pub(super) enum GapEnd {
     Timer {
         monitor: MonId,
         timer: Timer,
-        missing: Monitors,
+        missing_voters: Monitors,
     },
     Arrival(MonId, Kind),
     Other,
@@ -80,7 +80,7 @@ pub(super) enum GapEnd {
 
 /// A category of messages that the diagram summarizes in a single row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Family {
+pub(super) enum MessageFamily {
     Probe,
     Paxos,
     OtherCandidates,
@@ -109,11 +109,11 @@ pub(super) struct Message {
 pub(super) struct Transfer {
     pub from: MonId,
     pub to: MonId,
-    pub fate: Fate,
+    pub outcome: DeliveryOutcome,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Fate {
+pub(super) enum DeliveryOutcome {
     Received,
     /// A proposal that was received, but not acked.
     Unanswered,
@@ -166,11 +166,11 @@ impl Sequence {
         let phase = phases.all().get(phases.current(player))?.kind;
         let is_reached =
             |row: &Row| row.event.get() <= player.world().last_event() && (!row.is_gap() || row.at < player.now());
-        let reached = &self.rows[..=self.rows.iter().rposition(is_reached)?];
+        let reached_rows = &self.rows[..=self.rows.iter().rposition(is_reached)?];
         // A victory and the first Paxos message are sent in the same step, so only the phase tells their rows apart.
-        let is_decided = matches!(phase, PhaseKind::Victory | PhaseKind::Recover);
-        let phase_row = reached.iter().rposition(|row| is_decided && row.phase == Some(phase));
-        Some(phase_row.unwrap_or(reached.len() - 1))
+        let is_election_decided = matches!(phase, PhaseKind::Victory | PhaseKind::Recover);
+        let phase_row = reached_rows.iter().rposition(|row| is_election_decided && row.phase == Some(phase));
+        Some(phase_row.unwrap_or(reached_rows.len() - 1))
     }
 }
 

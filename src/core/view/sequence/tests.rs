@@ -1,7 +1,7 @@
 //! Tests sequence diagrams against the trace, and checks that their text fits.
 
 use super::labels::Labels;
-use super::rows::{Content, Fate, GapEnd, Monitors};
+use super::rows::{Content, DeliveryOutcome, GapEnd, Monitors};
 use super::*;
 use crate::mon::{Kind, Span, Time};
 use crate::player::Player;
@@ -13,12 +13,12 @@ use crate::text::Lang;
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Palette};
 
-fn scenario(text: &str) -> Scenario {
+fn parse_scenario(text: &str) -> Scenario {
     read(text).expect("a valid scenario")
 }
 
-fn failover(monitors: usize) -> Scenario {
-    scenario(&format!("monitors {monitors}\nat 12s kill a"))
+fn failover_scenario(monitor_count: usize) -> Scenario {
+    parse_scenario(&format!("monitors {monitor_count}\nat 12s kill a"))
 }
 
 fn layout(sequence: &Sequence, width: f32, lang: Lang, is_expanded: bool) -> SequenceLayout {
@@ -26,13 +26,13 @@ fn layout(sequence: &Sequence, width: f32, lang: Lang, is_expanded: bool) -> Seq
     SequenceLayout::new(sequence, &SequenceOptions { width, text_scale: 0.9, lang, is_touch: is_expanded, expanded })
 }
 
-fn describe(sequence: &Sequence) -> Vec<String> {
+fn describe_rows(sequence: &Sequence) -> Vec<String> {
     sequence.rows.iter().map(|row| Labels { sequence, lang: Lang::En }.describe_row(row)).collect()
 }
 
 #[test]
 fn failover_rows_describe_each_step() {
-    let rows = describe(&Sequence::of_scenario(&gallery::first(), None, None));
+    let rows = describe_rows(&Sequence::of_scenario(&gallery::first(), None, None));
     let rows: Vec<_> = rows.iter().filter_map(|row| Some(row.split_once(": ")?.1)).collect();
     assert_eq!(rows.len(), 14, "{rows:#?}");
     assert_eq!(rows[..3], ["kill mon.a", "7.3 s until mon.b's lease timeout fires", "16 probes (4 lost), 12 replies"]);
@@ -64,9 +64,9 @@ fn check_against_trace(name: &str, scenario: &Scenario, sequence: &Sequence) {
     for message in &sequence.messages {
         for transfer in &message.transfers {
             let key = (EventKind::Send, Some(message.kind), message.epoch, Some(transfer.from), Some(transfer.to));
-            let is_copy =
+            let is_matching_send =
                 |event: &&Event| (event.kind, event.message, event.message_epoch, event.mon, event.peer) == key;
-            let send = events_from(message.event.get()).iter().find(is_copy).expect("each copy was sent");
+            let send = events_from(message.event.get()).iter().find(is_matching_send).expect("each copy was sent");
             assert!(send.at == message.at || message.is_merged(), "{name}: {message:?}");
             let delivery = || effects(send, EventKind::Deliver).next();
             let is_acked = |delivery: &Event| {
@@ -75,11 +75,13 @@ fn check_against_trace(name: &str, scenario: &Scenario, sequence: &Sequence) {
                     (event.cause, event.kind, event.message) == (Some(delivery.id), EventKind::Send, Some(Kind::Ack))
                 })
             };
-            let matches_trace = match transfer.fate {
-                Fate::Received => delivery().is_some_and(|event| message.kind != Kind::Propose || is_acked(event)),
-                Fate::Unanswered => delivery().is_some_and(|event| !is_acked(event)),
-                Fate::Lost => effects(send, EventKind::Drop).next().is_some(),
-                Fate::Undelivered => delivery().is_none_or(|event| event.at > end),
+            let matches_trace = match transfer.outcome {
+                DeliveryOutcome::Received => {
+                    delivery().is_some_and(|event| message.kind != Kind::Propose || is_acked(event))
+                }
+                DeliveryOutcome::Unanswered => delivery().is_some_and(|event| !is_acked(event)),
+                DeliveryOutcome::Lost => effects(send, EventKind::Drop).next().is_some(),
+                DeliveryOutcome::Undelivered => delivery().is_none_or(|event| event.at > end),
             };
             assert!(matches_trace, "{name}: {transfer:?} of {message:?}");
         }
@@ -100,34 +102,46 @@ fn check_against_trace(name: &str, scenario: &Scenario, sequence: &Sequence) {
             }
             continue;
         };
-        let until = row.at + *span;
-        assert!(sequence.messages.iter().all(|message| message.at <= row.at || message.at >= until), "{context}");
-        let mut at_end = events.iter().filter(|event| event.at == until);
+        let gap_end_time = row.at + *span;
+        assert!(
+            sequence.messages.iter().all(|message| message.at <= row.at || message.at >= gap_end_time),
+            "{context}"
+        );
+        let mut events_at_gap_end = events.iter().filter(|event| event.at == gap_end_time);
         match end {
-            GapEnd::Timer { monitor, timer, missing } => {
-                assert!(at_end.clone().any(|it| (it.mon, it.timer) == (Some(*monitor), Some(*timer))), "{context}");
+            GapEnd::Timer { monitor, timer, missing_voters } => {
+                assert!(
+                    events_at_gap_end.clone().any(|it| (it.mon, it.timer) == (Some(*monitor), Some(*timer))),
+                    "{context}"
+                );
                 // The winner's quorum consists of all monitors that are not listed as missing.
-                if let Some(victory) = at_end.find(|it| (it.kind, it.mon) == (EventKind::Victory, Some(*monitor))) {
+                if let Some(victory) =
+                    events_at_gap_end.find(|it| (it.kind, it.mon) == (EventKind::Victory, Some(*monitor)))
+                {
                     let mut replay = Player::new(scenario.clone());
-                    replay.advance_to(until);
-                    let size = replay.world().monitor(*monitor).monmap.len();
-                    assert_eq!(victory.quorum.len() + missing.len(), size, "{context}");
+                    replay.advance_to(gap_end_time);
+                    let monmap_size = replay.world().monitor(*monitor).monmap.len();
+                    assert_eq!(victory.quorum.len() + missing_voters.len(), monmap_size, "{context}");
                 }
             }
             GapEnd::Arrival(monitor, kind) => {
-                assert!(at_end.any(|it| (it.mon, it.message) == (Some(*monitor), Some(*kind))), "{context}");
+                assert!(events_at_gap_end.any(|it| (it.mon, it.message) == (Some(*monitor), Some(*kind))), "{context}");
             }
-            GapEnd::Other => assert!(at_end.next().is_some(), "{context}"),
+            GapEnd::Other => assert!(events_at_gap_end.next().is_some(), "{context}"),
         }
     }
     // Every election message must be drawn, unless its sender is listed as hidden.
-    let first = sequence.rows[0].event.get();
+    let first_event = sequence.rows[0].event.get();
     let is_vote = |kind| matches!(kind, Kind::Propose | Kind::Ack | Kind::Victory | Kind::Nak);
-    let sent = events_from(first)
+    let sent_votes = events_from(first_event)
         .iter()
         .filter(|event| event.kind == EventKind::Send && event.at < end && event.message.is_some_and(is_vote));
-    let drawn = sequence.messages.iter().filter(|it| is_vote(it.kind)).map(|it| it.transfers.len()).sum();
-    assert!(sent.filter(|it| it.mon.is_some_and(|mon| !sequence.hidden.contains(&mon))).count() <= drawn, "{name}");
+    let drawn_count = sequence.messages.iter().filter(|it| is_vote(it.kind)).map(|it| it.transfers.len()).sum();
+    assert!(
+        sent_votes.filter(|it| it.mon.is_some_and(|mon| !sequence.hidden_monitors.contains(&mon))).count()
+            <= drawn_count,
+        "{name}"
+    );
 }
 
 fn check_text_fits(name: &str, layout: &SequenceLayout) {
@@ -147,7 +161,7 @@ fn check_text_fits(name: &str, layout: &SequenceLayout) {
 #[test]
 fn every_row_agrees_with_the_events_and_fits() {
     let stories = GALLERY.iter().map(|entry| (entry.slug.to_owned(), entry.scenario()));
-    let sizes = [2, 3, 9, 13].map(|monitors| (format!("{monitors} monitors"), failover(monitors)));
+    let sizes = [2, 3, 9, 13].map(|monitors| (format!("{monitors} monitors"), failover_scenario(monitors)));
     for (name, scenario) in stories.chain(sizes) {
         for (from, to) in [(None, None), (Some(Time::ZERO), Some(Time::from_ms(45_000)))] {
             let sequence = Sequence::of_scenario(&scenario, from, to);
@@ -168,7 +182,7 @@ fn every_row_agrees_with_the_events_and_fits() {
 
 #[test]
 fn a_large_cluster_shares_lifelines_and_rows() {
-    let layout = layout(&Sequence::of_scenario(&failover(31), None, None), 360.0, Lang::En, false);
+    let layout = layout(&Sequence::of_scenario(&failover_scenario(31), None, None), 360.0, Lang::En, false);
     check_text_fits("31 monitors", &layout);
     let svg = layout.to_svg("<b>", Lang::En, &Palette::default());
     for text in
@@ -181,7 +195,7 @@ fn a_large_cluster_shares_lifelines_and_rows() {
 
 #[test]
 fn a_storm_is_cut_off_with_a_note() {
-    let storm = scenario("monitors 3\nat 12s kill a b");
+    let storm = parse_scenario("monitors 3\nat 12s kill a b");
     let sequence = Sequence::of_scenario(&storm, None, None);
     assert_eq!(
         layout(&sequence, 700.0, Lang::En, false).notes,
@@ -216,13 +230,13 @@ fn seeking_to_a_row_makes_it_current() {
 #[test]
 fn nothing_after_a_question_is_shown() {
     let mut lesson = gallery::first();
-    lesson.asks = scenario("monitors 5\nask 19.39s \"Who wins?\" \"b\"* \"c\"").asks;
+    lesson.asks = parse_scenario("monitors 5\nask 19.39s \"Who wins?\" \"b\"* \"c\"").asks;
     let mut player = Player::new(lesson);
     player.ask_from(Time::ZERO);
     player.advance_to(Time::from_ms(13_000));
     let phases = Phases::new(&player);
     let sequence = Sequence::new(&player, &phases, &SequenceRounds::current(&phases, &player));
-    assert!(sequence.rows.iter().all(|row| row.at <= Time::from_ms(19_390)), "{:#?}", describe(&sequence));
+    assert!(sequence.rows.iter().all(|row| row.at <= Time::from_ms(19_390)), "{:#?}", describe_rows(&sequence));
     let proposals: Vec<_> = sequence.messages.iter().filter(|message| message.kind == Kind::Propose).collect();
     assert_eq!(proposals.len(), 4);
     assert!(proposals.iter().all(|proposal| proposal.is_emphasized), "emphasis would give away the winner");

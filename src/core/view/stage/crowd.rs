@@ -10,37 +10,37 @@ use crate::view::draw::{Anchor, Form, Pen, Shape, Type};
 use crate::view::wording::Line;
 
 /// The smallest ring radius that has room for the vote card, in pixels.
-const MIN_RADIUS: f32 = 80.0;
+const MIN_RING_RADIUS: f32 = 80.0;
 const BAR_WIDTH: f32 = 124.0;
 
 /// Returns a monitor's epoch badge and vote bar, which are drawn inside the ring, above the messages.
-pub(super) fn crowd_shapes(mon: &MonScene, layout: &Layout, context: Around<'_>) -> Vec<Shape> {
-    let Some(card) = vote_card(mon.id, layout) else { return Vec::new() };
+pub(super) fn inner_ring_shapes(mon: &MonScene, layout: &Layout, context: Around<'_>) -> Vec<Shape> {
+    let Some(card) = vote_card_bounds(mon.id, layout) else { return Vec::new() };
     let bar = leading_votes(mon, context).map(|votes| vote_bar(mon, votes.len(), card, context));
     epoch_badge(mon, layout, context).into_iter().flatten().chain(bar.into_iter().flatten()).collect()
 }
 
 /// Returns the area reserved for the vote bar at the center of a monitor's ring. Returns `None` if the labels show the
 /// votes or the ring is too small.
-pub(super) fn vote_card(mon: MonId, layout: &Layout) -> Option<Rect> {
+pub(super) fn vote_card_bounds(mon: MonId, layout: &Layout) -> Option<Rect> {
     let ((x, y), radius) = layout.ring_of(mon);
     let card = Rect { left: x - 70.0, top: y - 22.0, right: x + 70.0, bottom: y + 22.0 };
-    (layout.detail >= Detail::Name && radius >= MIN_RADIUS).then_some(card)
+    (layout.detail >= Detail::Name && radius >= MIN_RING_RADIUS).then_some(card)
 }
 
 /// Draws a candidate's votes as a bar, with a tick at the number needed for a majority.
-fn vote_bar(candidate: &MonScene, votes: usize, card: Rect, context: Around<'_>) -> [Shape; 5] {
+fn vote_bar(candidate: &MonScene, vote_count: usize, card: Rect, context: Around<'_>) -> [Shape; 5] {
     let (x, y) = (f32::midpoint(card.left, card.right), card.bottom - 19.0);
     let background = [card.left, card.top, card.right - card.left, card.bottom - card.top];
-    let width = |votes: usize| BAR_WIDTH * votes.min(context.all()) as f32 / context.all() as f32;
+    let width_for_votes = |vote_count: usize| BAR_WIDTH * vote_count.min(context.all()) as f32 / context.all() as f32;
     let left = x - BAR_WIDTH / 2.0;
-    let majority_x = left + width(context.need());
-    let label = Strings::TallyVotes.with("mon", &candidate.name).with("votes", votes as u64);
+    let majority_x = left + width_for_votes(context.need());
+    let label = Strings::TallyVotes.with("mon", &candidate.name).with("votes", vote_count as u64);
     let label = label.with("all", context.all() as u64).line(context.lang);
     [
         Shape::new(Form::Boxes(6.0), Pen::fill("bg"), vec![background]),
         Shape::new(Form::Boxes(2.0), Pen::fill("bg").edged("electing", 1.0), vec![[left, y, BAR_WIDTH, 12.0]]),
-        Shape::new(Form::Boxes(2.0), Pen::fill("electing"), vec![[left, y, width(votes), 12.0]]),
+        Shape::new(Form::Boxes(2.0), Pen::fill("electing"), vec![[left, y, width_for_votes(vote_count), 12.0]]),
         Shape::line(Pen::line("ink", 1.5), (majority_x, y - 4.0), (majority_x, y + 16.0)),
         Shape::text(label, (x, y - 9.0), Type::new("ink", 12.0).anchor(Anchor::Middle)),
     ]

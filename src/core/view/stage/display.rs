@@ -1,13 +1,13 @@
 //! The static part of the cluster view, which changes only on events and when a label counts down. [`Moving`] holds the
 //! parts that change every frame.
 
-use super::crowd::crowd_shapes;
+use super::crowd::inner_ring_shapes;
 use super::in_motion::Moving;
 use super::label::{Around, Detail, Label, label, label_for_question, state_word};
 use super::label_drawing::label_shapes;
 use super::layout::{Layout, Place, Spot};
 pub(super) use super::links::{DEAD_LINK, INTACT_LINK};
-use super::overlay_drawing::{footer, gauges, label_lines};
+use super::overlay_drawing::{footer_shapes, gauge_shapes, overlay_lines};
 use super::partition::partition_shapes;
 use super::regions::{group_outlines, quorum_regions};
 use super::scene::{MonScene, Scene};
@@ -106,50 +106,50 @@ impl Look {
 
     pub(in crate::view) fn pen(self, is_small: bool) -> Pen {
         let [edge, _, fill] = self.hues();
-        let outlined = |width| Pen::fill(fill).edged(edge, width);
+        let outlined_pen = |width| Pen::fill(fill).edged(edge, width);
         match (self, is_small) {
-            (Self::Probing, false) => outlined(3.5).dotted(6.2),
-            (Self::Probing, true) => outlined(2.75).dotted(4.4),
-            (Self::Unknown, _) => outlined(2.0).dotted(4.4),
-            (Self::Down, false) => outlined(1.75).dashed(3.0, 5.0),
-            (Self::Down, true) => outlined(1.5).dashed(2.0, 3.0),
-            (Self::Exited, false) => outlined(1.75).dashed(11.0, 6.0),
-            (Self::Exited, true) => outlined(2.0).dashed(11.0, 6.0),
-            (Self::Synchronizing, false) => outlined(2.5),
-            (Self::Outside, false) => outlined(1.0),
-            (_, true) => outlined(2.0),
-            (_, false) => outlined(3.0),
+            (Self::Probing, false) => outlined_pen(3.5).dotted(6.2),
+            (Self::Probing, true) => outlined_pen(2.75).dotted(4.4),
+            (Self::Unknown, _) => outlined_pen(2.0).dotted(4.4),
+            (Self::Down, false) => outlined_pen(1.75).dashed(3.0, 5.0),
+            (Self::Down, true) => outlined_pen(1.5).dashed(2.0, 3.0),
+            (Self::Exited, false) => outlined_pen(1.75).dashed(11.0, 6.0),
+            (Self::Exited, true) => outlined_pen(2.0).dashed(11.0, 6.0),
+            (Self::Synchronizing, false) => outlined_pen(2.5),
+            (Self::Outside, false) => outlined_pen(1.0),
+            (_, true) => outlined_pen(2.0),
+            (_, false) => outlined_pen(3.0),
         }
     }
 }
 
 impl StagePicture {
     pub fn new(scene: &Scene, layout: &Layout, lang: Lang) -> Self {
-        let painter = Painter { scene, layout, lang };
+        let painter = StagePainter { scene, layout, lang };
         let rings = layout.sides.iter().map(|side| (side.center, side.radius));
         let rings = rings.chain(layout.sides.is_empty().then_some((layout.middle, layout.radius)));
         let rings = rings.filter(|_| layout.spots.len() > MAX_MONITORS_WITH_ALL_LINKS);
         let mut background = quorum_regions(scene, layout);
         background.extend(rings.map(|(center, radius)| Shape::circle(INTACT_LINK, center, radius)));
-        background.extend(group_outlines(scene, layout).into_iter().chain(footer(scene, layout, lang)));
+        background.extend(group_outlines(scene, layout).into_iter().chain(footer_shapes(scene, layout, lang)));
         Self {
             back: background,
-            links: painter.links(),
+            links: painter.draw_links(),
             follows: painter.shapes_above_links(false),
-            discs: painter.discs(),
+            discs: painter.draw_monitors(),
         }
     }
 
     /// Removes the details that would give away the answer to an open question.
     pub fn conceal_for_question(&mut self, scene: &Scene, layout: &Layout, lang: Lang) {
         let context = Around { scene, usual_epoch: most_common_epoch(scene), lang };
-        self.follows = Painter { scene, layout, lang }.shapes_above_links(true);
+        self.follows = StagePainter { scene, layout, lang }.shapes_above_links(true);
         for disc in &mut self.discs {
             let Some(mon) = scene.mon(disc.id) else { continue };
             disc.label = label_for_question(mon, layout.detail, context);
             disc.words = label_shapes(&disc.label, disc.place, layout, scene);
-            disc.words.extend(gauges(mon, &disc.label, disc.place, layout.detail, context));
-            disc.words.extend(crowd_shapes(mon, layout, context));
+            disc.words.extend(gauge_shapes(mon, &disc.label, disc.place, layout.detail, context));
+            disc.words.extend(inner_ring_shapes(mon, layout, context));
         }
     }
 
@@ -172,22 +172,22 @@ pub(super) const MAX_MONITORS_WITH_ALL_LINKS: usize = 15;
 /// The largest cluster in which every link's score is drawn. Larger clusters show only the scores of dead links.
 pub(super) const MAX_MONITORS_WITH_ALL_SCORES: usize = 7;
 
-pub(super) struct Painter<'a> {
+pub(super) struct StagePainter<'a> {
     pub(super) scene: &'a Scene,
     pub(super) layout: &'a Layout,
     pub(super) lang: Lang,
 }
 
-impl Painter<'_> {
+impl StagePainter<'_> {
     fn monitor_by_rank(&self, rank: Rank) -> Option<&MonScene> {
         self.scene.monitors.iter().find(|mon| mon.rank == Some(rank))
     }
 
-    fn shapes_above_links(&self, is_question: bool) -> Vec<Shape> {
+    fn shapes_above_links(&self, is_question_open: bool) -> Vec<Shape> {
         let Self { scene, layout, lang } = *self;
         let arrows = scene.monitors.iter().filter_map(|mon| self.leader_arrow(mon));
         let mut shapes: Vec<Shape> = arrows.chain(self.link_scores()).flatten().collect();
-        shapes.extend(partition_shapes(scene, layout, is_question, lang));
+        shapes.extend(partition_shapes(scene, layout, is_question_open, lang));
         shapes
     }
 
@@ -201,8 +201,8 @@ impl Painter<'_> {
         };
         let target = self.monitor_by_rank(rank).filter(|other| other.id != mon.id)?;
         // An arrow would obscure an ack that is still in flight, or point to a candidate that has withdrawn.
-        let is_counted = target.electing_me && mon.rank.is_some_and(|rank| target.acked_me.contains(&rank));
-        if is_ack && !is_counted && Look::of(target) == Look::Electing {
+        let is_vote_counted = target.electing_me && mon.rank.is_some_and(|rank| target.acked_me.contains(&rank));
+        if is_ack && !is_vote_counted && Look::of(target) == Look::Electing {
             return None;
         }
         let (a, b) = self.layout.way(mon.id, target.id, 0.0, 3.0)?;
@@ -210,67 +210,67 @@ impl Painter<'_> {
         let distance = f32::hypot(dx, dy).max(1.0);
         let (ux, uy) = (dx / distance, dy / distance);
         let end = (b.0 - ux * 7.0, b.1 - uy * 7.0);
-        let shaft = match is_ack {
+        let shaft_pen = match is_ack {
             true => Pen::line("electing", 4.0).dashed(8.0, 4.0),
             false => Pen::line("peon", 4.0),
         };
         // Fade arrows that cross a partition wall, so that the sides still look separate.
         let opacity = if self.layout.separates(mon.id, target.id) { 0.12 } else { 0.26 };
-        Some([Shape::line(shaft.opacity(opacity), a, end), arrowhead(shaft.stroke, a, b)])
+        Some([Shape::line(shaft_pen.opacity(opacity), a, end), arrowhead(shaft_pen.stroke, a, b)])
     }
 
-    fn discs(&self) -> Vec<Disc> {
+    fn draw_monitors(&self) -> Vec<Disc> {
         let (scene, layout) = (self.scene, self.layout);
         let context = Around { scene, usual_epoch: most_common_epoch(scene), lang: self.lang };
-        let disc = |spot: &Spot| {
+        let draw_monitor = |spot: &Spot| {
             let mon = scene.mon(spot.id)?;
             let label = label(mon, layout.detail, context);
             let is_outlined = scene.groups.iter().any(|group| group.contains(&mon.id));
             let place = if is_outlined { spot.label_parted } else { spot.label };
             let mut text_shapes = label_shapes(&label, place, layout, scene);
-            text_shapes.extend(gauges(mon, &label, place, layout.detail, context));
-            text_shapes.extend(crowd_shapes(mon, layout, context));
+            text_shapes.extend(gauge_shapes(mon, &label, place, layout.detail, context));
+            text_shapes.extend(inner_ring_shapes(mon, layout, context));
             Some(Disc {
                 id: mon.id,
                 at: (spot.x, spot.y),
                 r: layout.disc,
                 look: Look::of(mon),
                 name: self.accessible_name(mon),
-                shapes: disc_shapes(mon, (spot.x, spot.y), layout),
+                shapes: monitor_shapes(mon, (spot.x, spot.y), layout),
                 words: text_shapes,
                 label,
                 place,
             })
         };
-        layout.spots.iter().filter_map(disc).collect()
+        layout.spots.iter().filter_map(draw_monitor).collect()
     }
 
     /// Describes a monitor in one sentence, for screen readers.
     fn accessible_name(&self, mon: &MonScene) -> String {
         let lang = self.lang;
         let quorum = self.scene.names_of(mon.quorum);
-        let peer = mon.leader_acked.and_then(|rank| self.monitor_by_rank(rank));
-        let without_epoch = mon.state == Some(StateName::Down) || mon.epoch.is_none();
-        let mut parts = vec![match mon.rank {
-            Some(_) if without_epoch => Phrase::PageMonitorDown,
+        let acked_peer = mon.leader_acked.and_then(|rank| self.monitor_by_rank(rank));
+        let omits_epoch = mon.state == Some(StateName::Down) || mon.epoch.is_none();
+        let mut phrases = vec![match mon.rank {
+            Some(_) if omits_epoch => Phrase::PageMonitorDown,
             Some(_) => Phrase::PageMonitor,
             None if mon.epoch.is_none() => Strings::RecordedMonitorOutside,
             None => Phrase::PageMonitorOutside,
         }];
         if mon.state == Some(StateName::Leader) && !mon.quorum.is_empty() {
-            parts.push(Phrase::PageMonitorQuorum);
+            phrases.push(Phrase::PageMonitorQuorum);
         }
-        if mon.state == Some(StateName::Electing) && !mon.electing_me && peer.is_some() {
-            parts.push(Phrase::PageMonitorAcked);
+        if mon.state == Some(StateName::Electing) && !mon.electing_me && acked_peer.is_some() {
+            phrases.push(Phrase::PageMonitorAcked);
         }
         if mon.paused {
-            parts.push(Phrase::PageMonitorPaused);
+            phrases.push(Phrase::PageMonitorPaused);
         }
         let context = Around { scene: self.scene, usual_epoch: 0, lang };
         // Use the short form, which omits the countdown that a screen reader would announce continually.
-        let overlays = label_lines(mon, Detail::Short, context).into_iter();
+        let overlays = overlay_lines(mon, Detail::Short, context).into_iter();
         let overlays = overlays.map(|(line, _)| Phrase::OverlayInName.with("detail", line.text()).text(lang));
-        parts
+        phrases
             .into_iter()
             .map(|phrase| {
                 phrase
@@ -279,7 +279,7 @@ impl Painter<'_> {
                     .with("state", state_word(mon, lang))
                     .with("epoch", u64::from(mon.epoch.unwrap_or_default()))
                     .with("quorum", &quorum)
-                    .with("peer", peer.map_or("", |peer| &peer.name))
+                    .with("peer", acked_peer.map_or("", |peer| &peer.name))
                     .text(lang)
             })
             .chain(overlays)
@@ -288,7 +288,7 @@ impl Painter<'_> {
 }
 
 /// Draws a monitor's circle, rank numeral, crown and state badge.
-fn disc_shapes(mon: &MonScene, (x, y): Point, layout: &Layout) -> Vec<Shape> {
+fn monitor_shapes(mon: &MonScene, (x, y): Point, layout: &Layout) -> Vec<Shape> {
     let (style, radius, is_small) = (Look::of(mon), layout.disc, layout.small());
     let mut shapes = vec![Shape::circle(style.pen(is_small), (x, y), radius)];
     if style == Look::Synchronizing {
@@ -334,17 +334,17 @@ pub(super) fn badge(path: &'static str, (x, y): Point, radius: f32, background: 
 }
 
 /// Returns the angle of a line in degrees, clockwise from the x axis.
-pub(super) fn direction(from: Point, to: Point) -> f32 {
+pub(super) fn angle_degrees(from: Point, to: Point) -> f32 {
     (to.1 - from.1).atan2(to.0 - from.0).to_degrees()
 }
 
 pub(super) fn arrowhead(color: &'static str, from: Point, to: Point) -> Shape {
-    Shape::path(Pen::fill(color).opacity(0.9), "M0 0L-7-4.5V4.5Z", [to.0, to.1, direction(from, to), 1.0])
+    Shape::path(Pen::fill(color).opacity(0.9), "M0 0L-7-4.5V4.5Z", [to.0, to.1, angle_degrees(from, to), 1.0])
 }
 
 /// Returns the most common epoch among the monitors. A tie goes to the highest epoch.
 fn most_common_epoch(scene: &Scene) -> u32 {
     let epochs = || scene.monitors.iter().filter_map(|mon| mon.epoch);
-    let count = |epoch: u32| epochs().filter(|other| *other == epoch).count();
-    epochs().max_by_key(|e| (count(*e), *e)).unwrap_or_default()
+    let count_in_epoch = |epoch: u32| epochs().filter(|other| *other == epoch).count();
+    epochs().max_by_key(|e| (count_in_epoch(*e), *e)).unwrap_or_default()
 }

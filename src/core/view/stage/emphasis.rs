@@ -22,11 +22,11 @@ pub(in crate::view) enum Emphasis {
 impl Emphasis {
     pub(super) fn of(flight: &FlightScene, focus: &Focus) -> Self {
         let Some(phase) = focus.phase.filter(|_| flight.due.is_some()) else { return Self::Normal };
-        let is_leading = |mon| focus.candidate == Some(mon) && flight.epoch == Some(focus.epoch);
-        let is_own_phase = match flight.kind {
+        let is_leading_candidate = |mon| focus.candidate == Some(mon) && flight.epoch == Some(focus.epoch);
+        let is_relevant = match flight.kind {
             Kind::Victory => return Self::Strong,
-            Kind::Propose if is_leading(flight.from) => return Self::Strong,
-            Kind::Ack if is_leading(flight.to) => return Self::Strong,
+            Kind::Propose if is_leading_candidate(flight.from) => return Self::Strong,
+            Kind::Ack if is_leading_candidate(flight.to) => return Self::Strong,
             // A nak shuts its receiver down, so it must not be overlooked.
             Kind::Nak => true,
             // Dim nothing while no election is in progress.
@@ -37,7 +37,7 @@ impl Emphasis {
             }
             _ => matches!(phase, PhaseKind::Recover | PhaseKind::Commit),
         };
-        if is_own_phase { Self::Normal } else { Self::Dimmed }
+        if is_relevant { Self::Normal } else { Self::Dimmed }
     }
 
     pub(in crate::view) const fn pen(self, kind: Kind) -> Pen {

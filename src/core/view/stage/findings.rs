@@ -11,48 +11,48 @@ use crate::view::draw::{Pen, Point, Shape};
 use crate::view::wording::{Lang, Line, Phrase, Role, Tone};
 
 /// The maximum number of findings listed in a label. The last line also shows how many were omitted.
-const MAX_LINES: usize = 2;
+const MAX_FINDING_LINES: usize = 2;
 
 const CLOCK_HANDS: &str = "M0-4.8V0L3.4 2";
 const DISK: &str = "M-4-2.8A4 1.6 0 0 1 4-2.8A4 1.6 0 0 1-4-2.8V2.8A4 1.6 0 0 0 4 2.8V-2.8";
 const EXCLAMATION_MARK: &str = "M0-4.2V1M0 4V4.1";
 const QUESTION_MARK: &str = "M-2.4-2.2A2.4 2.4 0 1 1 1 0Q0 .5 0 1.5M0 4.3V4.4";
 
-fn marks(scene: &Scene, id: MonId) -> impl Iterator<Item = &FindingMark> {
+fn marks_for_monitor(scene: &Scene, id: MonId) -> impl Iterator<Item = &FindingMark> {
     scene.focus.findings.iter().filter(move |mark| mark.monitor == id.0)
 }
 
 /// Removes marks with duplicate labels, so that a monitor with two broken links gets one line.
-fn distinct<'a>(marks: impl Iterator<Item = &'a FindingMark>) -> Vec<&'a FindingMark> {
-    let mut distinct: Vec<&FindingMark> = Vec::new();
+fn dedup_by_label<'a>(marks: impl Iterator<Item = &'a FindingMark>) -> Vec<&'a FindingMark> {
+    let mut unique_marks: Vec<&FindingMark> = Vec::new();
     for mark in marks {
-        if distinct.iter().all(|existing| existing.label != mark.label) {
-            distinct.push(mark);
+        if unique_marks.iter().all(|existing| existing.label != mark.label) {
+            unique_marks.push(mark);
         }
     }
-    distinct
+    unique_marks
 }
 
-fn line(mark: &FindingMark, omitted: usize, lang: Lang) -> Line {
+fn finding_line(mark: &FindingMark, omitted_count: usize, lang: Lang) -> Line {
     let mut line = Line::default();
     match mark.symbol {
         _ if mark.is_possible => line = Strings::MarkPossible.with("label", &mark.label).line(lang),
         MarkSymbol::Note => line.push(Role::Plain, &mark.label),
         _ => line.push(Role::Tone(Tone::Fault), &mark.label),
     }
-    if omitted > 0 {
-        line.push(Role::Dim, &format!(" +{omitted}"));
+    if omitted_count > 0 {
+        line.push(Role::Dim, &format!(" +{omitted_count}"));
     }
     line
 }
 
 /// Enlarges `extent` to fit the monitor's finding lines, including those that are not currently active.
 pub(super) fn reserve_space(extent: &mut Extent, id: MonId, detail: Detail, context: Around<'_>, scale: f32) {
-    let marks = distinct(marks(context.scene, id).filter(|_| detail <= Detail::Name));
+    let marks = dedup_by_label(marks_for_monitor(context.scene, id).filter(|_| detail <= Detail::Name));
     let mut label = Label::default();
     for mark in &marks {
-        label.add(false, line(mark, marks.len().saturating_sub(MAX_LINES), context.lang));
-        if label.lines.len() <= MAX_LINES {
+        label.add(false, finding_line(mark, marks.len().saturating_sub(MAX_FINDING_LINES), context.lang));
+        if label.lines.len() <= MAX_FINDING_LINES {
             extent.highest = extent.highest.max(extent.usual + f32::from(label.height));
         }
     }
@@ -60,33 +60,37 @@ pub(super) fn reserve_space(extent: &mut Extent, id: MonId, detail: Detail, cont
 }
 
 /// Adds findings to a monitor's label and accessible name. The badge shows the most serious one.
-pub(super) fn mark_monitor(disc: &mut Disc, scene: &Scene, layout: &Layout, lang: Lang) {
-    let marks = distinct(marks(scene, disc.id).filter(|mark| mark.is_active));
-    for (number, mark) in (1..).zip(&marks) {
+pub(super) fn mark_monitor(monitor: &mut Disc, scene: &Scene, layout: &Layout, lang: Lang) {
+    let marks = dedup_by_label(marks_for_monitor(scene, monitor.id).filter(|mark| mark.is_active));
+    for (line_number, mark) in (1..).zip(&marks) {
         let phrase = if mark.is_possible { Strings::MarkPossibleInName } else { Phrase::OverlayInName };
-        disc.name += &phrase.with("detail", &mark.label).text(lang);
-        if number <= MAX_LINES && layout.detail <= Detail::Name {
-            disc.label.add(false, line(mark, if number == MAX_LINES { marks.len() - number } else { 0 }, lang));
+        monitor.name += &phrase.with("detail", &mark.label).text(lang);
+        if line_number <= MAX_FINDING_LINES && layout.detail <= Detail::Name {
+            monitor.label.add(
+                false,
+                finding_line(mark, if line_number == MAX_FINDING_LINES { marks.len() - line_number } else { 0 }, lang),
+            );
         }
     }
     let Some(mark) = marks.iter().find(|mark| !matches!(mark.symbol, MarkSymbol::Link(_) | MarkSymbol::Note)) else {
         return;
     };
     // Use the upper left, because the state badge occupies the upper right.
-    let center = (disc.at.0 - disc.r * 0.78, disc.at.1 - disc.r * 0.78);
-    disc.shapes.extend(icon(mark, center, (disc.r * 0.36).clamp(7.5, 14.0)));
+    let center = (monitor.at.0 - monitor.r * 0.78, monitor.at.1 - monitor.r * 0.78);
+    monitor.shapes.extend(icon(mark, center, (monitor.r * 0.36).clamp(7.5, 14.0)));
 }
 
 /// Redraws a link as dotted, with a question mark, if its finding is unconfirmed. By default, every link named in a
 /// finding is drawn as cut.
 pub(super) fn mark_link(link: &mut Link, scene: &Scene, lang: Lang) {
-    let mark = marks(scene, link.a).find(|mark| mark.is_active && mark.symbol == MarkSymbol::Link(link.b.0));
+    let mark =
+        marks_for_monitor(scene, link.a).find(|mark| mark.is_active && mark.symbol == MarkSymbol::Link(link.b.0));
     let Some(mark) = mark.filter(|mark| mark.is_possible) else { return };
     let middle = (link.from.0.midpoint(link.to.0), link.from.1.midpoint(link.to.1));
     link.shapes = vec![Shape::line(Pen::line("fault", 1.75).dotted(5.0), link.from, link.to)];
     link.shapes.extend(icon(mark, middle, 11.0));
-    let name = |id| scene.mon(id).map_or("?", |mon| mon.name.as_str());
-    link.name = Strings::MarkPossibleLink.with("mon", name(link.a)).with("peer", name(link.b)).text(lang);
+    let name_of = |id| scene.mon(id).map_or("?", |mon| mon.name.as_str());
+    link.name = Strings::MarkPossibleLink.with("mon", name_of(link.a)).with("peer", name_of(link.b)).text(lang);
 }
 
 fn icon(mark: &FindingMark, center: Point, radius: f32) -> [Shape; 2] {

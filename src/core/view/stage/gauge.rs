@@ -34,31 +34,34 @@ impl Gauge {
         let bar =
             |pen, width| Shape::new(Form::Boxes(2.0), pen, vec![[place.left_edge(BAR_WIDTH), place.y, width, 5.0]]);
         match self {
-            Self::Lease(LeaseStatus::Valid(Some(until))) => {
-                let share = (until.since(now).0 as f32 / FULL_LEASE_DURATION.0 as f32).min(1.0);
-                vec![bar(Pen::line("peon", 1.0), BAR_WIDTH), bar(Pen::fill("peon"), (share * BAR_WIDTH).ceil())]
+            Self::Lease(LeaseStatus::Valid(Some(expiry))) => {
+                let remaining_fraction = (expiry.since(now).0 as f32 / FULL_LEASE_DURATION.0 as f32).min(1.0);
+                vec![
+                    bar(Pen::line("peon", 1.0), BAR_WIDTH),
+                    bar(Pen::fill("peon"), (remaining_fraction * BAR_WIDTH).ceil()),
+                ]
             }
             Self::Lease(LeaseStatus::Expired | LeaseStatus::TimedOut) => vec![bar(Pen::line("fault", 1.0), BAR_WIDTH)],
             Self::Lease(LeaseStatus::Valid(None) | LeaseStatus::None) => Vec::new(),
-            Self::Versions(versions) => blocks(versions, place),
+            Self::Versions(versions) => version_blocks(versions, place),
         }
     }
 }
 
 /// Draws the latest Paxos versions as blocks, which are solid if committed and dashed otherwise.
-fn blocks(PaxosVersions { committed, accepted }: PaxosVersions, place: Place) -> Vec<Shape> {
-    let last = accepted.unwrap_or(committed);
-    let count = last.min(MAX_BLOCKS);
-    let (left, width) = (place.left_edge(count as f32 * BLOCK_PITCH - 2.0), BLOCK_PITCH - 2.0);
+fn version_blocks(PaxosVersions { committed, accepted }: PaxosVersions, place: Place) -> Vec<Shape> {
+    let last_version = accepted.unwrap_or(committed);
+    let block_count = last_version.min(MAX_BLOCKS);
+    let (left, width) = (place.left_edge(block_count as f32 * BLOCK_PITCH - 2.0), BLOCK_PITCH - 2.0);
     let mut shapes = Vec::new();
-    for index in 0..count {
-        let (version, x) = (last - count + index + 1, left + index as f32 * BLOCK_PITCH);
+    for index in 0..block_count {
+        let (version, x) = (last_version - block_count + index + 1, left + index as f32 * BLOCK_PITCH);
         let (pen, text_color) = match version <= committed {
             true => (Pen::fill("ink-2"), "panel"),
             false => (Pen::line("electing", 1.25).dashed(3.0, 2.0), "electing-ink"),
         };
         shapes.push(Shape::new(Form::Boxes(2.0), pen, vec![[x, place.y, width, 14.0]]));
-        if last <= MAX_NUMBERED_VERSION {
+        if last_version <= MAX_NUMBERED_VERSION {
             let font = Type::new(text_color, 11.0).weight(600).anchor(Anchor::Middle);
             shapes.push(Shape::text(Line::plain(version.to_string()), (x + width / 2.0, place.y + 11.0), font));
         }

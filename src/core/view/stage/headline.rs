@@ -12,9 +12,9 @@ use crate::view::wording::{Lang, Line, Tone};
 pub(in crate::view) fn stage_verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
     let verdict = verdict(scene, now, lang);
     let Some(headline) = election_headline(scene, lang) else { return verdict };
-    let mut line = verdict.headline;
-    line.append(&verdict.count);
-    Verdict { headline, count: Line::default(), line, since: verdict.since }
+    let mut second_line = verdict.headline;
+    second_line.append(&verdict.count);
+    Verdict { headline, count: Line::default(), line: second_line, since: verdict.since }
 }
 
 fn election_headline(scene: &Scene, lang: Lang) -> Option<Line> {
@@ -29,7 +29,7 @@ fn election_headline(scene: &Scene, lang: Lang) -> Option<Line> {
     };
     let side = &scene.focus.side;
     let monitors = scene.monitors.iter().filter(|mon| side.is_empty() || side.contains(&mon.id));
-    let active = monitors.filter(|mon| mon.state == Some(state) && mon.participating && !mon.paused);
-    let epoch = active.filter_map(|mon| mon.epoch).max()?;
+    let participants = monitors.filter(|mon| mon.state == Some(state) && mon.participating && !mon.paused);
+    let epoch = participants.filter_map(|mon| mon.epoch).max()?;
     Some(phrase.with("epoch", u64::from(epoch)).toned_line(Tone::of(state), lang))
 }

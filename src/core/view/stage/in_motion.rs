@@ -1,7 +1,7 @@
 //! The parts of the cluster view that change every frame: messages in flight and timer arcs. Their buffers are reused
 //! between frames.
 
-use super::crowd::vote_card;
+use super::crowd::vote_card_bounds;
 use super::display::arrowhead;
 use super::emphasis::Emphasis;
 use super::label::Detail;
@@ -28,9 +28,9 @@ pub struct FlyingMessage {
     /// The id of the event that sent the message.
     pub id: u32,
     /// Whether a cut or a pause is holding the message.
-    pub(in crate::view) held: bool,
+    pub(in crate::view) is_held: bool,
     /// The size of the queue of held messages that this message represents.
-    pub(in crate::view) queue: Queue,
+    pub(in crate::view) queue: QueueSize,
 }
 
 /// The text beside a message: `propose 5` if it is emphasized, or else only the epoch.
@@ -72,13 +72,13 @@ impl MessageLabel {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::view) struct Queue {
+pub(in crate::view) struct QueueSize {
     length: u16,
     /// Whether the scene omits some of the queued messages.
     has_more: bool,
 }
 
-impl Queue {
+impl QueueSize {
     /// Draws the queue length beside a message at `(x, y)`. Returns `None` unless several messages are queued.
     pub(in crate::view) fn label(self, (x, y): Point, scale: f32) -> Option<Shape> {
         let text = || Line::plain(format!("×{}{}", self.length, if self.has_more { "+" } else { "" }));
@@ -92,7 +92,7 @@ impl Queue {
 pub(in crate::view) struct TimerArc {
     pub center: Point,
     /// The fraction of the timer that remains, from 0 to 1.
-    pub remaining: f32,
+    pub remaining_fraction: f32,
     pub color: &'static str,
 }
 
@@ -104,11 +104,11 @@ pub struct Moving {
     /// The radius of the timers' arcs.
     pub(in crate::view) arc_radius: f32,
     /// The width and opacity of the trails, which get fainter as the number of messages grows.
-    trails: Option<(f32, f32)>,
+    trail_style: Option<(f32, f32)>,
     /// The scale factor of the message glyphs.
     pub(in crate::view) scale: f32,
     /// For each link with held messages: its ends, the id of the message that is drawn, and the queue.
-    queues: Vec<((MonId, MonId), u32, Queue)>,
+    queues: Vec<((MonId, MonId), u32, QueueSize)>,
 }
 
 /// The distance of a queue from the end of its link, as a fraction of the link's length. This keeps the queue clear of
@@ -140,7 +140,7 @@ impl Moving {
         self.count_queues(scene, layout);
         let message_count =
             visible_flights(scene, layout).filter(|(flight, _)| flight.due.is_some()).count() + self.queues.len();
-        self.trails = match message_count {
+        self.trail_style = match message_count {
             ..=20 => Some((2.0, 0.45)),
             21..=150 => Some((1.25, 0.26)),
             _ => None,
@@ -157,7 +157,7 @@ impl Moving {
         for (flight, emphasis) in visible_flights(scene, layout) {
             let progress = flight_progress(flight, now, reduced_motion);
             match self.queue_of(flight) {
-                None | Some((_, Queue { length: 1, .. })) => {
+                None | Some((_, QueueSize { length: 1, .. })) => {
                     self.marks.extend(place_message(flight, emphasis, layout, progress, show_epochs))
                 }
                 Some((id, queue)) if id == flight.id => {
@@ -168,7 +168,7 @@ impl Moving {
                 Some(_) => {}
             }
         }
-        self.omit_overlapping_labels(layout, scene.focus.candidate.and_then(|mon| vote_card(mon, layout)));
+        self.omit_overlapping_labels(layout, scene.focus.candidate.and_then(|mon| vote_card_bounds(mon, layout)));
         self.timer_arcs.clear();
         for mon in &scene.monitors {
             let (Some(timer), Some(spot)) = (mon.timer, layout.spot(mon.id)) else {
@@ -178,36 +178,36 @@ impl Moving {
             let remaining = deadline.since(now).0 as f32 / timer.length.0.max(1) as f32;
             self.timer_arcs.push(TimerArc {
                 center: (spot.x, spot.y),
-                remaining: remaining.min(1.0),
+                remaining_fraction: remaining.min(1.0),
                 color: mon.state.map_or("edge", |state| Tone::of(state).name()),
             });
         }
     }
 
-    fn omit_overlapping_labels(&mut self, layout: &Layout, votes: Option<Rect>) {
-        let mut kept: Vec<(Kind, Rect)> = Vec::new();
-        let mut strong: Vec<_> =
+    fn omit_overlapping_labels(&mut self, layout: &Layout, vote_card_area: Option<Rect>) {
+        let mut kept_labels: Vec<(Kind, Rect)> = Vec::new();
+        let mut emphasized_indices: Vec<_> =
             (0..self.marks.len()).filter(|index| self.marks[*index].emphasis == Emphasis::Strong).collect();
         // Acks are rarer than proposals, so their labels take precedence.
-        strong.sort_by_key(|index| self.marks[*index].kind == Kind::Propose);
-        for index in strong {
+        emphasized_indices.sort_by_key(|index| self.marks[*index].kind == Kind::Propose);
+        for index in emphasized_indices {
             let message = self.marks[index];
             let Some(label) = message.label else { continue };
             let bounds = label.bounds((message.x, message.y), layout);
             let is_crowded = layout.spots.len() > MAX_MONITORS_WITH_ALL_LABELS;
-            let covers = |other: &FlyingMessage| {
+            let label_covers = |other: &FlyingMessage| {
                 other.emphasis == Emphasis::Strong
                     && other.id != message.id
                     && bounds.meets_disc((other.x, other.y), 6.0)
             };
-            if kept.iter().any(|(kind, other)| other.meets(bounds) || is_crowded && *kind == message.kind)
+            if kept_labels.iter().any(|(kind, other)| other.meets(bounds) || is_crowded && *kind == message.kind)
                 || layout.spots.iter().any(|spot| bounds.meets_disc((spot.x, spot.y), layout.disc))
-                || votes.is_some_and(|votes| votes.meets(bounds))
-                || !is_crowded && self.marks.iter().any(covers)
+                || vote_card_area.is_some_and(|votes| votes.meets(bounds))
+                || !is_crowded && self.marks.iter().any(label_covers)
             {
                 self.marks[index].label = None;
             } else {
-                kept.push((message.kind, bounds));
+                kept_labels.push((message.kind, bounds));
             }
         }
     }
@@ -215,23 +215,25 @@ impl Moving {
     /// Counts the held messages on each link. The oldest one represents the queue.
     fn count_queues(&mut self, scene: &Scene, layout: &Layout) {
         self.queues.clear();
-        let held = scene.flights.chunk_by(|a, b| (a.from, a.to, a.due) == (b.from, b.to, b.due));
-        for flights in held.filter(|queue| queue[0].due.is_none() && !layout.separates(queue[0].from, queue[0].to)) {
+        let flight_groups = scene.flights.chunk_by(|a, b| (a.from, a.to, a.due) == (b.from, b.to, b.due));
+        for flights in
+            flight_groups.filter(|queue| queue[0].due.is_none() && !layout.separates(queue[0].from, queue[0].to))
+        {
             let (link, id) = (link_of(&flights[0]), flights[0].id);
             let has_more = flights.len() >= MAX_HELD_PER_LINK && scene.more.iter().any(|omitted| *omitted > 0);
             let length = flights.len() as u16;
             match self.queues.binary_search_by_key(&link, |queue| queue.0) {
                 Ok(index) => {
-                    let (_, oldest, queue) = &mut self.queues[index];
-                    *oldest = id.min(*oldest);
-                    *queue = Queue { length: queue.length + length, has_more: queue.has_more || has_more };
+                    let (_, oldest_id, queue) = &mut self.queues[index];
+                    *oldest_id = id.min(*oldest_id);
+                    *queue = QueueSize { length: queue.length + length, has_more: queue.has_more || has_more };
                 }
-                Err(index) => self.queues.insert(index, (link, id, Queue { length, has_more })),
+                Err(index) => self.queues.insert(index, (link, id, QueueSize { length, has_more })),
             }
         }
     }
 
-    fn queue_of(&self, flight: &FlightScene) -> Option<(u32, Queue)> {
+    fn queue_of(&self, flight: &FlightScene) -> Option<(u32, QueueSize)> {
         let index = self.queues.binary_search_by_key(&link_of(flight), |queue| queue.0).ok();
         index.filter(|_| flight.due.is_none()).map(|index| (self.queues[index].1, self.queues[index].2))
     }
@@ -255,7 +257,8 @@ impl Moving {
     pub fn looks_like(&self, other: &Self, pixel_ratio: f32) -> bool {
         let circumference = std::f32::consts::TAU * self.arc_radius * pixel_ratio;
         let is_close = |(a, b): (&TimerArc, &TimerArc)| {
-            (a.center, a.color) == (b.center, b.color) && (a.remaining - b.remaining).abs() * circumference < 1.0
+            (a.center, a.color) == (b.center, b.color)
+                && (a.remaining_fraction - b.remaining_fraction).abs() * circumference < 1.0
         };
         self.timer_arcs.len() == other.timer_arcs.len()
             && self.timer_arcs.iter().zip(&other.timer_arcs).all(is_close)
@@ -268,38 +271,38 @@ impl Moving {
     pub fn shapes(&self) -> Vec<Shape> {
         let arc = |timer: &TimerArc, fraction| [timer.center.0, timer.center.1, self.arc_radius, fraction];
         let tracks = self.timer_arcs.iter().map(|timer| arc(timer, 1.0)).collect();
-        let mut out = vec![Shape::new(Form::Circles, Pen::line("line", 1.0), tracks)];
-        for timer in self.timer_arcs.iter().filter(|timer| timer.remaining > 0.0) {
-            let instances = vec![arc(timer, timer.remaining)];
-            out.push(Shape::new(Form::Circles, Pen::line(timer.color, 2.0), instances));
+        let mut shapes = vec![Shape::new(Form::Circles, Pen::line("line", 1.0), tracks)];
+        for timer in self.timer_arcs.iter().filter(|timer| timer.remaining_fraction > 0.0) {
+            let instances = vec![arc(timer, timer.remaining_fraction)];
+            shapes.push(Shape::new(Form::Circles, Pen::line(timer.color, 2.0), instances));
         }
         for emphasis in [Emphasis::Dimmed, Emphasis::Normal, Emphasis::Strong] {
-            self.add_messages(emphasis, &mut out);
+            self.add_messages(emphasis, &mut shapes);
         }
-        out.extend(self.marks.iter().filter_map(|message| Some(message.label?.shape((message.x, message.y)))));
-        out.extend(self.marks.iter().filter_map(|message| message.queue.label((message.x, message.y), self.scale)));
-        out.retain(|shape| !shape.at.is_empty());
-        out
+        shapes.extend(self.marks.iter().filter_map(|message| Some(message.label?.shape((message.x, message.y)))));
+        shapes.extend(self.marks.iter().filter_map(|message| message.queue.label((message.x, message.y), self.scale)));
+        shapes.retain(|shape| !shape.at.is_empty());
+        shapes
     }
 
     fn add_messages(&self, emphasis: Emphasis, out: &mut Vec<Shape>) {
         let messages: Vec<_> = self.marks.iter().filter(|message| message.emphasis == emphasis).collect();
         let scale = self.scale * emphasis.scale();
-        let trails = match emphasis {
+        let trail_style = match emphasis {
             Emphasis::Dimmed => None,
-            Emphasis::Normal => self.trails,
+            Emphasis::Normal => self.trail_style,
             Emphasis::Strong => Some((if messages.len() > 10 { 1.25 } else { 2.5 }, 1.0)),
         };
         let mut glyphs = Vec::new();
         for kind in Kind::ALL.into_iter().filter(|_| !messages.is_empty()) {
             let glyph = glyph::of(kind);
-            for held in [false, true] {
-                let batch = messages.iter().filter(|message| (message.kind, message.held) == (kind, held));
+            for is_held in [false, true] {
+                let batch = messages.iter().filter(|message| (message.kind, message.is_held) == (kind, is_held));
                 let instances: Vec<_> = batch.clone().map(|m| [m.x, m.y, 0.0, scale]).collect();
                 if instances.is_empty() {
                     continue;
                 }
-                if let Some((width, opacity)) = trails.filter(|_| !held) {
+                if let Some((width, opacity)) = trail_style.filter(|_| !is_held) {
                     let instances = batch.clone().map(|m| [m.tail.0, m.tail.1, m.x, m.y]).collect();
                     out.push(Shape::new(Form::Lines, Pen::line(glyph.hue, width).opacity(opacity), instances));
                 }
@@ -310,11 +313,11 @@ impl Moving {
                     let heads = batch.map(|m| arrowhead(glyph.hue, m.tail, m.target));
                     out.extend(heads.map(|head| Shape { pen: head.pen.opacity(0.35), ..head }));
                 }
-                let pen = if held { glyph.pen().opacity(0.55) } else { emphasis.pen(kind) };
+                let pen = if is_held { glyph.pen().opacity(0.55) } else { emphasis.pen(kind) };
                 glyphs.push(Shape::new(Form::Path(glyph.path.into()), pen, instances));
             }
         }
-        if trails.is_some() {
+        if trail_style.is_some() {
             // Draw a background halo, so that trails and links do not show through the message glyphs.
             let halos = messages.iter().map(|m| [m.x, m.y, 10.5 * scale, 1.0]).collect();
             out.push(Shape::new(Form::Circles, Pen::fill("bg"), halos));
@@ -325,14 +328,14 @@ impl Moving {
 
 /// Returns the fraction of its path that a message has traveled.
 fn flight_progress(flight: &FlightScene, now: Time, reduced_motion: bool) -> f32 {
-    let held = f32::from(flight.held_at) / 1000.0;
-    let Some(due) = flight.due else { return held };
+    let held_fraction = f32::from(flight.held_at) / 1000.0;
+    let Some(due) = flight.due else { return held_fraction };
     if reduced_motion {
         return 0.5;
     }
     // A message that is released by a heal continues from where it was held.
     let elapsed_fraction = now.since(flight.sent).0 as f32 / due.since(flight.sent).0.max(1) as f32;
-    held + (1.0 - held) * elapsed_fraction.min(1.0)
+    held_fraction + (1.0 - held_fraction) * elapsed_fraction.min(1.0)
 }
 
 fn place_message(
@@ -342,10 +345,10 @@ fn place_message(
     progress: f32,
     show_epochs: bool,
 ) -> Option<FlyingMessage> {
-    let lane = layout.lane();
+    let lane_offset = layout.lane();
     let padding = if layout.disc < 18.0 { 9.0 } else { 14.0 };
-    let (a, b) = layout.way(flight.from, flight.to, lane, padding)?;
-    let (tail, target) = layout.way(flight.from, flight.to, lane, 4.0)?;
+    let (a, b) = layout.way(flight.from, flight.to, lane_offset, padding)?;
+    let (tail, target) = layout.way(flight.from, flight.to, lane_offset, 4.0)?;
     let (dx, dy) = (b.0 - a.0, b.1 - a.1);
     let distance = f32::hypot(dx, dy).max(1.0);
     let (x, y) = (a.0 + dx * progress, a.1 + dy * progress);
@@ -356,7 +359,7 @@ fn place_message(
         let (ux, uy) = (dx / distance, dy / distance);
         // Put the label to the right of the path, unless that side is outside the ring, near the monitors' labels.
         let (center, _) = layout.ring_of(flight.from);
-        let is_outward = -uy * (x - center.0) + ux * (y - center.1) > lane + 1.0;
+        let is_outward = -uy * (x - center.0) + ux * (y - center.1) > lane_offset + 1.0;
         let is_flipped = is_outward && (is_strong && uy.abs() > 0.3 || layout.detail != Detail::Full);
         let (nx, ny) = if is_flipped { (uy, -ux) } else { (-uy, ux) };
         let label = MessageLabel { offset: (nx * 15.0, ny * 15.0), kind: None, epoch, size: 11.0 };
@@ -366,11 +369,17 @@ fn place_message(
         let size = if layout.detail == Detail::Full { 14.0 } else { 12.0 };
         let label = MessageLabel { kind: Some(flight.kind), size, ..label };
         let half_width = label.half_width(layout);
-        let across = 12.0 + nx.abs() * half_width + ny.abs() * size / 2.0;
+        let normal_offset = 12.0 + nx.abs() * half_width + ny.abs() * size / 2.0;
         // Near either end, the label stays behind or ahead of the message, clear of the monitor.
         let margin = (ux.abs() * half_width).min(distance / 2.0);
-        let along = (distance * progress).max(margin).min(distance - margin) - distance * progress;
-        MessageLabel { offset: ((nx * across + ux * along).round(), (ny * across + uy * along).round()), ..label }
+        let tangent_offset = (distance * progress).max(margin).min(distance - margin) - distance * progress;
+        MessageLabel {
+            offset: (
+                (nx * normal_offset + ux * tangent_offset).round(),
+                (ny * normal_offset + uy * tangent_offset).round(),
+            ),
+            ..label
+        }
     });
     Some(FlyingMessage {
         x,
@@ -381,7 +390,7 @@ fn place_message(
         emphasis,
         kind: flight.kind,
         id: flight.id,
-        held: flight.due.is_none(),
-        queue: Queue::default(),
+        is_held: flight.due.is_none(),
+        queue: QueueSize::default(),
     })
 }

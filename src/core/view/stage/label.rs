@@ -3,7 +3,7 @@
 use super::findings;
 use super::gauge::Gauge;
 use super::overlay::MonitorOverlay;
-use super::overlay_drawing::{has_room_for_overlays, label_lines};
+use super::overlay_drawing::{has_room_for_overlays, overlay_lines};
 use super::scene::{MonScene, Scene};
 use crate::mon::{MonId, Rank, Span};
 use crate::scenario::StateName;
@@ -133,13 +133,14 @@ impl Label {
     /// Returns the width in CSS pixels, for a font `scale` times as wide as
     /// [`text_width`](crate::view::draw::text_width) assumes.
     pub fn width(&self, detail: Detail, scale: f32) -> f32 {
-        let badge = self.badge().zip(self.lines.first()).map(|(badge, name)| {
-            let indent = if badge.baseline == name.baseline { name.width(detail, scale) + BADGE_GAP } else { 0.0 };
-            indent + badge_width(&badge.line, detail, scale)
+        let badge_right = self.badge().zip(self.lines.first()).map(|(badge_right, name)| {
+            let indent =
+                if badge_right.baseline == name.baseline { name.width(detail, scale) + BADGE_GAP } else { 0.0 };
+            indent + badge_width(&badge_right.line, detail, scale)
         });
-        let text_widths = self.text_lines().map(|line| line.width(detail, scale)).chain(badge);
-        let ballot = self.ballot.iter().map(|b| f32::from(b.width()));
-        text_widths.chain(ballot).fold(0.0, f32::max)
+        let text_widths = self.text_lines().map(|line| line.width(detail, scale)).chain(badge_right);
+        let ballot_width = self.ballot.iter().map(|b| f32::from(b.width()));
+        text_widths.chain(ballot_width).fold(0.0, f32::max)
     }
 }
 
@@ -187,7 +188,7 @@ pub(super) fn label_for_question(mon: &MonScene, detail: Detail, context: Around
 
 fn with_overlays(mut label: Label, mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
     if detail <= Detail::Name {
-        for (line, gauge) in label_lines(mon, detail, context) {
+        for (line, gauge) in overlay_lines(mon, detail, context) {
             label.add(false, line);
             label.height += gauge.map_or(0, Gauge::height);
         }
@@ -200,7 +201,7 @@ fn base_label(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
     match detail {
         Detail::Bare => return label,
         Detail::Name | Detail::Radial => {
-            label.add(true, name_and_exceptions(mon, context));
+            label.add(true, compact_name_line(mon, context));
             return label;
         }
         Detail::Full | Detail::Short | Detail::Tiny => {}
@@ -208,17 +209,18 @@ fn base_label(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
     let lang = context.lang;
     label.add(true, Phrase::Mon.with("mon", &mon.name).line(lang));
     let is_crowded = detail == Detail::Tiny && context.all() > 5;
-    if is_crowded && votes(mon).is_some() {
+    if is_crowded && candidate_votes(mon).is_some() {
         label.add(false, status_line(mon, detail, context));
         return label;
     }
     let is_stacked = detail == Detail::Tiny && !is_crowded;
     if is_stacked {
         // There is no room for state and epoch side by side.
-        let acked = Some(status_line(mon, detail, context)).filter(|line| !line.is_empty() && is_voter(mon));
+        let ack_line = Some(status_line(mon, detail, context)).filter(|line| !line.is_empty() && is_voter(mon));
         // An overlay takes the place of the word "candidate", which the vote boxes imply.
-        if votes(mon).is_none() || has_room_for_overlays(context) || mon.overlay == MonitorOverlay::default() {
-            label.add(false, acked.unwrap_or_else(|| state_only_line(mon, detail, lang)));
+        if candidate_votes(mon).is_none() || has_room_for_overlays(context) || mon.overlay == MonitorOverlay::default()
+        {
+            label.add(false, ack_line.unwrap_or_else(|| state_only_line(mon, detail, lang)));
         }
         if shows_epoch(mon) {
             label.add_badge(epoch_badge(mon, lang), detail);
@@ -233,7 +235,7 @@ fn base_label(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
             label.add_badge(epoch_badge(mon, lang), detail);
         }
     }
-    let shown_votes = if context.all() > 5 { leading_votes(mon, context) } else { votes(mon) };
+    let shown_votes = if context.all() > 5 { leading_votes(mon, context) } else { candidate_votes(mon) };
     if let Some(votes) = shown_votes.filter(|_| !is_crowded) {
         let (cell_size, height) = match (detail, context.all()) {
             (Detail::Full, _) => (16, 26),
@@ -256,17 +258,17 @@ fn base_label(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
     label
 }
 
-fn votes(mon: &MonScene) -> Option<&[Rank]> {
+fn candidate_votes(mon: &MonScene) -> Option<&[Rank]> {
     (mon.state == Some(StateName::Electing) && mon.electing_me && mon.participating).then_some(&mon.acked_me)
 }
 
 /// Returns a candidate's votes, unless it can reach a rival with more votes, or with as many and a lower rank. An
 /// unpaused candidate always beats a paused one.
 pub(super) fn leading_votes<'a>(mon: &'a MonScene, context: Around<'_>) -> Option<&'a [Rank]> {
-    let standing = |mon: &MonScene| Some((!mon.paused, votes(mon)?.len(), std::cmp::Reverse(mon.rank)));
+    let ranking_key = |mon: &MonScene| Some((!mon.paused, candidate_votes(mon)?.len(), std::cmp::Reverse(mon.rank)));
     let is_ahead =
-        |rival: &MonScene| standing(rival) > standing(mon) && !context.scene.cuts.contains(&(mon.id, rival.id));
-    votes(mon).filter(|_| !context.scene.monitors.iter().any(is_ahead))
+        |rival: &MonScene| ranking_key(rival) > ranking_key(mon) && !context.scene.cuts.contains(&(mon.id, rival.id));
+    candidate_votes(mon).filter(|_| !context.scene.monitors.iter().any(is_ahead))
 }
 
 fn is_voter(mon: &MonScene) -> bool {
@@ -279,9 +281,9 @@ fn shows_epoch(mon: &MonScene) -> bool {
 }
 
 fn state_only_line(mon: &MonScene, detail: Detail, lang: Lang) -> Line {
-    let is_long = detail == Detail::Tiny && mon.state == Some(StateName::Synchronizing);
-    let phrase = if is_long { Phrase::TinySync } else { Phrase::LabelStateAlone };
-    phrase.with("state", state_word(mon, lang)).toned_line(tone(mon), lang)
+    let needs_abbreviation = detail == Detail::Tiny && mon.state == Some(StateName::Synchronizing);
+    let phrase = if needs_abbreviation { Phrase::TinySync } else { Phrase::LabelStateAlone };
+    phrase.with("state", state_word(mon, lang)).toned_line(state_tone(mon), lang)
 }
 
 pub fn state_word(mon: &MonScene, lang: Lang) -> &'static str {
@@ -293,7 +295,7 @@ pub fn state_word(mon: &MonScene, lang: Lang) -> &'static str {
     }
 }
 
-fn tone(mon: &MonScene) -> Tone {
+fn state_tone(mon: &MonScene) -> Tone {
     mon.state.map_or(Tone::Down, Tone::of)
 }
 
@@ -316,40 +318,41 @@ pub(in crate::view) fn state_line(mon: &MonScene, lang: Lang) -> Line {
     Phrase::LabelState
         .with("state", state_word(mon, lang))
         .with("epoch", u64::from(mon.epoch.unwrap_or_default()))
-        .toned_line(tone(mon), lang)
+        .toned_line(state_tone(mon), lang)
 }
 
 /// Returns the last line of a label, such as the monitor's votes, quorum or pending timeout.
 fn status_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line {
-    let (lang, is_full) = (context.lang, detail == Detail::Full);
+    let (lang, is_full_detail) = (context.lang, detail == Detail::Full);
     let time_left = mon.timer.and_then(|t| Some(lang.span_left(t.at?.since(context.scene.now))));
     let time_left = time_left.as_deref();
     let choose_phrase = |with_timer: Phrase, without_timer: Phrase| {
-        if is_full && time_left.is_some() { with_timer } else { without_timer }
+        if is_full_detail && time_left.is_some() { with_timer } else { without_timer }
     };
     // Measure all names rather than only the quorum's, so that the widest label is known in advance.
     let lists_names = context.scene.monitors.iter().map(|m| m.name.len() + 1).sum::<usize>() <= MAX_QUORUM_CHARS;
-    let quorum = if mon.state == Some(StateName::Leader) { context.scene.names_of(mon.quorum) } else { String::new() };
-    let acked = mon.leader_acked.map(|rank| context.name_of(rank));
+    let quorum_names =
+        if mon.state == Some(StateName::Leader) { context.scene.names_of(mon.quorum) } else { String::new() };
+    let acked_name = mon.leader_acked.map(|rank| context.name_of(rank));
     let Some(state) = mon.state else {
         return Line::default();
     };
     let phrase = match state {
         _ if mon.paused => Phrase::LabelPaused,
-        StateName::Down => return down_line(mon, is_full, lang),
+        StateName::Down => return down_line(mon, is_full_detail, lang),
         StateName::Synchronizing if detail == Detail::Full => Phrase::LabelCopies,
         StateName::Leader if mon.active && context.scene.leader != Some(mon.id) => Phrase::LabelStale,
         StateName::Leader if detail != Detail::Tiny && lists_names => Phrase::LabelQuorum,
         StateName::Leader if detail != Detail::Tiny => Phrase::LabelQuorumOf,
-        StateName::Peon if time_left.is_some() && is_full => Phrase::LabelLease,
+        StateName::Peon if time_left.is_some() && is_full_detail => Phrase::LabelLease,
         StateName::Peon if time_left.is_some() && detail == Detail::Short => Phrase::ShortLease,
         StateName::Probing if detail != Detail::Tiny => choose_phrase(Phrase::LabelFound, Phrase::LabelFoundAlone),
         StateName::Electing if !mon.participating => Phrase::LabelNoPart,
         StateName::Electing if mon.electing_me && detail == Detail::Tiny && context.all() > 5 => Phrase::TinyVotes,
         StateName::Electing if mon.electing_me && detail == Detail::Tiny => return Line::default(),
         StateName::Electing if mon.electing_me => choose_phrase(Phrase::LabelVotes, Phrase::LabelVotesAlone),
-        StateName::Electing if acked.is_some() && detail == Detail::Tiny => Phrase::TinyAcked,
-        StateName::Electing if acked.is_some() => choose_phrase(Phrase::LabelAcked, Phrase::LabelAckedAlone),
+        StateName::Electing if acked_name.is_some() && detail == Detail::Tiny => Phrase::TinyAcked,
+        StateName::Electing if acked_name.is_some() => choose_phrase(Phrase::LabelAcked, Phrase::LabelAckedAlone),
         StateName::Electing if time_left.is_some() => Phrase::LabelWaits,
         _ => return Line::default(),
     };
@@ -360,13 +363,13 @@ fn status_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line {
         .with("need", context.need() as u64)
         .with("all", context.all() as u64)
         .with("n", mon.quorum.len() as u64)
-        .with("quorum", &quorum)
-        .with("mon", acked.unwrap_or_default())
-        .toned_line(tone(mon), lang)
+        .with("quorum", &quorum_names)
+        .with("mon", acked_name.unwrap_or_default())
+        .toned_line(state_tone(mon), lang)
 }
 
-fn down_line(mon: &MonScene, is_full: bool, lang: Lang) -> Line {
-    let Some(down) = mon.down.filter(|_| is_full) else {
+fn down_line(mon: &MonScene, is_full_detail: bool, lang: Lang) -> Line {
+    let Some(down) = mon.down.filter(|_| is_full_detail) else {
         return Line::default();
     };
     let phrase = match down {
@@ -377,7 +380,7 @@ fn down_line(mon: &MonScene, is_full: bool, lang: Lang) -> Line {
     phrase.with("at", thousandths(down.since.0)).line(lang)
 }
 
-fn name_and_exceptions(mon: &MonScene, context: Around<'_>) -> Line {
+fn compact_name_line(mon: &MonScene, context: Around<'_>) -> Line {
     let lang = context.lang;
     let mut line = Phrase::Mon.with("mon", &mon.name).line(lang);
     let phrase = match mon.state {
@@ -403,7 +406,7 @@ fn name_and_exceptions(mon: &MonScene, context: Around<'_>) -> Line {
 /// Returns the maximum width of a monitor's label, with its typical and maximum heights.
 pub fn extent(id: MonId, detail: Detail, context: Around<'_>, scale: f32) -> Extent {
     let mut extent = Extent::default();
-    for (sample, state) in samples(id, context) {
+    for (sample, state) in worst_case_samples(id, context) {
         let label = label(&sample, detail, context);
         extent.width = extent.width.max(label.width(detail, scale));
         extent.highest = extent.highest.max(f32::from(label.height));
@@ -423,12 +426,12 @@ pub struct Extent {
 }
 
 /// Returns a copy of a monitor in each state, with the values that make its label largest.
-fn samples(id: MonId, context: Around<'_>) -> Vec<(MonScene, StateName)> {
+fn worst_case_samples(id: MonId, context: Around<'_>) -> Vec<(MonScene, StateName)> {
     let Some(mon) = context.scene.monitors.iter().find(|m| m.id == id) else {
         return Vec::new();
     };
     let ranks: Vec<Rank> = context.scene.monitors.iter().filter_map(|m| m.rank).collect();
-    let longest = context.scene.monitors.iter().max_by_key(|m| m.name.len());
+    let longest_named_mon = context.scene.monitors.iter().max_by_key(|m| m.name.len());
     let states = [
         StateName::Down,
         StateName::Probing,
@@ -449,7 +452,7 @@ fn samples(id: MonId, context: Around<'_>) -> Vec<(MonScene, StateName)> {
         sample.acked_me.clone_from(&ranks);
         sample.quorum = ranks.iter().copied().collect();
         sample.outside_quorum = 1;
-        sample.leader_acked = longest.and_then(|m| m.rank);
+        sample.leader_acked = longest_named_mon.and_then(|m| m.rank);
         sample.down = Some(super::scene::DownScene { since: context.scene.now + Span::from_secs(99), killed: true });
         sample.timer = Some(super::scene::TimerScene {
             timer: crate::mon::Timer::Election,

@@ -23,7 +23,7 @@ pub(super) fn label_shapes(label: &Label, place: Place, layout: &Layout, scene: 
         shapes.extend(badge_shapes(badge, left + indent, width, place.y, is_inline));
     }
     let lines = label.text_lines();
-    shapes.extend(lines.map(|line| text(line, if line.name { name_place } else { place }, layout.detail)));
+    shapes.extend(lines.map(|line| text_shape(line, if line.name { name_place } else { place }, layout.detail)));
     shapes.extend(label.ballot.iter().flat_map(|ballot| ballot_shapes(ballot, place, scene)));
     shapes
 }
@@ -46,7 +46,7 @@ fn badge_shapes(badge: &LabelLine, left: f32, width: f32, top: f32, is_inline: b
     ]
 }
 
-fn text(line: &LabelLine, place: Place, detail: Detail) -> Shape {
+fn text_shape(line: &LabelLine, place: Place, detail: Detail) -> Shape {
     let font = match line.name {
         true if detail > Detail::Short => Type::new("ink", 12.0).weight(600),
         true => Type::new("ink", 14.0).weight(600),
@@ -64,31 +64,31 @@ fn text(line: &LabelLine, place: Place, detail: Detail) -> Shape {
 }
 
 fn ballot_shapes(ballot: &Ballot, place: Place, scene: &Scene) -> Vec<Shape> {
-    let (cell, height) = (f32::from(ballot.cell), f32::from(ballot.height()));
+    let (cell_width, height) = (f32::from(ballot.cell), f32::from(ballot.height()));
     let left = place.left_edge(f32::from(ballot.width()));
     let top = place.y + f32::from(ballot.top);
-    let cells = (0..u16::from(ballot.all)).map(|i| left + f32::from(ballot.left(i)));
-    let boxes = |pen, lefts: Vec<f32>| {
-        let corner = if ballot.cell > 6 { 2.0 } else { 0.5 };
-        let instances = lefts.into_iter().map(|x| [x, top, cell, height]).collect();
-        Shape::new(Form::Boxes(corner), pen, instances)
+    let cell_lefts = (0..u16::from(ballot.all)).map(|i| left + f32::from(ballot.left(i)));
+    let draw_boxes = |pen, lefts: Vec<f32>| {
+        let corner_radius = if ballot.cell > 6 { 2.0 } else { 0.5 };
+        let instances = lefts.into_iter().map(|x| [x, top, cell_width, height]).collect();
+        Shape::new(Form::Boxes(corner_radius), pen, instances)
     };
-    let votes = ballot.votes.len();
-    let (empty, full) = (Pen::line("electing", 1.0), Pen::fill("electing"));
+    let vote_count = ballot.votes.len();
+    let (empty_pen, filled_pen) = (Pen::line("electing", 1.0), Pen::fill("electing"));
     let mut shapes = vec![
-        boxes(full.edged("electing", 1.0), cells.clone().take(votes).collect()),
-        boxes(empty, cells.clone().skip(votes).collect()),
+        draw_boxes(filled_pen.edged("electing", 1.0), cell_lefts.clone().take(vote_count).collect()),
+        draw_boxes(empty_pen, cell_lefts.clone().skip(vote_count).collect()),
     ];
     shapes.retain(|shape| !shape.at.is_empty());
     if ballot.numbered() {
         let font = Type::new("panel", 11.0).weight(700).anchor(Anchor::Middle);
         let names_fit = scene.monitors.iter().all(|mon| mon.name.chars().count() == 1);
-        let voter = |(x, rank): (f32, &Rank)| {
+        let voter_label = |(x, rank): (f32, &Rank)| {
             let mon = scene.monitors.iter().find(|mon| names_fit && mon.rank == Some(*rank));
             let text = mon.map_or_else(|| rank.0.to_string(), |mon| mon.name.clone());
-            Shape::text(Line::plain(text), (x + cell / 2.0, top + cell / 2.0 + 4.0), font)
+            Shape::text(Line::plain(text), (x + cell_width / 2.0, top + cell_width / 2.0 + 4.0), font)
         };
-        shapes.extend(cells.zip(&ballot.votes).map(voter));
+        shapes.extend(cell_lefts.zip(&ballot.votes).map(voter_label));
     }
     let majority_x = left + f32::from(ballot.mark());
     shapes.push(Shape::line(Pen::line("ink", 1.5), (majority_x, top - 3.5), (majority_x, top + height + 3.5)));

@@ -57,7 +57,7 @@ impl Rect {
     pub fn meets_line(self, a: Point, b: Point) -> bool {
         // Liang-Barsky: clip the segment against each of the four edges.
         let (dx, dy) = (b.0 - a.0, b.1 - a.1);
-        let (mut from, mut to) = (0.0_f32, 1.0_f32);
+        let (mut t_enter, mut t_exit) = (0.0_f32, 1.0_f32);
         let edges = [(-dx, a.0 - self.left), (dx, self.right - a.0), (-dy, a.1 - self.top), (dy, self.bottom - a.1)];
         for (step, distance) in edges {
             if step == 0.0 {
@@ -65,12 +65,12 @@ impl Rect {
                     return false;
                 }
             } else if step < 0.0 {
-                from = from.max(distance / step);
+                t_enter = t_enter.max(distance / step);
             } else {
-                to = to.min(distance / step);
+                t_exit = t_exit.min(distance / step);
             }
         }
-        from <= to
+        t_enter <= t_exit
     }
 }
 
@@ -146,7 +146,7 @@ pub struct Layout {
     pub detail: Detail,
     /// The monitors in rank order, followed by those outside the monmap.
     pub spots: Vec<Spot>,
-    pub(super) index_by_id: Vec<usize>,
+    pub(super) spot_index_by_id: Vec<usize>,
     /// The sides of a partition, if they are drawn apart.
     pub(super) sides: Vec<Side>,
     /// The font's relative width, from [`Room::text`].
@@ -159,8 +159,8 @@ impl Layout {
     }
 
     pub(crate) fn with_aspect(viewport: &Room, scene: &Scene, lang: Lang, aspect: f32) -> Self {
-        let reserved = f32::from(scene.overlay.footer_rows()) * FOOTER_ROW_HEIGHT;
-        let above_footer = Room { height: (viewport.height - reserved).max(0.0), ..viewport.clone() };
+        let footer_height = f32::from(scene.overlay.footer_rows()) * FOOTER_ROW_HEIGHT;
+        let above_footer = Room { height: (viewport.height - footer_height).max(0.0), ..viewport.clone() };
         let layout = layout_sides(&above_footer, scene, lang)
             .unwrap_or_else(|| Self::best_fit(&above_footer, scene, lang, aspect));
         Self { height: viewport.height, ..layout }
@@ -170,7 +170,7 @@ impl Layout {
         self.spots = order.iter().filter_map(|id| self.spots.iter().find(|spot| spot.id == *id).copied()).collect();
         let ids = 0..=order.iter().map(|id| id.index()).max().unwrap_or_default();
         let position = |id| self.spots.iter().position(|spot| spot.id.index() == id).unwrap_or(usize::MAX);
-        self.index_by_id = ids.map(position).collect();
+        self.spot_index_by_id = ids.map(position).collect();
     }
 
     /// Whether two monitors are drawn on different sides of a partition.
@@ -185,9 +185,9 @@ impl Layout {
     }
 
     fn best_fit(viewport: &Room, scene: &Scene, lang: Lang, aspect: f32) -> Self {
-        let centered = Self::centered(viewport, scene, lang, aspect);
-        if centered.detail <= Detail::Tiny || viewport.clear.is_empty() || centered.spots.len() > 9 {
-            return centered;
+        let centered_layout = Self::fit_centered(viewport, scene, lang, aspect);
+        if centered_layout.detail <= Detail::Tiny || viewport.clear.is_empty() || centered_layout.spots.len() > 9 {
+            return centered_layout;
         }
         // In a short viewport, the ring may fit better between the text blocks in the corners than below them.
         let (left_obstacles, right_obstacles): (Vec<Rect>, _) =
@@ -195,19 +195,19 @@ impl Layout {
         let left = left_obstacles.iter().map(|rect| rect.right).fold(0.0, f32::max);
         let right = right_obstacles.iter().map(|rect| rect.left).fold(viewport.width, f32::min);
         let inner_viewport = Room { width: (right - left).max(0.0), clear: Vec::new(), ..*viewport };
-        let mut layout = Self::centered(&inner_viewport, scene, lang, aspect);
+        let mut layout = Self::fit_centered(&inner_viewport, scene, lang, aspect);
         let is_covered =
-            |spot: &Spot| viewport.clear.iter().any(|rect| rect.meets_disc((spot.x, spot.y), centered.disc));
-        let is_clearer = centered.spots.iter().any(is_covered) && layout.radius > 4.0 * layout.disc;
-        if layout.detail >= centered.detail && !is_clearer {
-            return centered;
+            |spot: &Spot| viewport.clear.iter().any(|rect| rect.meets_disc((spot.x, spot.y), centered_layout.disc));
+        let avoids_overlap = centered_layout.spots.iter().any(is_covered) && layout.radius > 4.0 * layout.disc;
+        if layout.detail >= centered_layout.detail && !avoids_overlap {
+            return centered_layout;
         }
         (layout.width, layout.middle.0) = (viewport.width, layout.middle.0 + left);
         layout.spots.iter_mut().for_each(|spot| *spot = spot.translated(left, 0.0));
         layout
     }
 
-    fn centered(viewport: &Room, scene: &Scene, lang: Lang, aspect: f32) -> Self {
+    fn fit_centered(viewport: &Room, scene: &Scene, lang: Lang, aspect: f32) -> Self {
         let order = rank_order(scene);
         let context = Around { scene, usual_epoch: 88, lang };
         let mut extents: Vec<Extent> = Vec::new();
@@ -230,7 +230,7 @@ impl Layout {
     }
 
     pub fn spot(&self, id: MonId) -> Option<&Spot> {
-        self.index_by_id.get(id.index()).and_then(|i| self.spots.get(*i))
+        self.spot_index_by_id.get(id.index()).and_then(|i| self.spots.get(*i))
     }
 
     /// Whether the monitors are small enough to need thinner strokes and tighter timer arcs.
@@ -272,8 +272,8 @@ impl Layout {
 
 /// Returns the monitors in rank order, followed by those outside the monmap in scenario order.
 pub(super) fn rank_order(scene: &Scene) -> Vec<MonId> {
-    let key = |mon: &MonScene| (mon.rank.map_or(u8::MAX, |rank| rank.0), mon.id);
-    let mut order: Vec<_> = scene.monitors.iter().filter(|mon| mon.exists()).map(key).collect();
+    let sort_key = |mon: &MonScene| (mon.rank.map_or(u8::MAX, |rank| rank.0), mon.id);
+    let mut order: Vec<_> = scene.monitors.iter().filter(|mon| mon.exists()).map(sort_key).collect();
     order.sort_by_cached_key(|(rank, id)| u64::from(*rank) << 8 | u64::from(id.0));
     order.into_iter().map(|(_, id)| id).collect()
 }

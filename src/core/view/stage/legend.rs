@@ -12,8 +12,8 @@ pub type Counts = [u32; ROWS.len()];
 
 pub fn counts(scene: &Scene) -> Counts {
     let mut counts = Counts::default();
-    let mut add = |kind: Kind, count: u32| {
-        let row = match kind {
+    let mut add_count = |kind: Kind, count: u32| {
+        let row_index = match kind {
             Kind::Propose => 0,
             Kind::Ack => 1,
             Kind::Victory => 2,
@@ -32,11 +32,11 @@ pub fn counts(scene: &Scene) -> Counts {
             | Kind::Route
             | Kind::Ping => 6,
         };
-        counts[row] += count;
+        counts[row_index] += count;
     };
-    scene.flights.iter().for_each(|flight| add(flight.kind, 1));
+    scene.flights.iter().for_each(|flight| add_count(flight.kind, 1));
     for kind in Kind::ALL {
-        add(kind, scene.more[kind as usize]);
+        add_count(kind, scene.more[kind as usize]);
     }
     counts
 }

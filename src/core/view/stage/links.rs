@@ -1,7 +1,9 @@
 //! Draws the links between monitors.
 
-use super::display::{Link, MAX_MONITORS_WITH_ALL_LINKS, MAX_MONITORS_WITH_ALL_SCORES, Painter, arrowhead, direction};
-use super::overlay_drawing::{link_score, score_text};
+use super::display::{
+    Link, MAX_MONITORS_WITH_ALL_LINKS, MAX_MONITORS_WITH_ALL_SCORES, StagePainter, angle_degrees, arrowhead,
+};
+use super::overlay_drawing::{link_score_box, score_text};
 use crate::mon::{Kind, MonId};
 use crate::scenario::StateName;
 use crate::view::draw::{Pen, Point, Shape, glyph};
@@ -21,36 +23,36 @@ const CUT_BAR: Pen = Pen::line("fault", 3.5).round();
 /// The pen for the direction that still works when a link is cut one way.
 const OPEN_DIRECTION: Pen = Pen::line("edge", 1.5);
 
-impl Painter<'_> {
-    pub(super) fn links(&self) -> Vec<Link> {
+impl StagePainter<'_> {
+    pub(super) fn draw_links(&self) -> Vec<Link> {
         let spots = &self.layout.spots;
         let pairs = (0..spots.len()).flat_map(|i| spots[i + 1..].iter().map(move |b| (i, b.id)));
-        pairs.filter_map(|(i, b)| self.link(spots[i].id, b)).collect()
+        pairs.filter_map(|(i, b)| self.draw_link(spots[i].id, b)).collect()
     }
 
-    fn link(&self, a: MonId, b: MonId) -> Option<Link> {
+    fn draw_link(&self, a: MonId, b: MonId) -> Option<Link> {
         if self.layout.separates(a, b) {
             return None;
         }
-        let cut = |from, to| self.scene.cuts.contains(&(from, to));
+        let has_cut = |from, to| self.scene.cuts.contains(&(from, to));
         let dropped_kinds = |from, to| {
             let filters = self.scene.filters.iter();
             let mut filters = filters.filter(|filter| (filter.0, filter.1) == (from, to));
             filters.next().map_or(0, |filter| filter.2)
         };
         let dropped_kinds = (dropped_kinds(a, b), dropped_kinds(b, a));
-        let is_cut = cut(a, b) || cut(b, a);
-        let (forward, backward) = match is_cut {
-            true => (cut(a, b), cut(b, a)),
+        let is_cut = has_cut(a, b) || has_cut(b, a);
+        let (blocks_forward, blocks_backward) = match is_cut {
+            true => (has_cut(a, b), has_cut(b, a)),
             false => (dropped_kinds.0 != 0, dropped_kinds.1 != 0),
         };
         // Start at the end whose outgoing messages are blocked.
-        let (first, second) = if backward && !forward { (b, a) } else { (a, b) };
-        let (is_faulty, one_way) = (forward || backward, forward != backward);
+        let (sender, receiver) = if blocks_backward && !blocks_forward { (b, a) } else { (a, b) };
+        let (is_faulty, is_one_way) = (blocks_forward || blocks_backward, blocks_forward != blocks_backward);
         if self.layout.spots.len() > MAX_MONITORS_WITH_ALL_LINKS && !is_faulty {
             return None;
         }
-        let (from, to) = self.layout.way(first, second, 0.0, 2.0)?;
+        let (from, to) = self.layout.way(sender, receiver, 0.0, 2.0)?;
         let mut shapes = Vec::new();
         // A cut between groups needs no icon, because the group outlines show it.
         let has_icon = is_faulty && !(is_cut && self.is_partitioned(a, b));
@@ -65,27 +67,31 @@ impl Painter<'_> {
             false if is_up(a) && is_up(b) => INTACT_LINK,
             false => DEAD_LINK,
         };
-        if is_cut && one_way {
-            shapes.extend(self.one_way_cut(first, second)?);
-        } else if one_way {
+        if is_cut && is_one_way {
+            shapes.extend(self.one_way_cut(sender, receiver)?);
+        } else if is_one_way {
             shapes.extend([Shape::line(INTACT_LINK, icon_position, to), Shape::line(pen, from, icon_position)]);
         } else {
             shapes.push(Shape::line(pen, from, to));
         }
         if has_icon && !is_cut {
-            let angle = if one_way { direction(from, to) } else { 90.0 };
+            let angle = if is_one_way { angle_degrees(from, to) } else { 90.0 };
             shapes.push(Shape::circle(FILTER_ICON_BACKGROUND, icon_position, 11.0));
             shapes.push(Shape::path(FILTER_ICON, glyph::FILTER, [icon_position.0, icon_position.1, angle, 1.0]));
-        } else if has_icon && !one_way {
-            shapes.push(Shape::path(CUT_BAR, "M0-11V11", [icon_position.0, icon_position.1, direction(from, to), 1.0]));
+        } else if has_icon && !is_one_way {
+            shapes.push(Shape::path(
+                CUT_BAR,
+                "M0-11V11",
+                [icon_position.0, icon_position.1, angle_degrees(from, to), 1.0],
+            ));
         }
-        let kinds = if is_cut { 0 } else { dropped_kinds.0 | dropped_kinds.1 };
-        let mut name = self.link_name((a, b), (is_cut, one_way), kinds, second);
+        let kind_mask = if is_cut { 0 } else { dropped_kinds.0 | dropped_kinds.1 };
+        let mut name = self.link_name((a, b), (is_cut, is_one_way), kind_mask, receiver);
         let mut scores = self.scene.overlay.link_scores.iter();
         if let Some((.., score)) = scores.find(|link| (link.0, link.1) == (a.min(b), a.max(b))) {
             name = Phrase::ScoreOfLink.with("link", name).with("score", score_text(*score)).text(self.lang);
         }
-        Some(Link { a: first, b: second, from, to, name, shapes })
+        Some(Link { a: sender, b: receiver, from, to, name, shapes })
     }
 
     /// Draws a one-way cut as two parallel arrows: a dashed one that stops at a bar, and a solid one in the working
@@ -93,13 +99,13 @@ impl Painter<'_> {
     fn one_way_cut(&self, sender: MonId, receiver: MonId) -> Option<[Shape; 5]> {
         let (from, to) = self.layout.way(sender, receiver, 7.0, 4.0)?;
         let (back_from, back_to) = self.layout.way(receiver, sender, 7.0, 4.0)?;
-        let (stop, angle) = (self.icon_position(sender, from, to, true), direction(from, to));
+        let (cut_point, angle) = (self.icon_position(sender, from, to, true), angle_degrees(from, to));
         Some([
             Shape::line(OPEN_DIRECTION, back_from, back_to),
             arrowhead(OPEN_DIRECTION.stroke, back_from, back_to),
-            Shape::line(CUT_LINK, from, stop),
-            arrowhead(CUT_LINK.stroke, from, stop),
-            Shape::path(CUT_BAR, "M3-7V7", [stop.0, stop.1, angle, 1.0]),
+            Shape::line(CUT_LINK, from, cut_point),
+            arrowhead(CUT_LINK.stroke, from, cut_point),
+            Shape::path(CUT_BAR, "M3-7V7", [cut_point.0, cut_point.1, angle, 1.0]),
         ])
     }
 
@@ -112,22 +118,22 @@ impl Painter<'_> {
             let is_cut = [(a, b), (b, a)].iter().any(|link| self.scene.cuts.contains(link));
             let is_filtered = self.scene.filters.iter().any(|filter| [(a, b), (b, a)].contains(&(filter.0, filter.1)));
             let has_icon = is_cut && !self.is_partitioned(a, b) || is_filtered;
-            Some(link_score(score, (x, if has_icon { y + 21.0 } else { y })))
+            Some(link_score_box(score, (x, if has_icon { y + 21.0 } else { y })))
         })
     }
 
     /// Whether a partition has put the two monitors in different groups.
     fn is_partitioned(&self, a: MonId, b: MonId) -> bool {
-        let group = |id| self.scene.groups.iter().position(|g| g.contains(&id));
-        matches!((group(a), group(b)), (Some(x), Some(y)) if x != y)
+        let group_index = |id| self.scene.groups.iter().position(|g| g.contains(&id));
+        matches!((group_index(a), group_index(b)), (Some(x), Some(y)) if x != y)
     }
 
     /// Returns the midpoint of a link, or a point nearer its start if the icon would cover the ring's center, where the
     /// long links cross.
-    fn icon_position(&self, end: MonId, from: Point, to: Point, has_icon: bool) -> Point {
+    fn icon_position(&self, endpoint: MonId, from: Point, to: Point, has_icon: bool) -> Point {
         let point_at = |fraction: f32| (from.0 + (to.0 - from.0) * fraction, from.1 + (to.1 - from.1) * fraction);
         let (mid_x, mid_y) = point_at(0.5);
-        let (center, radius) = self.layout.ring_of(end);
+        let (center, radius) = self.layout.ring_of(endpoint);
         let distance = f32::hypot(mid_x - center.0, mid_y - center.1);
         let is_central = self.layout.spots.len() > 2 && distance < radius * 0.1;
         point_at(if is_central && has_icon { 0.36 } else { 0.5 })
@@ -137,12 +143,12 @@ impl Painter<'_> {
     fn link_name(
         &self,
         (a, b): (MonId, MonId),
-        (is_cut, one_way): (bool, bool),
+        (is_cut, is_one_way): (bool, bool),
         dropped_kinds: u32,
         to: MonId,
     ) -> String {
-        let name = |id| self.scene.mon(id).map_or("?", |mon| mon.name.as_str());
-        let phrase = match (is_cut, dropped_kinds != 0, one_way) {
+        let name_of = |id| self.scene.mon(id).map_or("?", |mon| mon.name.as_str());
+        let phrase = match (is_cut, dropped_kinds != 0, is_one_way) {
             (true, _, false) => Phrase::PageLinkCut,
             (true, _, true) => Phrase::PageLinkCutOneWay,
             (false, true, false) => Phrase::PageLinkFilter,
@@ -153,9 +159,9 @@ impl Painter<'_> {
         let kinds = kinds.filter(|kind| dropped_kinds & 1 << *kind as u32 != 0);
         let kinds: Vec<_> = kinds.map(|kind| self.lang.kind(kind)).collect();
         phrase
-            .with("mon", name(a.min(b)))
-            .with("peer", name(a.max(b)))
-            .with("to", name(to))
+            .with("mon", name_of(a.min(b)))
+            .with("peer", name_of(a.max(b)))
+            .with("to", name_of(to))
             .with("messages", self.lang.list(&kinds))
             .text(self.lang)
     }

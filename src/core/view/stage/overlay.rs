@@ -4,7 +4,7 @@ pub(in crate::view) use super::overlay_drawing::score_text;
 use crate::mon::{ClockOffset, LeaseState, MonId, Monitor, Rank, Time, Timer};
 use crate::player::Player;
 use crate::scenario::{Action, Overlay};
-use crate::view::inspect::ten_thousandths;
+use crate::view::inspect::to_ten_thousandths;
 
 /// The overlays that do not belong to one monitor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -64,7 +64,7 @@ impl LeaseStatus {
 }
 
 impl MonitorOverlay {
-    pub(super) fn of(player: &Player, monitor: &Monitor) -> Self {
+    pub(super) fn from_monitor(player: &Player, monitor: &Monitor) -> Self {
         let overlays = player.scenario().overlays;
         let store = &monitor.store.paxos;
         let paxos = || PaxosVersions {
@@ -73,7 +73,7 @@ impl MonitorOverlay {
         };
         Self {
             paxos: overlays.contains(Overlay::Paxos).then(paxos),
-            lease: overlays.contains(Overlay::Leases).then(|| lease_state(player, monitor)),
+            lease: overlays.contains(Overlay::Leases).then(|| lease_status(player, monitor)),
             score: overlays.contains(Overlay::Scores).then(|| total_score(monitor)).flatten(),
             clock: mons_with_set_clock(player).any(|mon| mon == monitor.id).then_some(monitor.clock),
         }
@@ -92,7 +92,7 @@ impl MonitorOverlay {
 
     /// Returns the overlay's state at `now`, with the lease countdown removed.
     #[must_use]
-    pub(in crate::view) fn frozen(self, now: Time) -> Self {
+    pub(in crate::view) fn without_countdown(self, now: Time) -> Self {
         let freeze = |lease: LeaseStatus| match lease.at(now) {
             LeaseStatus::Valid(_) => LeaseStatus::Valid(None),
             state => state,
@@ -102,7 +102,7 @@ impl MonitorOverlay {
 }
 
 impl ClusterOverlay {
-    pub(super) fn of(player: &Player) -> Self {
+    pub(super) fn from_player(player: &Player) -> Self {
         let overlays = player.scenario().overlays;
         let map = player.world().newest_map().filter(|_| overlays.contains(Overlay::Monmap));
         Self {
@@ -123,7 +123,7 @@ impl ClusterOverlay {
 /// Returns a monitor's own view of its total connection score, in ten-thousandths. Returns `None` for Luminous, which
 /// has no scores.
 pub(in crate::view) fn total_score(monitor: &Monitor) -> Option<u32> {
-    Some(ten_thousandths(monitor.elector.modern()?.logic.peer_tracker.total(monitor.rank).0.billionths()))
+    Some(to_ten_thousandths(monitor.elector.modern()?.logic.peer_tracker.total(monitor.rank).0.billionths()))
 }
 
 fn mons_with_set_clock(player: &Player) -> impl Iterator<Item = MonId> {
@@ -133,7 +133,7 @@ fn mons_with_set_clock(player: &Player) -> impl Iterator<Item = MonId> {
     })
 }
 
-fn lease_state(player: &Player, monitor: &Monitor) -> LeaseStatus {
+fn lease_status(player: &Player, monitor: &Monitor) -> LeaseStatus {
     let world = player.world();
     if monitor.state.in_quorum() {
         return match world.lease_state(monitor.id) {
@@ -145,22 +145,24 @@ fn lease_state(player: &Player, monitor: &Monitor) -> LeaseStatus {
     let process = world.process(monitor.id);
     let timeout = process.gave_up_by.and_then(|id| player.event(id));
     let timeout = timeout.filter(|event| event.timer == Some(Timer::LeaseTimeout) && event.at >= process.since);
-    let is_current = timeout.is_some_and(|timeout| {
-        let later = player.known_between(timeout.id.get(), world.last_event());
-        !later.iter().any(|event| event.mon == Some(monitor.id) && event.state.in_quorum())
+    let is_still_timed_out = timeout.is_some_and(|timeout| {
+        let later_events = player.known_between(timeout.id.get(), world.last_event());
+        !later_events.iter().any(|event| event.mon == Some(monitor.id) && event.state.in_quorum())
     });
-    if is_current { LeaseStatus::TimedOut } else { LeaseStatus::None }
+    if is_still_timed_out { LeaseStatus::TimedOut } else { LeaseStatus::None }
 }
 
 fn link_scores(player: &Player) -> Vec<(MonId, MonId, u32)> {
     let world = player.world();
-    let score = |from: &Monitor, to: &Monitor| {
+    let reported_score = |from: &Monitor, to: &Monitor| {
         let report = &from.elector.modern().filter(|_| world.process(from.id).up)?.logic.peer_tracker.my_report;
         let peer: Rank = from.monmap.rank_of_addr(to.addr)?;
         report.score(peer)?;
-        Some(report.share(peer).map_or(0, |score| ten_thousandths(score.billionths())))
+        Some(report.share(peer).map_or(0, |score| to_ten_thousandths(score.billionths())))
     };
     let monitors = world.monitors();
     let pairs = monitors.iter().enumerate().flat_map(|(index, a)| monitors[index + 1..].iter().map(move |b| (a, b)));
-    pairs.filter_map(|(a, b)| Some((a.id, b.id, score(a, b).into_iter().chain(score(b, a)).min()?))).collect()
+    pairs
+        .filter_map(|(a, b)| Some((a.id, b.id, reported_score(a, b).into_iter().chain(reported_score(b, a)).min()?)))
+        .collect()
 }

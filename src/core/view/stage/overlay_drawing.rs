@@ -25,13 +25,13 @@ pub(super) fn has_room_for_overlays(context: Around<'_>) -> bool {
 }
 
 /// The lines that the overlays add to a monitor's label, each with the gauge below it.
-pub(super) fn label_lines(mon: &MonScene, detail: Detail, context: Around<'_>) -> Vec<(Line, Option<Gauge>)> {
+pub(super) fn overlay_lines(mon: &MonScene, detail: Detail, context: Around<'_>) -> Vec<(Line, Option<Gauge>)> {
     let (overlay, lang) = (mon.overlay, context.lang);
     let is_up = mon.state != Some(StateName::Down);
     let is_terse = detail >= Detail::Tiny && !has_room_for_overlays(context);
     // A small label has room for only one gauge.
-    let is_single = overlay.lease.is_none() || overlay.paxos.is_none();
-    let has_gauges = detail <= Detail::Short || detail <= Detail::Name && context.all() <= 5 && is_single;
+    let has_at_most_one_gauge = overlay.lease.is_none() || overlay.paxos.is_none();
+    let has_gauges = detail <= Detail::Short || detail <= Detail::Name && context.all() <= 5 && has_at_most_one_gauge;
     let choose_phrase = |full: Phrase, terse: Phrase| if is_terse { terse } else { full };
     let mut lines = Vec::new();
     if let Some(offset) = overlay.clock.filter(|offset| *offset != ClockOffset::ZERO) {
@@ -52,11 +52,13 @@ pub(super) fn label_lines(mon: &MonScene, detail: Detail, context: Around<'_>) -
         lines.push((text.toned_line(Tone::Peon, lang), has_gauges.then_some(Gauge::Lease(lease))));
     }
     if let Some(paxos) = overlay.paxos {
-        let line = |phrase: Phrase, version: u64| phrase.with("version", version).toned_line(Tone::Electing, lang);
-        let mut committed = line(choose_phrase(Phrase::PaxosCommitted, Phrase::PaxosCommittedTerse), paxos.committed);
+        let version_line =
+            |phrase: Phrase, version: u64| phrase.with("version", version).toned_line(Tone::Electing, lang);
+        let mut committed =
+            version_line(choose_phrase(Phrase::PaxosCommitted, Phrase::PaxosCommittedTerse), paxos.committed);
         let accepted = paxos
             .accepted
-            .map(|version| line(choose_phrase(Phrase::PaxosAccepted, Phrase::PaxosAcceptedTerse), version));
+            .map(|version| version_line(choose_phrase(Phrase::PaxosAccepted, Phrase::PaxosAcceptedTerse), version));
         if is_terse {
             committed.append(&accepted.unwrap_or_default());
             lines.push((committed, None));
@@ -73,9 +75,15 @@ pub(super) fn label_lines(mon: &MonScene, detail: Detail, context: Around<'_>) -
 }
 
 /// Draws a label's gauges. The last lines of `label` must be those returned by [`overlay_lines`].
-pub(super) fn gauges(mon: &MonScene, label: &Label, place: Place, detail: Detail, context: Around<'_>) -> Vec<Shape> {
+pub(super) fn gauge_shapes(
+    mon: &MonScene,
+    label: &Label,
+    place: Place,
+    detail: Detail,
+    context: Around<'_>,
+) -> Vec<Shape> {
     let mut shapes = Vec::new();
-    for ((_, gauge), line) in label_lines(mon, detail, context).iter().rev().zip(label.lines.iter().rev()) {
+    for ((_, gauge), line) in overlay_lines(mon, detail, context).iter().rev().zip(label.lines.iter().rev()) {
         if let Some(gauge) = gauge {
             let top = Place { x: place.x.round(), y: place.y.round() + f32::from(line.baseline + 4), ..place };
             shapes.extend(gauge.shapes(top, context.scene.now));
@@ -91,13 +99,13 @@ pub(in crate::view) fn score_text(ten_thousandths: u32) -> String {
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
-pub(super) fn link_score(score: u32, center: Point) -> [Shape; 2] {
+pub(super) fn link_score_box(score: u32, center: Point) -> [Shape; 2] {
     let color = if score == 0 { "fault-ink" } else { "ink-2" };
-    boxed(Line::plain(score_text(score)), center, Type::new(color, 11.0).weight(600), (4.0, 8.0))
+    boxed_text(Line::plain(score_text(score)), center, Type::new(color, 11.0).weight(600), (4.0, 8.0))
 }
 
-pub(super) fn footer(scene: &Scene, layout: &Layout, lang: Lang) -> impl Iterator<Item = Shape> {
-    monmap(scene, layout, lang).into_iter().chain(clock_warning(scene, layout, lang)).flatten()
+pub(super) fn footer_shapes(scene: &Scene, layout: &Layout, lang: Lang) -> impl Iterator<Item = Shape> {
+    monmap_box(scene, layout, lang).into_iter().chain(clock_warning_box(scene, layout, lang)).flatten()
 }
 
 /// The center of a box below the ring; row 1 is the lowest.
@@ -105,23 +113,24 @@ fn footer_center(layout: &Layout, row: u8) -> Point {
     (layout.width / 2.0, layout.height - (f32::from(row) - 0.5) * FOOTER_ROW_HEIGHT)
 }
 
-fn clock_warning(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shape; 2]> {
+fn clock_warning_box(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shape; 2]> {
     let skewed = scene.overlay.clock_warning.as_ref().filter(|skewed| !skewed.is_empty())?;
     // Ceph reports health only while it has a quorum.
     scene.leader?;
     let name = |id| Some(Phrase::Mon.with("mon", &scene.mon(id)?.name).text(lang));
     let names: Vec<String> = skewed.iter().copied().filter_map(name).collect();
-    let full = Some(Phrase::LogSkewFound.with("mons", lang.list(&names)).line(lang)).filter(|line| fits(line, layout));
-    let line = full.unwrap_or_else(|| Line::plain("MON_CLOCK_SKEW"));
+    let full_line = Some(Phrase::LogSkewFound.with("mons", lang.list(&names)).line(lang))
+        .filter(|line| fits_in_footer(line, layout));
+    let line = full_line.unwrap_or_else(|| Line::plain("MON_CLOCK_SKEW"));
     let center = footer_center(layout, scene.overlay.footer_rows());
-    Some(boxed(line, center, Type::new("fault-ink", FONT_SIZE), FOOTER_PADDING))
+    Some(boxed_text(line, center, Type::new("fault-ink", FONT_SIZE), FOOTER_PADDING))
 }
 
-fn fits(line: &Line, layout: &Layout) -> bool {
-    width(line, FONT_SIZE) + 2.0 * FOOTER_PADDING.0 <= layout.width
+fn fits_in_footer(line: &Line, layout: &Layout) -> bool {
+    line_width(line, FONT_SIZE) + 2.0 * FOOTER_PADDING.0 <= layout.width
 }
 
-fn monmap(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shape; 2]> {
+fn monmap_box(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shape; 2]> {
     let map = scene.overlay.monmap.as_ref()?;
     let line = |phrase: Phrase| {
         phrase
@@ -131,19 +140,24 @@ fn monmap(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shape; 2]> {
             .with("count", map.size as u64)
             .line(lang)
     };
-    let full = Some(line(Phrase::MonmapMembers)).filter(|line| fits(line, layout));
+    let full_line = Some(line(Phrase::MonmapMembers)).filter(|line| fits_in_footer(line, layout));
     let center = footer_center(layout, 1);
-    Some(boxed(full.unwrap_or_else(|| line(Phrase::MonmapCount)), center, Type::new("ink", FONT_SIZE), FOOTER_PADDING))
+    Some(boxed_text(
+        full_line.unwrap_or_else(|| line(Phrase::MonmapCount)),
+        center,
+        Type::new("ink", FONT_SIZE),
+        FOOTER_PADDING,
+    ))
 }
 
 /// Returns an upper bound on the width of a line in common fonts.
-fn width(line: &Line, size: f32) -> f32 {
+fn line_width(line: &Line, size: f32) -> f32 {
     text_width(&line.text(), size, true, 0.9)
 }
 
 /// Draws text in a box that is centered on a point.
-fn boxed(line: Line, (x, y): Point, font: Type, (padding, half_height): Point) -> [Shape; 2] {
-    let half_width = width(&line, font.size) / 2.0 + padding;
+fn boxed_text(line: Line, (x, y): Point, font: Type, (padding, half_height): Point) -> [Shape; 2] {
+    let half_width = line_width(&line, font.size) / 2.0 + padding;
     let frame = [x - half_width, y - half_height, 2.0 * half_width, 2.0 * half_height];
     [Shape::new(Form::Boxes(4.0), BOX_PEN, vec![frame]), Shape::text(line, (x, y + 4.0), font.anchor(Anchor::Middle))]
 }

@@ -37,7 +37,7 @@ impl PartitionControls {
         let control = |side: &Side| {
             let member = *side.members.first()?;
             let names: Vec<_> = side.members.iter().filter_map(|id| Some(scene.mon(*id)?.name.as_str())).collect();
-            let caption = caption(side, scene, lang).map(|line| line.text()).concat();
+            let caption = caption_lines(side, scene, lang).map(|line| line.text()).concat();
             let name = Strings::SideFollow.with("names", names.join(" ")).with("caption", caption).text(lang);
             Some(SideControl { member, name, caption: side.caption, is_followed: scene.focus.side.contains(&member) })
         };
@@ -52,7 +52,7 @@ const fn font_size(stage_width: f32) -> f32 {
     if stage_width < 640.0 { 12.0 } else { 16.0 }
 }
 
-pub(super) const fn caption_size(viewport: &Room) -> f32 {
+pub(super) const fn caption_font_size(viewport: &Room) -> f32 {
     font_size(viewport.width)
 }
 
@@ -61,21 +61,21 @@ fn count_line(running: usize, total: usize, lang: Lang) -> Line {
 }
 
 /// The width and height that any caption fits in. Captions take two lines if they would crowd the stage.
-pub(super) fn widest_caption(viewport: &Room, sides: usize, monitors: usize, lang: Lang) -> Point {
-    let size = caption_size(viewport);
+pub(super) fn max_caption_size(viewport: &Room, side_count: usize, monitor_count: usize, lang: Lang) -> Point {
+    let size = caption_font_size(viewport);
     let width = |text: &str| text_width(text, size, true, viewport.text);
     let statuses = [Strings::SideQuorum, Strings::SideNoQuorum, Strings::SideNoMajority];
-    let status = statuses.map(|status| width(lang.say(status))).into_iter().fold(0.0, f32::max);
-    let count = width(&count_line(monitors, monitors, lang).text());
-    if (count + status) * sides as f32 <= viewport.width * 0.75 {
-        (count + status, size + 4.0)
+    let status_width = statuses.map(|status_width| width(lang.say(status_width))).into_iter().fold(0.0, f32::max);
+    let count_width = width(&count_line(monitor_count, monitor_count, lang).text());
+    if (count_width + status_width) * side_count as f32 <= viewport.width * 0.75 {
+        (count_width + status_width, size + 4.0)
     } else {
-        (count.max(status), 2.0 * (size + 4.0))
+        (count_width.max(status_width), 2.0 * (size + 4.0))
     }
 }
 
 /// Returns a side's caption: its number of running monmap members, and its quorum status.
-fn caption(side: &Side, scene: &Scene, lang: Lang) -> [Line; 2] {
+fn caption_lines(side: &Side, scene: &Scene, lang: Lang) -> [Line; 2] {
     let members = || scene.monitors.iter().filter(|mon| mon.rank.is_some());
     let running = members().filter(|mon| side.members.contains(&mon.id) && mon.state != Some(State::Down)).count();
     let total = members().count();
@@ -90,7 +90,7 @@ fn caption(side: &Side, scene: &Scene, lang: Lang) -> [Line; 2] {
 }
 
 /// Draws the walls, captions and queue count. While a question is open, the captions hide each side's quorum status.
-pub(super) fn partition_shapes(scene: &Scene, layout: &Layout, is_question: bool, lang: Lang) -> Vec<Shape> {
+pub(super) fn partition_shapes(scene: &Scene, layout: &Layout, is_question_open: bool, lang: Lang) -> Vec<Shape> {
     let mut shapes: Vec<Shape> = walls(layout).flat_map(wall_shapes).collect();
     let size = font_size(layout.width);
     for (index, side) in layout.sides.iter().enumerate() {
@@ -101,14 +101,14 @@ pub(super) fn partition_shapes(scene: &Scene, layout: &Layout, is_question: bool
             _ => (f32::midpoint(left, right), Anchor::Middle),
         };
         let font = Type::new("ink", size).weight(600).anchor(anchor);
-        let [mut count, status] = caption(side, scene, lang);
-        let status = if is_question { Line::plain("?") } else { status };
+        let [mut count_text, status] = caption_lines(side, scene, lang);
+        let status = if is_question_open { Line::plain("?") } else { status };
         if bottom - top > 2.0 * size {
             shapes.push(Shape::text(status, (x, bottom - 4.0), font));
         } else {
-            count.append(&status);
+            count_text.append(&status);
         }
-        shapes.push(Shape::text(count, (x, top + size), font));
+        shapes.push(Shape::text(count_text, (x, top + size), font));
     }
     shapes.extend(queue_label(scene, layout, lang));
     shapes
@@ -116,10 +116,10 @@ pub(super) fn partition_shapes(scene: &Scene, layout: &Layout, is_question: bool
 
 fn wall_shapes(Rect { left, top, right, bottom }: Rect) -> [Shape; 2] {
     let height = bottom - top;
-    let stripes = ((height - 4.0) / HATCH_SPACING) as u16;
+    let stripe_count = ((height - 4.0) / HATCH_SPACING) as u16;
     // One path, repeated by relative moves, compresses well in exported animations.
-    let hatching = ["M0 0", &"m12 0l-12 10".repeat(stripes.into())].concat();
-    let inset = (height - f32::from(stripes) * HATCH_SPACING) / 2.0;
+    let hatching = ["M0 0", &"m12 0l-12 10".repeat(stripe_count.into())].concat();
+    let inset = (height - f32::from(stripe_count) * HATCH_SPACING) / 2.0;
     [
         Shape::new(Form::Boxes(3.0), Pen::fill("bg").edged("fault", 1.25), vec![[left, top, right - left, height]]),
         Shape::path(Pen::line("fault", 2.0), hatching, [left, top + inset, 0.0, 1.0]),

@@ -2,7 +2,7 @@
 
 use super::label::{Around, Detail, Extent, extent};
 use super::layout::{Layout, Place, Rect, Room, rank_order};
-use super::partition::{caption_size, widest_caption};
+use super::partition::{caption_font_size, max_caption_size};
 use super::ring_layout::{MARGIN, Ring, layout_candidates, node_clearance};
 use super::scene::Scene;
 use crate::mon::MonId;
@@ -14,7 +14,7 @@ const WALL_GAP: f32 = 40.0;
 /// The space below the wall, for the count of queued messages.
 const FOOTER_HEIGHT: f32 = 16.0;
 /// The ring radii to try, as multiples of the minimum radius for a side.
-const SPREADS: [f32; 7] = [2.0, 1.8, 1.6, 1.45, 1.3, 1.2, 1.1];
+const RADIUS_FACTORS: [f32; 7] = [2.0, 1.8, 1.6, 1.45, 1.3, 1.2, 1.1];
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Side {
@@ -36,15 +36,15 @@ pub fn separated_sides(scene: &Scene) -> Vec<Vec<MonId>> {
     let mut side_of_group = vec![None; scene.groups.len()];
     for mon in &order {
         let Some(group) = scene.groups.iter().position(|group| group.contains(mon)) else { return Vec::new() };
-        let side = *side_of_group[group].get_or_insert(sides.len());
-        sides.resize(sides.len().max(side + 1), Vec::new());
-        sides[side].push(*mon);
+        let side_index = *side_of_group[group].get_or_insert(sides.len());
+        sides.resize(sides.len().max(side_index + 1), Vec::new());
+        sides[side_index].push(*mon);
     }
     // The groups of a recording say only which monitors can reach each other, so the cuts must confirm them.
     let side_of = |mon: &MonId| sides.iter().position(|side| side.contains(mon));
-    let cuts = scene.cuts.iter().filter(|(a, b)| side_of(a).zip(side_of(b)).is_some_and(|(a, b)| a != b)).count();
-    let crossings: usize = sides.iter().map(|side| side.len() * (order.len() - side.len())).sum();
-    if sides.len() < 2 || cuts < crossings { Vec::new() } else { sides }
+    let cut_count = scene.cuts.iter().filter(|(a, b)| side_of(a).zip(side_of(b)).is_some_and(|(a, b)| a != b)).count();
+    let crossing_link_count: usize = sides.iter().map(|side| side.len() * (order.len() - side.len())).sum();
+    if sides.len() < 2 || cut_count < crossing_link_count { Vec::new() } else { sides }
 }
 
 /// Lays out each side of a partition as its own ring. Returns `None` if there is no partition or the rings do not fit
@@ -54,10 +54,10 @@ pub(super) fn layout_sides(viewport: &Room, scene: &Scene, lang: Lang) -> Option
     if sides.is_empty() {
         return None;
     }
-    let count = sides.iter().map(Vec::len).sum();
+    let monitor_count = sides.iter().map(Vec::len).sum();
     let context = Around { scene, usual_epoch: 88, lang };
     let (mut extents, mut measured_detail) = (Vec::<Vec<Extent>>::new(), None);
-    for (detail, node_radius) in layout_candidates(count) {
+    for (detail, node_radius) in layout_candidates(monitor_count) {
         if measured_detail.replace(detail) != Some(detail) {
             let measure =
                 |side: &Vec<MonId>| side.iter().map(|id| extent(*id, detail, context, viewport.text)).collect();
@@ -65,16 +65,16 @@ pub(super) fn layout_sides(viewport: &Room, scene: &Scene, lang: Lang) -> Option
         }
         let rings =
             sides.iter().zip(&extents).map(|(order, extents)| Ring { viewport, order, detail, extents, aspect: 1.0 });
-        let row = Row {
+        let row = RingRow {
             viewport,
             rings: rings.collect(),
             node_radius,
-            caption: widest_caption(viewport, sides.len(), count, lang),
+            caption_extent: max_caption_size(viewport, sides.len(), monitor_count, lang),
         };
         let try_spread = |spread| [true, false].into_iter().find_map(|labels_below| row.arrange(spread, labels_below));
         // Prefer longer links to larger monitors, because messages are easier to follow on them.
         if let Some(tightest) = try_spread(if node_radius > 20.0 { 1.3 } else { 1.0 }) {
-            let mut layout = SPREADS.into_iter().find_map(try_spread).unwrap_or(tightest);
+            let mut layout = RADIUS_FACTORS.into_iter().find_map(try_spread).unwrap_or(tightest);
             layout.sort_spots(&rank_order(scene));
             return Some(layout);
         }
@@ -82,12 +82,12 @@ pub(super) fn layout_sides(viewport: &Room, scene: &Scene, lang: Lang) -> Option
     None
 }
 
-struct Row<'a> {
+struct RingRow<'a> {
     viewport: &'a Room,
     rings: Vec<Ring<'a>>,
     node_radius: f32,
     /// The width and height of the widest caption.
-    caption: Point,
+    caption_extent: Point,
 }
 
 /// One side, laid out around the origin.
@@ -97,61 +97,62 @@ struct SideLayout {
     bounds: Rect,
 }
 
-impl Row<'_> {
+impl RingRow<'_> {
     fn layout_side(&self, index: usize, spread: f32, labels_below: bool) -> Option<SideLayout> {
         let ring = &self.rings[index];
-        let count = ring.order.len();
+        let member_count = ring.order.len();
         let mut radius = ring.min_radius(self.node_radius) * spread;
-        if count == 2 {
+        if member_count == 2 {
             radius = radius.max(ring.extents[0].highest / 2.0 + 4.0);
         }
         let mut layout = ring.layout_at(radius, self.node_radius, (0.0, 0.0));
         for (spot, extent) in layout.spots.iter_mut().zip(ring.extents).filter(|_| ring.detail != Detail::Radial) {
-            if labels_below && (count == 1 || count == 3 && spot.y > 0.0) {
-                let x = if count == 1 { 0.0 } else { spot.x.abs().max(extent.width / 2.0 + 3.0).copysign(spot.x) };
+            if labels_below && (member_count == 1 || member_count == 3 && spot.y > 0.0) {
+                let x =
+                    if member_count == 1 { 0.0 } else { spot.x.abs().max(extent.width / 2.0 + 3.0).copysign(spot.x) };
                 let y = spot.y + node_clearance(self.node_radius).0;
                 spot.label = Place { x, y, side: Anchor::Middle, turn: 0.0 };
-            } else if count <= 2 {
+            } else if member_count <= 2 {
                 // The label faces away from the wall.
                 let (side, sign) = if index == 0 { (Anchor::End, -1.0) } else { (Anchor::Start, 1.0) };
                 spot.label = Place { x: sign * spot.label.x.abs(), y: spot.y - extent.usual / 2.0, side, turn: 0.0 };
             }
             spot.label_parted = spot.label;
         }
-        let boxes = ring.boxes(&layout);
+        let boxes = ring.bounding_boxes(&layout);
         let bounds = boxes.iter().copied().reduce(Rect::union)?;
         Some(SideLayout { layout, boxes, bounds })
     }
 
     fn arrange(&self, spread: f32, labels_below: bool) -> Option<Layout> {
-        let count = self.rings.len();
-        let parts: Vec<SideLayout> =
-            (0..count).map(|index| self.layout_side(index, spread, labels_below)).collect::<Option<_>>()?;
-        let width_of = |part: &SideLayout| (part.bounds.right - part.bounds.left).max(self.caption.0);
-        let width = parts.iter().map(width_of).sum::<f32>() + WALL_GAP * (count - 1) as f32;
-        let header = self.caption.1 + caption_size(self.viewport) / 2.0 - 4.0;
-        let body = parts.iter().map(|part| part.bounds.bottom - part.bounds.top).fold(0.0, f32::max);
-        let height = header + body + FOOTER_HEIGHT;
-        let spare = (self.viewport.width - 2.0 * MARGIN - width, self.viewport.height - MARGIN - height);
-        if spare.0 < 0.0 || spare.1 < 0.0 {
+        let side_count = self.rings.len();
+        let side_layouts: Vec<SideLayout> =
+            (0..side_count).map(|index| self.layout_side(index, spread, labels_below)).collect::<Option<_>>()?;
+        let width_of = |part: &SideLayout| (part.bounds.right - part.bounds.left).max(self.caption_extent.0);
+        let width = side_layouts.iter().map(width_of).sum::<f32>() + WALL_GAP * (side_count - 1) as f32;
+        let header_height = self.caption_extent.1 + caption_font_size(self.viewport) / 2.0 - 4.0;
+        let body_height = side_layouts.iter().map(|part| part.bounds.bottom - part.bounds.top).fold(0.0, f32::max);
+        let height = header_height + body_height + FOOTER_HEIGHT;
+        let spare_space = (self.viewport.width - 2.0 * MARGIN - width, self.viewport.height - MARGIN - height);
+        if spare_space.0 < 0.0 || spare_space.1 < 0.0 {
             return None;
         }
-        let extra_gap = (spare.0 / (count + 1) as f32).min(48.0);
-        let left = MARGIN + (spare.0 - extra_gap * (count - 1) as f32) / 2.0;
+        let extra_gap = (spare_space.0 / (side_count + 1) as f32).min(48.0);
+        let left = MARGIN + (spare_space.0 - extra_gap * (side_count - 1) as f32) / 2.0;
         // Center the row vertically if possible. Otherwise, move it down until it clears the headline and the legend.
         (4..=8_u8).find_map(|eighths| {
-            let top = MARGIN + spare.1 * f32::from(eighths) / 8.0;
-            let mut layout = Layout { spots: Vec::new(), ..parts[0].layout.clone() };
+            let top = MARGIN + spare_space.1 * f32::from(eighths) / 8.0;
+            let mut layout = Layout { spots: Vec::new(), ..side_layouts[0].layout.clone() };
             let mut left = left;
-            for (index, part) in parts.iter().enumerate() {
+            for (index, part) in side_layouts.iter().enumerate() {
                 let column = Rect { left, top, right: left + width_of(part), bottom: top + height };
                 // With two sides, align each ring and caption toward the wall. With more, center them in their columns.
-                let align = if count == 2 { 1.0 - index as f32 } else { 0.5 };
-                let aligned = |width: f32| left + (column.right - left - width) * align;
-                let x = aligned(part.bounds.right - part.bounds.left) - part.bounds.left;
-                let y = top + header + (body - part.bounds.top - part.bounds.bottom) / 2.0;
-                let caption = Rect { left: 0.0, top: 0.0, right: self.caption.0, bottom: self.caption.1 };
-                let caption = caption.translated(aligned(self.caption.0), top);
+                let align = if side_count == 2 { 1.0 - index as f32 } else { 0.5 };
+                let aligned_left = |width: f32| left + (column.right - left - width) * align;
+                let x = aligned_left(part.bounds.right - part.bounds.left) - part.bounds.left;
+                let y = top + header_height + (body_height - part.bounds.top - part.bounds.bottom) / 2.0;
+                let caption = Rect { left: 0.0, top: 0.0, right: self.caption_extent.0, bottom: self.caption_extent.1 };
+                let caption = caption.translated(aligned_left(self.caption_extent.0), top);
                 let mut boxes = part.boxes.iter().map(|rect| rect.translated(x, y)).chain([caption]);
                 if boxes.any(|rect| self.viewport.clear.iter().any(|obstacle| obstacle.meets(rect))) {
                     return None;

@@ -19,13 +19,13 @@ impl StagePicture {
         if provenance.is_empty() {
             return picture;
         }
-        for disc in &mut picture.discs {
-            if let Some((mon, provenance)) = scene.mon(disc.id).zip(provenance.get(disc.id.index())) {
-                let label = disc.label.clone();
-                mark_provenance(disc, mon, *provenance, layout, lang);
-                mark_monitor(disc, scene, layout, lang);
-                if disc.label != label {
-                    disc.words = label_shapes(&disc.label, disc.place, layout, scene);
+        for monitor in &mut picture.discs {
+            if let Some((mon, provenance)) = scene.mon(monitor.id).zip(provenance.get(monitor.id.index())) {
+                let original_label = monitor.label.clone();
+                mark_provenance(monitor, mon, *provenance, layout, lang);
+                mark_monitor(monitor, scene, layout, lang);
+                if monitor.label != original_label {
+                    monitor.words = label_shapes(&monitor.label, monitor.place, layout, scene);
                 }
             }
         }
@@ -38,7 +38,7 @@ impl StagePicture {
 }
 
 /// Returns the pen for the rim of a monitor whose state is inferred.
-const fn hatching(color: &'static str, width: f32) -> Pen {
+const fn hatching_pen(color: &'static str, width: f32) -> Pen {
     Pen::line(color, width).dashed(2.0, 3.0)
 }
 
@@ -52,40 +52,44 @@ fn is_link_confirmed(scene: &Scene, a: MonId, b: MonId) -> bool {
         || scene.groups.iter().any(|group| group.contains(&a) && group.contains(&b))
 }
 
-fn mark_provenance(disc: &mut Disc, mon: &MonScene, provenance: Provenance, layout: &Layout, lang: Lang) {
+fn mark_provenance(monitor: &mut Disc, mon: &MonScene, provenance: Provenance, layout: &Layout, lang: Lang) {
     if let Some(rank) = mon.rank.filter(|_| !provenance.is_rank_known) {
         let numeral = rank.0.to_string();
-        disc.shapes.retain(|shape| !matches!(&shape.form, Form::Text(line, ..) if line.text() == numeral));
-        disc.name = disc.name.replacen(&Phrase::PageMonitorRank.with("rank", numeral).text(lang), "", 1);
+        monitor.shapes.retain(|shape| !matches!(&shape.form, Form::Text(line, ..) if line.text() == numeral));
+        monitor.name = monitor.name.replacen(&Phrase::PageMonitorRank.with("rank", numeral).text(lang), "", 1);
     }
     if provenance.known == Known::Concluded {
-        let rim = hatching(disc.look.hues()[0], if layout.small() { 5.0 } else { 7.0 });
-        disc.shapes[0].pen.stroke = "";
-        disc.shapes.insert(1, Shape::circle(rim, disc.at, disc.r));
+        let rim = hatching_pen(monitor.look.hues()[0], if layout.small() { 5.0 } else { 7.0 });
+        monitor.shapes[0].pen.stroke = "";
+        monitor.shapes.insert(1, Shape::circle(rim, monitor.at, monitor.r));
     }
     let source_label = lang.say(provenance.known.phrase());
-    let partial = provenance.partial_state(mon.state);
+    let partial_state = provenance.partial_state(mon.state);
     let state_text = state_word(mon, lang);
-    if let (Some(partial), Some(start)) = (partial, disc.name.rfind(state_text)) {
-        disc.name.replace_range(start..start + state_text.len(), lang.say(partial));
+    if let (Some(partial_state), Some(start)) = (partial_state, monitor.name.rfind(state_text)) {
+        monitor.name.replace_range(start..start + state_text.len(), lang.say(partial_state));
     }
     if mon.state.is_some() {
-        disc.name = Phrase::RecordedKnownAs.with("what", &disc.name).with("known", source_label).text(lang);
+        monitor.name = Phrase::RecordedKnownAs.with("what", &monitor.name).with("known", source_label).text(lang);
     }
     // Rebuild the label without its status line, whose timers and counts are not available from logs.
-    let has_votes = disc.label.ballot.is_some() || mon.leader_acked.is_some();
-    if has_votes || disc.label.lines.len() < 2 {
+    let has_votes = monitor.label.ballot.is_some() || mon.leader_acked.is_some();
+    if has_votes || monitor.label.lines.len() < 2 {
         return;
     }
     let is_tiny = layout.detail == Detail::Tiny;
-    let badge = disc.label.badge().filter(|_| !provenance.is_only_out).map(|badge| badge.line.clone());
-    let mut lines: Vec<Line> = disc.label.text_lines().map(|line| line.line.clone()).collect();
+    let badge = monitor.label.badge().filter(|_| !provenance.is_only_out).map(|badge| badge.line.clone());
+    let mut lines: Vec<Line> = monitor.label.text_lines().map(|line| line.line.clone()).collect();
     if !is_tiny {
         lines.truncate(2);
     }
-    if let Some(partial) = partial {
+    if let Some(partial_state) = partial_state {
         lines.truncate(1);
-        lines.push(lang.plain(if is_tiny && provenance.is_only_out { Phrase::RecordedOutShort } else { partial }));
+        lines.push(lang.plain(if is_tiny && provenance.is_only_out {
+            Phrase::RecordedOutShort
+        } else {
+            partial_state
+        }));
     }
     let has_room =
         lines.len() == 2 && !(is_tiny && badge.is_some()) && (layout.detail == Detail::Full || layout.spots.len() <= 5);
@@ -94,11 +98,11 @@ fn mark_provenance(disc: &mut Disc, mon: &MonScene, provenance: Provenance, layo
         caption.push(Role::Dim, source_label);
         lines.push(caption);
     }
-    disc.label = Label::default();
+    monitor.label = Label::default();
     for (index, line) in lines.into_iter().enumerate() {
-        disc.label.add(index == 0, line);
+        monitor.label.add(index == 0, line);
     }
     if let Some(badge) = badge {
-        disc.label.add_badge(badge, layout.detail);
+        monitor.label.add_badge(badge, layout.detail);
     }
 }

@@ -14,7 +14,8 @@ const GROUP_OUTLINE: Pen = Pen::line("fault", 1.25).dashed(2.0, 4.0);
 pub(super) fn quorum_regions(scene: &Scene, layout: &Layout) -> Vec<Shape> {
     let padding = layout.arc() + if layout.small() { 3.0 } else { 7.0 };
     let quorums: Vec<_> = scene.monitors.iter().filter_map(|leader| accepted_quorum(leader, scene, layout)).collect();
-    let mut shapes: Vec<_> = quorums.iter().filter_map(|members| hull(members, layout, padding, QUORUM_FILL)).collect();
+    let mut shapes: Vec<_> =
+        quorums.iter().filter_map(|members| hull_shape(members, layout, padding, QUORUM_FILL)).collect();
     // On a crowded ring, the hull also covers monitors that are out of quorum, so mask it around each of them.
     let outsiders = layout.spots.iter().filter(|spot| !quorums.iter().any(|members| members.contains(&spot.id)));
     let holes: Vec<_> = outsiders.map(|spot| [spot.x, spot.y, layout.arc(), 1.0]).collect();
@@ -28,27 +29,27 @@ fn accepted_quorum(leader: &MonScene, scene: &Scene, layout: &Layout) -> Option<
     if leader.state != Some(State::Leader) {
         return None;
     }
-    let member = |rank| {
+    let accepting_member = |rank| {
         let mon = scene.monitors.iter().find(|mon| mon.rank == Some(rank))?;
-        let follows = mon.state == Some(State::Peon) && mon.leader == leader.rank && mon.epoch == leader.epoch;
-        (mon.id == leader.id || follows && !layout.separates(mon.id, leader.id)).then_some(mon.id)
+        let follows_leader = mon.state == Some(State::Peon) && mon.leader == leader.rank && mon.epoch == leader.epoch;
+        (mon.id == leader.id || follows_leader && !layout.separates(mon.id, leader.id)).then_some(mon.id)
     };
-    leader.quorum.iter().map(member).collect()
+    leader.quorum.iter().map(accepting_member).collect()
 }
 
 pub(super) fn group_outlines(scene: &Scene, layout: &Layout) -> Vec<Shape> {
     let groups = scene.groups.iter().filter(|_| layout.sides.is_empty());
-    groups.filter_map(|group| hull(group, layout, layout.disc + OUTLINE_PADDING, GROUP_OUTLINE)).collect()
+    groups.filter_map(|group| hull_shape(group, layout, layout.disc + OUTLINE_PADDING, GROUP_OUTLINE)).collect()
 }
 
 /// Draws the rounded convex hull of monitors on one ring. No sorting is needed, because rank order is clockwise.
-fn hull(members: &[MonId], layout: &Layout, padding: f32, pen: Pen) -> Option<Shape> {
+fn hull_shape(members: &[MonId], layout: &Layout, padding: f32, pen: Pen) -> Option<Shape> {
     let spots: Vec<&Spot> = layout.spots.iter().filter(|spot| members.contains(&spot.id)).collect();
     let (count, first) = (spots.len(), spots.first()?);
     if count == 1 {
         return Some(Shape::circle(pen, (first.x, first.y), padding));
     }
-    let edge = |index: usize| {
+    let padded_edge = |index: usize| {
         let (a, b) = (spots[index % count], spots[(index + 1) % count]);
         let (dx, dy) = (b.x - a.x, b.y - a.y);
         let scale = padding / f32::hypot(dx, dy).max(1.0);
@@ -56,10 +57,10 @@ fn hull(members: &[MonId], layout: &Layout, padding: f32, pen: Pen) -> Option<Sh
         ((a.x + nx, a.y + ny), (b.x + nx, b.y + ny))
     };
     let format_point = |(x, y): Point| [tenths(x), tenths(y)].join(" ");
-    let (mut path, radius) = (["M", &format_point(edge(0).0)].concat(), tenths(padding));
+    let (mut path, radius) = (["M", &format_point(padded_edge(0).0)].concat(), tenths(padding));
     for index in 0..count {
-        let (end, next) = (format_point(edge(index).1), format_point(edge(index + 1).0));
-        path += &["L", &end, "A", &radius, " ", &radius, " 0 0 1 ", &next].concat();
+        let (end, next_start) = (format_point(padded_edge(index).1), format_point(padded_edge(index + 1).0));
+        path += &["L", &end, "A", &radius, " ", &radius, " 0 0 1 ", &next_start].concat();
     }
     Some(Shape::path(pen, path + "Z", [0.0, 0.0, 0.0, 1.0]))
 }

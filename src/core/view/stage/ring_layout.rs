@@ -6,15 +6,15 @@ use crate::mon::MonId;
 use crate::view::draw::{Anchor, Point, unit_vector};
 
 /// Returns the combinations of label detail and monitor radius to try, best first.
-pub(super) fn layout_candidates(n: usize) -> impl Iterator<Item = (Detail, f32)> {
+pub(super) fn layout_candidates(monitor_count: usize) -> impl Iterator<Item = (Detail, f32)> {
     use Detail::{Bare, Full, Name, Radial, Short, Tiny};
-    let (max_detail, base_radius) = match n {
+    let (max_detail, base_radius) = match monitor_count {
         ..=5 => (Full, 36.0),
         6..=9 => (Short, 26.0),
         10..=15 => (Name, 20.0),
         _ => (Radial, 15.0),
     };
-    let table: [(Detail, &[f32]); 8] = [
+    let radius_factors: [(Detail, &[f32]); 8] = [
         (Full, &[1.33, 1.17, 1.0, 0.85]),
         (Short, &[1.33, 1.17, 1.0, 0.85, 0.7, 0.62]),
         (Tiny, &[0.85, 0.75, 0.67, 0.55]),
@@ -24,11 +24,12 @@ pub(super) fn layout_candidates(n: usize) -> impl Iterator<Item = (Detail, f32)>
         (Radial, &[1.17, 1.0, 0.87, 0.75, 0.6]),
         (Bare, &[0.87, 0.75, 0.67, 0.6, 0.5, 0.4]),
     ];
-    let is_allowed = move |(detail, _): &(Detail, &[f32])| *detail >= max_detail && (*detail != Radial || n >= 10);
+    let is_allowed =
+        move |(detail, _): &(Detail, &[f32])| *detail >= max_detail && (*detail != Radial || monitor_count >= 10);
     let with_radii = move |(detail, factors): (Detail, &'static [f32])| {
         factors.iter().map(move |f| (detail, (base_radius * f).round()))
     };
-    table.into_iter().filter(is_allowed).flat_map(with_radii)
+    radius_factors.into_iter().filter(is_allowed).flat_map(with_radii)
 }
 
 /// The radius below which monitors are drawn with thinner strokes and tighter timer arcs.
@@ -60,34 +61,36 @@ pub(super) struct Ring<'a> {
 impl Ring<'_> {
     /// Returns the smallest ring radius that leaves room for messages between the monitors.
     pub(super) fn min_radius(&self, node_radius: f32) -> f32 {
-        let n = self.order.len();
-        let chord = 2.0 * unit_vector(0.5 / n.max(2) as f32).0;
-        let gap = match n {
+        let monitor_count = self.order.len();
+        let chord = 2.0 * unit_vector(0.5 / monitor_count.max(2) as f32).0;
+        let gap = match monitor_count {
             ..=5 => f32::max(30.0, 1.6 * node_radius),
             6..=9 => 16.0,
             10..=15 => 6.0,
             _ => 2.0,
         };
         let arc_gap = if node_radius < SMALL_NODE_RADIUS { 4.0 } else { 7.0 };
-        if n < 2 { 0.0 } else { (2.0 * (node_radius + arc_gap) + gap) / chord }
+        if monitor_count < 2 { 0.0 } else { (2.0 * (node_radius + arc_gap) + gap) / chord }
     }
 
     /// Returns the largest ring that fits, or `None` if its links would be too short to show messages.
     pub(super) fn largest_layout(&self, node_radius: f32) -> Option<Layout> {
-        let (n, min_radius) = (self.order.len(), self.min_radius(node_radius));
+        let (monitor_count, min_radius) = (self.order.len(), self.min_radius(node_radius));
         // Enlarged monitors are used only on a very large ring.
-        let is_enlarged = n <= 9 && node_radius > if n <= 5 { 37.0 } else { 27.0 };
+        let is_enlarged = monitor_count <= 9 && node_radius > if monitor_count <= 5 { 37.0 } else { 27.0 };
         let min_radius = if is_enlarged { f32::max(min_radius, 6.3 * node_radius) } else { min_radius };
-        let mut radius = if n < 2 { 0.0 } else { self.viewport.width.max(self.viewport.height) / 2.0 };
+        let mut radius = if monitor_count < 2 { 0.0 } else { self.viewport.width.max(self.viewport.height) / 2.0 };
         // Placing labels is expensive, so first skip the radii at which the circles alone do not fit.
-        let directions = || (0..n).map(|i| unit_vector(i as f32 / n as f32));
-        let spread = |axis: fn(Point) -> f32| {
+        let directions = || (0..monitor_count).map(|i| unit_vector(i as f32 / monitor_count as f32));
+        let axis_extent = |axis: fn(Point) -> f32| {
             directions().map(axis).fold(0.0, f32::max) - directions().map(axis).fold(0.0, f32::min)
         };
-        let (unit_width, unit_height) = (spread(|point| point.0) * self.aspect, spread(|point| point.1));
-        let (reach, top) = node_clearance(node_radius);
-        let (width, height) =
-            (self.viewport.width - 2.0 * (MARGIN + reach), self.viewport.height - 2.0 * MARGIN - reach - top);
+        let (unit_width, unit_height) = (axis_extent(|point| point.0) * self.aspect, axis_extent(|point| point.1));
+        let (side_clearance, top_clearance) = node_clearance(node_radius);
+        let (width, height) = (
+            self.viewport.width - 2.0 * (MARGIN + side_clearance),
+            self.viewport.height - 2.0 * MARGIN - side_clearance - top_clearance,
+        );
         while radius >= min_radius && (radius * unit_width > width || radius * unit_height > height) {
             radius -= 2.0;
         }
@@ -105,7 +108,7 @@ impl Ring<'_> {
 
     /// Positions the monitors and their labels on a ring around `center`.
     pub(super) fn layout_at(&self, radius: f32, node_radius: f32, center: Point) -> Layout {
-        let n = self.order.len();
+        let monitor_count = self.order.len();
         let mut layout = Layout {
             width: self.viewport.width,
             height: self.viewport.height,
@@ -113,18 +116,18 @@ impl Ring<'_> {
             radius,
             disc: node_radius,
             detail: self.detail,
-            spots: Vec::with_capacity(n),
-            index_by_id: Vec::new(),
+            spots: Vec::with_capacity(monitor_count),
+            spot_index_by_id: Vec::new(),
             sides: Vec::new(),
             text_scale: self.viewport.text,
         };
         for (i, id) in self.order.iter().enumerate() {
-            let turn = i as f32 / n as f32;
+            let turn = i as f32 / monitor_count as f32;
             let outward = unit_vector(turn);
-            if layout.index_by_id.len() <= id.index() {
-                layout.index_by_id.resize(id.index() + 1, usize::MAX);
+            if layout.spot_index_by_id.len() <= id.index() {
+                layout.spot_index_by_id.resize(id.index() + 1, usize::MAX);
             }
-            layout.index_by_id[id.index()] = i;
+            layout.spot_index_by_id[id.index()] = i;
             layout.spots.push(Spot {
                 id: *id,
                 x: center.0 + radius * self.aspect * outward.0,
@@ -148,7 +151,7 @@ impl Ring<'_> {
                 Detail::Radial => place_radially(&layout.spots[i], layout.disc),
                 _ => self.place_beside(layout, i, is_partitioned, &occupied),
             };
-            occupied.push(self.bounds(position, i));
+            occupied.push(self.label_bounds(position, i));
             let spot = &mut layout.spots[i];
             if is_partitioned {
                 spot.label_parted = position;
@@ -162,7 +165,7 @@ impl Ring<'_> {
     fn keep_labels_inside(&self, layout: &mut Layout) {
         let (width, height) = (self.viewport.width, self.viewport.height);
         for (i, spot) in layout.spots.iter_mut().enumerate() {
-            let bounds = self.bounds(spot.label_parted, i);
+            let bounds = self.label_bounds(spot.label_parted, i);
             if bounds.left < 0.0 || bounds.right > width || bounds.top < 0.0 || bounds.bottom > height {
                 spot.label_parted = spot.label;
             }
@@ -179,17 +182,17 @@ impl Ring<'_> {
             Detail::Tiny => 12.0,
             _ => 16.0,
         };
-        let reach = layout.disc + gap;
+        let label_distance = layout.disc + gap;
         let vertical_bias = if spot.away.0.abs() < 0.3 { 0.375 } else { 0.175 };
         let mut position = Place {
-            x: spot.x + if anchor == Anchor::Start { reach } else { -reach },
+            x: spot.x + if anchor == Anchor::Start { label_distance } else { -label_distance },
             y: spot.y - extent.usual / 2.0 + extent.usual * vertical_bias * spot.away.1,
             side: anchor,
             turn: 0.0,
         };
         let step = if spot.away.1 > 0.01 { 2.0 } else { -2.0 };
         for _ in 0..50 {
-            if self.is_free(layout, i, self.bounds(position, i), is_partitioned, occupied) {
+            if self.is_area_free(layout, i, self.label_bounds(position, i), is_partitioned, occupied) {
                 break;
             }
             position.y += step;
@@ -197,14 +200,14 @@ impl Ring<'_> {
         position
     }
 
-    fn is_free(&self, layout: &Layout, i: usize, bounds: Rect, is_partitioned: bool, occupied: &[Rect]) -> bool {
-        let n = layout.spots.len();
+    fn is_area_free(&self, layout: &Layout, i: usize, bounds: Rect, is_partitioned: bool, occupied: &[Rect]) -> bool {
+        let monitor_count = layout.spots.len();
         if occupied.iter().any(|other| bounds.meets(other.expanded(3.0))) {
             return false;
         }
-        let own = &layout.spots[i];
-        let (previous, next) = ((i + n - 1) % n, (i + 1) % n);
-        for neighbor in [i, previous, next, (i + 2) % n, (previous + n - 1) % n] {
+        let own_spot = &layout.spots[i];
+        let (previous, next) = ((i + monitor_count - 1) % monitor_count, (i + 1) % monitor_count);
+        for neighbor in [i, previous, next, (i + 2) % monitor_count, (previous + monitor_count - 1) % monitor_count] {
             let spot = &layout.spots[neighbor];
             // A label may be close to its own monitor, but must clear the halos of the others.
             let halo = if neighbor == i { 9.0 } else { HALO_WIDTH - 2.0 };
@@ -215,13 +218,13 @@ impl Ring<'_> {
         let clearance = if is_partitioned { layout.disc + OUTLINE_PADDING + 2.0 } else { 9.0 };
         [previous, next].into_iter().filter(|neighbor| *neighbor != i).all(|neighbor| {
             let other = &layout.spots[neighbor];
-            let (a, b) = shift_outward((own.x, own.y), (other.x, other.y), own.away, clearance);
+            let (a, b) = shift_outward((own_spot.x, own_spot.y), (other.x, other.y), own_spot.away, clearance);
             !bounds.meets_line(a, b)
         })
     }
 
     /// Returns the bounds of monitor `i`'s largest label.
-    fn bounds(&self, position: Place, i: usize) -> Rect {
+    fn label_bounds(&self, position: Place, i: usize) -> Rect {
         let Extent { width, highest, .. } = self.extents[i];
         if self.detail == Detail::Radial {
             let outward = unit_vector(i as f32 / self.order.len() as f32);
@@ -240,22 +243,22 @@ impl Ring<'_> {
     }
 
     /// Returns the bounding box of each monitor and each label.
-    pub(super) fn boxes(&self, layout: &Layout) -> Vec<Rect> {
-        let (reach, top) = node_clearance(layout.disc);
+    pub(super) fn bounding_boxes(&self, layout: &Layout) -> Vec<Rect> {
+        let (side_clearance, top_clearance) = node_clearance(layout.disc);
         let circles = layout.spots.iter().map(|spot| Rect {
-            left: spot.x - reach,
-            right: spot.x + reach,
-            top: spot.y - top,
-            bottom: spot.y + reach,
+            left: spot.x - side_clearance,
+            right: spot.x + side_clearance,
+            top: spot.y - top_clearance,
+            bottom: spot.y + side_clearance,
         });
         let mut boxes: Vec<Rect> = circles.collect();
         if self.detail != Detail::Bare {
             // Partition outlines shift the labels, so small rings also reserve room for the shifted positions.
             let reserve_partitioned = layout.spots.len() <= 7 && self.detail <= Detail::Short && self.aspect <= 1.0;
             for (i, spot) in layout.spots.iter().enumerate() {
-                boxes.push(self.bounds(spot.label, i));
+                boxes.push(self.label_bounds(spot.label, i));
                 if reserve_partitioned {
-                    boxes.push(self.bounds(spot.label_parted, i));
+                    boxes.push(self.label_bounds(spot.label_parted, i));
                 }
             }
         }
@@ -264,7 +267,7 @@ impl Ring<'_> {
 
     /// Finds a center for a ring laid out around the origin, so that it fits the viewport and avoids all obstacles.
     fn find_center(&self, layout: &Layout) -> Option<Point> {
-        let boxes = self.boxes(layout);
+        let boxes = self.bounding_boxes(layout);
         let bounds = boxes.iter().copied().reduce(Rect::union)?;
         let (min_x, max_x) = (MARGIN - bounds.left, self.viewport.width - MARGIN - bounds.right);
         let (min_y, max_y) = (MARGIN - bounds.top, self.viewport.height - MARGIN - bounds.bottom);
@@ -287,12 +290,12 @@ impl Ring<'_> {
 
 /// Places a label along the ring's radius, rotated so that it is never upside down.
 fn place_radially(spot: &Spot, node_radius: f32) -> Place {
-    let reach = node_radius + if node_radius < 18.0 { 10.0 } else { 14.0 };
+    let label_distance = node_radius + if node_radius < 18.0 { 10.0 } else { 14.0 };
     let is_left = spot.away.0 < -0.001;
     let rotation = spot.turn * 360.0 - 90.0 + if is_left { 180.0 } else { 0.0 };
     Place {
-        x: spot.x + reach * spot.away.0,
-        y: spot.y + reach * spot.away.1,
+        x: spot.x + label_distance * spot.away.0,
+        y: spot.y + label_distance * spot.away.1,
         side: if is_left { Anchor::End } else { Anchor::Start },
         turn: rotation,
     }

@@ -29,36 +29,36 @@ pub fn gather(player: &Player) -> Scene {
         flights,
         more: omitted_counts,
         cuts: world.wire().cuts().collect(),
-        filters: filters(world.wire(), world.monitors().len()),
+        filters: link_filters(world.wire(), world.monitors().len()),
         groups: world.partition().to_vec(),
         leader: world.serving(),
         unwritable_since: world.unwritable_since(),
         because: player.unwritable_because().map(action_scene),
-        splits: splits(player),
+        splits: reported_splits(player),
         last_deed: player.last_deed().map(action_scene),
-        overlay: ClusterOverlay::of(player),
+        overlay: ClusterOverlay::from_player(player),
         focus: Focus::default(),
     }
 }
 
 /// Returns every ordered pair of monitor ids.
-fn pairs(monitor_count: usize) -> impl Iterator<Item = (MonId, MonId)> {
+fn monitor_pairs(monitor_count: usize) -> impl Iterator<Item = (MonId, MonId)> {
     let ids = move || (0..monitor_count).map(|id| MonId(id as u8));
     ids().flat_map(move |from| ids().map(move |to| (from, to)))
 }
 
-fn filters(wire: &Wire, monitor_count: usize) -> Vec<(MonId, MonId, u32)> {
+fn link_filters(wire: &Wire, monitor_count: usize) -> Vec<(MonId, MonId, u32)> {
     let filter = |(from, to)| Some((from, to, wire.link(from, to).filter?.0));
-    pairs(monitor_count).filter_map(filter).collect()
+    monitor_pairs(monitor_count).filter_map(filter).collect()
 }
 
 /// Returns the visible messages in flight, and the number of omitted messages of each kind.
 fn messages_in_flight(wire: &Wire, monitor_count: usize) -> (Vec<FlightScene>, [u32; Kind::COUNT]) {
     let mut flights: Vec<FlightScene> = wire.flying().map(flight_scene).collect();
-    for (from, to) in pairs(monitor_count) {
+    for (from, to) in monitor_pairs(monitor_count) {
         let held = wire.held(from, to);
-        let hidden = held.len().saturating_sub(MAX_HELD_PER_LINK);
-        flights.extend(held.skip(hidden).flatten().map(flight_scene));
+        let omitted_count = held.len().saturating_sub(MAX_HELD_PER_LINK);
+        flights.extend(held.skip(omitted_count).flatten().map(flight_scene));
     }
     let mut omitted_counts = *wire.counts();
     for flight in &flights {
@@ -67,14 +67,14 @@ fn messages_in_flight(wire: &Wire, monitor_count: usize) -> (Vec<FlightScene>, [
     (flights, omitted_counts)
 }
 
-fn splits(player: &Player) -> Vec<(MonId, MonId)> {
+fn reported_splits(player: &Player) -> Vec<(MonId, MonId)> {
     let world = player.world();
     let Some(leader) = world.serving().map(|leader| world.monitor(leader)) else {
         return Vec::new();
     };
-    let owner = |rank| world.owner(leader.monmap.addr(rank)?);
+    let mon_at_rank = |rank| world.owner(leader.monmap.addr(rank)?);
     let pairs = leader.reported_splits(player.now());
-    pairs.filter_map(|(a, b)| Some((owner(a)?, owner(b)?))).collect()
+    pairs.filter_map(|(a, b)| Some((mon_at_rank(a)?, mon_at_rank(b)?))).collect()
 }
 
 fn flight_scene(flight: &Flight) -> FlightScene {
@@ -95,7 +95,7 @@ pub(in crate::view) fn mon_scene(player: &Player, monitor: &Monitor) -> MonScene
     let killed = process.ended_by.and_then(|id| player.event(id)).is_some_and(|event| event.kind == EventKind::User);
     MonScene {
         id: monitor.id,
-        name: name(player, monitor.id),
+        name: monitor_name(player, monitor.id),
         // A monitor that is down keeps its rank in the monmap.
         rank: if process.up { monitor.rank } else { player.world().seat_of(monitor.id) },
         state: Some(monitor.state),
@@ -111,11 +111,11 @@ pub(in crate::view) fn mon_scene(player: &Player, monitor: &Monitor) -> MonScene
         outside_quorum: monitor.outside_quorum.len(),
         down: (!process.up).then_some(DownScene { since: process.since, killed }),
         timer: deciding_timer(monitor),
-        overlay: MonitorOverlay::of(player, monitor),
+        overlay: MonitorOverlay::from_monitor(player, monitor),
     }
 }
 
-fn name(player: &Player, mon: MonId) -> String {
+fn monitor_name(player: &Player, mon: MonId) -> String {
     player.scenario().monitors.get(mon.index()).map_or_else(String::new, |spec| spec.name.clone())
 }
 

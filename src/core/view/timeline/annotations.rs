@@ -24,32 +24,33 @@ pub(in crate::view) struct Annotations {
 #[derive(Clone, Debug)]
 pub(in crate::view) struct LaneAnnotations {
     /// The start, end and inferred state of each period that was not observed. The state is `None` if it is unknown.
-    pub uncertain: Vec<(Time, Time, Option<State>)>,
-    pub starts: Vec<Time>,
-    pub stops: Vec<Time>,
+    pub uncertain_periods: Vec<(Time, Time, Option<State>)>,
+    pub start_times: Vec<Time>,
+    pub stop_times: Vec<Time>,
 }
 
 impl Strip<'_> {
-    pub(super) fn draw_annotations(&self, draw_annotations: &Annotations, out: &mut Vec<Shape>) {
-        for (id, lane) in (0..).zip(&draw_annotations.lanes) {
+    pub(super) fn draw_annotations(&self, annotations: &Annotations, out: &mut Vec<Shape>) {
+        for (id, lane) in (0..).zip(&annotations.lanes) {
             self.draw_uncertain_periods(lane, self.heights.lane(MonId(id)), out);
         }
-        self.draw_elections(&draw_annotations.elections, out);
+        self.draw_elections(&annotations.elections, out);
         let radius = (self.heights.pitch / 2.0).clamp(2.0, 4.0);
-        for (id, lane) in (0..).zip(&draw_annotations.lanes) {
+        for (id, lane) in (0..).zip(&annotations.lanes) {
             let y = self.heights.lane(MonId(id));
             let cross = |(_, x): (usize, f32)| {
                 [[x - radius, y - radius, x + radius, y + radius], [x + radius, y - radius, x - radius, y + radius]]
             };
-            let stops = self.spaced_positions(&lane.stops, radius).flat_map(cross).collect();
-            let starts = self.spaced_positions(&lane.starts, radius).map(|(_, x)| [x, y, radius + 0.5, 1.0]).collect();
+            let stops = self.spaced_positions(&lane.stop_times, radius).flat_map(cross).collect();
+            let starts =
+                self.spaced_positions(&lane.start_times, radius).map(|(_, x)| [x, y, radius + 0.5, 1.0]).collect();
             out.push(Shape::new(Form::Lines, Pen::line("fault", 2.0), stops));
             out.push(Shape::new(Form::Circles, Pen::fill("ink").edged("panel", 1.0), starts));
         }
         // Omit the time of day when the recording is compared with a simulation, because their shared axis is in
         // seconds.
         if !matches!(self.style, Style::Aligned { .. }) {
-            self.draw_time_of_day(draw_annotations.clock, out);
+            self.draw_time_of_day(annotations.clock, out);
         }
         out.retain(|shape| !shape.at.is_empty());
     }
@@ -60,20 +61,20 @@ impl Strip<'_> {
 
     /// Returns the index and x coordinate of each visible time, skipping any within `min_spacing` pixels of the
     /// previous result.
-    fn spaced_positions(&self, times: &[Time], step: f32) -> impl Iterator<Item = (usize, f32)> {
+    fn spaced_positions(&self, times: &[Time], min_spacing: f32) -> impl Iterator<Item = (usize, f32)> {
         let (from, to) = self.visible_range();
         let mut index = times.partition_point(|at| *at < from);
         std::iter::from_fn(move || {
-            let found = (index, self.x(*times.get(index).filter(|at| **at <= to)?));
-            let next = self.time(found.1 + step);
-            index = times.partition_point(|at| *at < next).max(index + 1);
-            Some(found)
+            let position = (index, self.x(*times.get(index).filter(|at| **at <= to)?));
+            let next_time = self.time(position.1 + min_spacing);
+            index = times.partition_point(|at| *at < next_time).max(index + 1);
+            Some(position)
         })
     }
 
     fn draw_uncertain_periods(&self, lane: &LaneAnnotations, y: f32, out: &mut Vec<Shape>) {
         let (from, to) = self.visible_range();
-        let periods = &lane.uncertain[lane.uncertain.partition_point(|period| period.1 < from)..];
+        let periods = &lane.uncertain_periods[lane.uncertain_periods.partition_point(|period| period.1 < from)..];
         let (mut hatching, mut x) = (Vec::new(), 0.0_f32);
         for (start, end, state) in periods.iter().take_while(|period| period.0 <= to) {
             let (left, right) = self.clip_to_viewport((self.x(*start), self.x(*end)));
@@ -99,11 +100,11 @@ impl Strip<'_> {
         out.push(Shape::new(Form::Lines, Pen::line("panel", 1.75), hatching));
     }
 
-    fn draw_elections(&self, draw_elections: &[Time], out: &mut Vec<Shape>) {
+    fn draw_elections(&self, election_times: &[Time], out: &mut Vec<Shape>) {
         let font = Type::new("electing-ink", 12.0).weight(600).anchor(Anchor::Middle);
         let (top, bottom) = (self.heights.top, self.heights.bottom);
         let (mut lines, mut next_free_x) = (Vec::new(), 0.0);
-        for (index, x) in self.spaced_positions(draw_elections, MIN_ELECTION_STEP) {
+        for (index, x) in self.spaced_positions(election_times, MIN_ELECTION_STEP) {
             lines.push([x, top - 3.0, x, bottom]);
             let number = (index + 1).to_string();
             let half_width = text_width(&number, 12.0, true, self.viewport.text) / 2.0;

@@ -20,59 +20,59 @@ const MAX_ARROWS_PER_TILE: usize = 1_000;
 /// A message's arrow: one line, or two if the message was held, with a cross where it was held or lost.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Arrow {
-    first: Option<(Point, Point)>,
-    second: Option<(Point, Point)>,
-    cross: Option<Point>,
+    departure_line: Option<(Point, Point)>,
+    arrival_line: Option<(Point, Point)>,
+    cross_center: Option<Point>,
 }
 
 impl Arrow {
     pub(super) fn lines(self) -> impl Iterator<Item = (Point, Point)> {
-        [self.first, self.second].into_iter().flatten()
+        [self.departure_line, self.arrival_line].into_iter().flatten()
     }
 }
 
 impl Strip<'_> {
     pub(super) fn draw_arrows(&self, picture: &mut Picture, from: f32, to: f32) {
-        let left = self.left / SUB;
+        let left = self.scroll_offset / SUB;
         let (from_px, to_px) = (left + from as i64, left + to as i64);
         // Dense arrows are short, so a small margin covers those that enter from the left.
         let first_tile = (from_px - 30).max(0) / TILE_WIDTH;
-        let begin = self.time_at_pixel(first_tile * TILE_WIDTH);
+        let first_tile_time = self.time_at_pixel(first_tile * TILE_WIDTH);
         let (start, end) = (self.time(from - 8.0), self.time(to + 8.0));
         let is_in_range = |flight: &&Flight| flight.sent <= end && self.facts.visible_until(flight) >= start;
-        for flight in self.facts.flights_in(start.min(begin), begin) {
+        for flight in self.facts.flights_in(start.min(first_tile_time), first_tile_time) {
             let tile = self.scale.x(flight.sent) / SUB / TILE_WIDTH;
-            if flight.sent < begin && is_in_range(&flight) && !self.is_dense(tile) {
+            if flight.sent < first_tile_time && is_in_range(&flight) && !self.is_tile_dense(tile) {
                 self.draw_message(picture, flight);
             }
         }
         for tile in first_tile..=(to_px.max(0) + 8) / TILE_WIDTH {
-            let (begin, end) = (tile * TILE_WIDTH, (tile + 1) * TILE_WIDTH);
-            if !self.is_dense(tile) {
-                let flights = self.sent_between(begin, end).iter();
+            let (tile_start, tile_end) = (tile * TILE_WIDTH, (tile + 1) * TILE_WIDTH);
+            if !self.is_tile_dense(tile) {
+                let flights = self.sent_between(tile_start, tile_end).iter();
                 flights.filter(is_in_range).for_each(|flight| self.draw_message(picture, flight));
                 continue;
             }
-            let column = (from_px - 30).max(begin) / COLUMN_WIDTH * COLUMN_WIDTH;
-            let mut at = self.time_at_pixel(column);
-            for px in (column..end.min(to_px + 1)).step_by(MAX_ARROWS_PER_COLUMN) {
-                let next = self.time_at_pixel(px + COLUMN_WIDTH);
-                self.draw_column(picture, self.facts.sent_in(at, next), px);
-                at = next;
+            let first_column_px = (from_px - 30).max(tile_start) / COLUMN_WIDTH * COLUMN_WIDTH;
+            let mut column_start = self.time_at_pixel(first_column_px);
+            for px in (first_column_px..tile_end.min(to_px + 1)).step_by(MAX_ARROWS_PER_COLUMN) {
+                let column_end = self.time_at_pixel(px + COLUMN_WIDTH);
+                self.draw_column(picture, self.facts.sent_in(column_start, column_end), px);
+                column_start = column_end;
             }
         }
     }
 
     /// Whether a tile has too many messages to draw as individual arrows.
-    fn is_dense(&self, tile: i64) -> bool {
-        let (begin, end) = (tile * TILE_WIDTH, (tile + 1) * TILE_WIDTH);
-        self.sent_between(begin, end).len() > MAX_ARROWS_PER_TILE
+    fn is_tile_dense(&self, tile: i64) -> bool {
+        let (tile_start, tile_end) = (tile * TILE_WIDTH, (tile + 1) * TILE_WIDTH);
+        self.sent_between(tile_start, tile_end).len() > MAX_ARROWS_PER_TILE
     }
 
     /// Whether the end of the timeline has too many messages for arrows. When this becomes true, the arrows already
     /// painted there must be repainted as bars.
     pub fn ends_dense(&self) -> bool {
-        self.scale.phases.is_none() && self.is_dense(self.scale.x(self.facts.until) / SUB / TILE_WIDTH)
+        self.scale.phases.is_none() && self.is_tile_dense(self.scale.x(self.facts.until) / SUB / TILE_WIDTH)
     }
 
     /// Returns the messages sent between two positions, given in pixels from time zero.
@@ -112,7 +112,7 @@ impl Strip<'_> {
         for ((ax, ay), (bx, by)) in arrow.lines() {
             picture.add_stroke(Layer::of_kind(flight.kind), [ax, ay, bx, by]);
         }
-        if let Some(center) = arrow.cross {
+        if let Some(center) = arrow.cross_center {
             picture.add_cross(Layer::Cross, center, 2.5);
         }
     }
@@ -128,23 +128,23 @@ impl Strip<'_> {
             let stop = (x + stub_width, y_at(0.34));
             let arrival_x = (flight.fate == Fate::Landed).then(|| self.x(flight.end));
             return Arrow {
-                first: Some(((x, y), stop)),
-                second: arrival_x.map(|end| ((end - stub_width, y_at(0.66)), (end, target_y))),
-                cross: Some(stop),
+                departure_line: Some(((x, y), stop)),
+                arrival_line: arrival_x.map(|end| ((end - stub_width, y_at(0.66)), (end, target_y))),
+                cross_center: Some(stop),
             };
         }
-        let (end, cross) = match flight.fate {
+        let (end, has_cross) = match flight.fate {
             Fate::Unknown => ((x + stub_width, y_at(0.34)), false),
             Fate::Landed => ((self.x(flight.end), target_y), false),
             Fate::Lost if flight.end == flight.sent => ((x + stub_width, y_at(0.34)), true),
             Fate::Lost => ((self.x(flight.end).max(x + stub_width), y_at(0.62)), true),
             Fate::Flying => {
                 let now = self.facts.until;
-                let length = flight.end.since(flight.sent).0.max(1);
-                let progress = now.since(flight.sent).0 as f32 / length as f32;
+                let duration_us = flight.end.since(flight.sent).0.max(1);
+                let progress = now.since(flight.sent).0 as f32 / duration_us as f32;
                 ((self.x(now), y_at(progress.min(0.95))), false)
             }
         };
-        Arrow { first: Some(((x, y), end)), second: None, cross: cross.then_some(end) }
+        Arrow { departure_line: Some(((x, y), end)), arrival_line: None, cross_center: has_cross.then_some(end) }
     }
 }

@@ -19,8 +19,8 @@ const ZIGZAG_TOOTH_WIDTH: f32 = 7.0;
 
 struct AxisSegment {
     part: Part,
-    x: f32,
-    end: f32,
+    start_x: f32,
+    end_x: f32,
 }
 
 impl Strip<'_> {
@@ -30,11 +30,11 @@ impl Strip<'_> {
             return self.draw_uniform_axis(picture, (from, to), y);
         }
         for (part, start, end) in self.scale.parts(self.time(from), self.time(to)) {
-            let segment = AxisSegment { part, x: self.viewport_x(start), end: self.viewport_x(end) };
+            let segment = AxisSegment { part, start_x: self.viewport_x(start), end_x: self.viewport_x(end) };
             if part.is_skipped() {
                 self.draw_zigzag(picture, &segment, y);
             } else {
-                let (left, right) = (segment.x.max(from), segment.end.min(to));
+                let (left, right) = (segment.start_x.max(from), segment.end_x.min(to));
                 let is_enlarged = self.scale.is_squeezed() && !part.waits;
                 let layer = if is_enlarged { Layer::Enlarged } else { Layer::Axis };
                 picture.add_stroke(layer, [left, y, right, y]);
@@ -58,14 +58,14 @@ impl Strip<'_> {
         let right = to.min(self.x(self.facts.until));
         picture.add_stroke(Layer::Axis, [from, y, right, y]);
         let step = UNIFORM_TICK_SPACING * SUB;
-        let first = (self.left + (from.max(0.0) * SUB as f32) as i64) / step;
-        for n in first.max(1).. {
-            let x = self.viewport_x(n * step);
+        let first_tick = (self.scroll_offset + (from.max(0.0) * SUB as f32) as i64) / step;
+        for tick_index in first_tick.max(1).. {
+            let x = self.viewport_x(tick_index * step);
             if x > right {
                 return;
             }
             picture.add_stroke(Layer::Axis, [x, y, x, y + 5.0]);
-            let seconds = self.scale.time(n * step).0 / 1_000_000;
+            let seconds = self.scale.time(tick_index * step).0 / 1_000_000;
             let label = Phrase::Seconds.with("n", seconds).text(self.lang);
             let half_width = text_width(&label, 11.0, false, self.viewport.text) / 2.0;
             if self.is_visible(x - half_width, x + half_width) {
@@ -75,14 +75,14 @@ impl Strip<'_> {
     }
 
     fn draw_zigzag(&self, picture: &mut Picture, segment: &AxisSegment, y: f32) {
-        let width = segment.end - segment.x;
+        let width = segment.end_x - segment.start_x;
         if width < ZIGZAG_TOOTH_WIDTH {
-            return picture.add_stroke(Layer::Axis, [segment.x, y, segment.end, y]);
+            return picture.add_stroke(Layer::Axis, [segment.start_x, y, segment.end_x, y]);
         }
-        let teeth = (width / ZIGZAG_TOOTH_WIDTH).max(1.0) as u16;
-        let step = width / f32::from(teeth) / 2.0;
-        let mut point = (segment.x, y);
-        for tooth in 0..teeth * 2 {
+        let tooth_count = (width / ZIGZAG_TOOTH_WIDTH).max(1.0) as u16;
+        let step = width / f32::from(tooth_count) / 2.0;
+        let mut point = (segment.start_x, y);
+        for tooth in 0..tooth_count * 2 {
             let next_y = match tooth % 4 {
                 0 => y - 3.0,
                 2 => y + 3.0,
@@ -93,7 +93,7 @@ impl Strip<'_> {
             point = next;
         }
         if let Some((label, label_width)) = self.fold_label(segment.part, width) {
-            let middle = (segment.x + segment.end) / 2.0;
+            let middle = (segment.start_x + segment.end_x) / 2.0;
             if !self.is_visible(middle - label_width / 2.0, middle + label_width / 2.0) {
                 return;
             }
@@ -104,15 +104,15 @@ impl Strip<'_> {
     fn draw_ticks(&self, picture: &mut Picture, segment: &AxisSegment, (from, to): (f32, f32)) {
         let y = self.heights.axis();
         let us_per_pixel = if segment.part.waits {
-            segment.part.to.since(segment.part.from).0 as f32 / (segment.end - segment.x)
+            segment.part.to.since(segment.part.from).0 as f32 / (segment.end_x - segment.start_x)
         } else {
             self.scale.per_pixel().0.max(1) as f32
         };
         let major_step = round_up_step((MIN_LABEL_SPACING * us_per_pixel) as u64);
         let minor_step = major_step.div_ceil(5);
         let start = self.time(from).max(segment.part.from).0;
-        for n in start.div_ceil(minor_step).. {
-            let at = Time(n * minor_step);
+        for tick_index in start.div_ceil(minor_step).. {
+            let at = Time(tick_index * minor_step);
             let x = self.x(at);
             if at > segment.part.to || x > to {
                 break;
@@ -127,15 +127,15 @@ impl Strip<'_> {
             step = next_smaller_step(step);
         }
         let (left, right) =
-            (segment.x - self.label_overhang(part.from), segment.end + self.label_overhang(part.to + Span(1)));
+            (segment.start_x - self.label_overhang(part.from), segment.end_x + self.label_overhang(part.to + Span(1)));
         let visible_start = self.time(from - MIN_LABEL_SPACING).0;
         let start = if step == major_step {
             first_multiple(step).max(visible_start.div_ceil(step) * step)
         } else {
             first_multiple(step)
         };
-        for n in start / step.. {
-            let at = Time(n * step);
+        for tick_index in start / step.. {
+            let at = Time(tick_index * step);
             let x = self.x(at);
             if at > part.to || x > to + MIN_LABEL_SPACING {
                 return;
@@ -145,11 +145,11 @@ impl Strip<'_> {
             let half_width = text_width(&label, 11.0, false, self.viewport.text) / 2.0 + 3.0;
             // The label at time zero has no room to its left.
             let middle = if at == Time::ZERO { x + half_width } else { x };
-            let is_free = middle - half_width >= left && middle + half_width <= right;
-            if is_free {
+            let label_fits = middle - half_width >= left && middle + half_width <= right;
+            if label_fits {
                 picture.add_stroke(Layer::Axis, [x, y, x, y + 5.0]);
             }
-            if is_free && self.is_visible(middle - half_width, middle + half_width) {
+            if label_fits && self.is_visible(middle - half_width, middle + half_width) {
                 picture.add_text((middle, y + 15.0), Anchor::Middle, TextLook::Tick, label);
             }
             if step != major_step {
@@ -209,8 +209,8 @@ fn format_seconds(at: Time, step: Span) -> String {
     if at == Time::ZERO {
         return String::from("0");
     }
-    let units = [1_000_000, 100_000, 10_000, 1_000];
-    let digits = units.iter().position(|unit| step.0.is_multiple_of(*unit));
+    let units_us = [1_000_000, 100_000, 10_000, 1_000];
+    let digits = units_us.iter().position(|unit| step.0.is_multiple_of(*unit));
     let (digits, unit) = match digits {
         Some(0) => return (at.0 / 1_000_000).to_string(),
         Some(digits) => (digits as u32, 10_u64.pow(6 - digits as u32)),

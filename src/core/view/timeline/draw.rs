@@ -14,18 +14,18 @@ const LANE_OVERSCAN: f32 = 30.0;
 /// Caches the time at the right edge of each pixel, for use by all lanes.
 struct PixelTimes {
     start_x: f32,
-    ends: Vec<Time>,
+    end_times: Vec<Time>,
 }
 
 impl PixelTimes {
     /// Returns the time and the position of the right edge of the pixel that contains `x`.
-    fn end_of(&mut self, strip: &Strip<'_>, x: f32) -> (Time, f32) {
+    fn end_of(&mut self, timeline: &Strip<'_>, x: f32) -> (Time, f32) {
         let index = (x - self.start_x).max(0.0) as usize;
         let end = |index: usize| self.start_x + (index + 1) as f32;
-        for next in self.ends.len()..=index {
-            self.ends.push(strip.time(end(next)));
+        for next in self.end_times.len()..=index {
+            self.end_times.push(timeline.time(end(next)));
         }
-        (self.ends[index], end(index))
+        (self.end_times[index], end(index))
     }
 }
 
@@ -34,7 +34,7 @@ impl Strip<'_> {
     pub fn picture(&self, from: f32, to: f32) -> Picture {
         let mut picture = Picture::default();
         self.draw_outages(&mut picture, from, to);
-        let mut pixels = PixelTimes { start_x: from - LANE_OVERSCAN, ends: Vec::new() };
+        let mut pixels = PixelTimes { start_x: from - LANE_OVERSCAN, end_times: Vec::new() };
         if self.style == Style::Bar {
             self.draw_leaders(&mut picture, from, to);
         } else {
@@ -52,7 +52,9 @@ impl Strip<'_> {
         }
         if let Some(axis) = self.scale.phases {
             let flights = self.facts.flights_in(self.time(0.0), self.time(to));
-            flights.filter(|flight| axis.shows(flight)).for_each(|flight| self.draw_message(&mut picture, flight));
+            flights
+                .filter(|flight| axis.shows_message(flight))
+                .for_each(|flight| self.draw_message(&mut picture, flight));
             self.draw_marks(&mut picture, from, to);
             return picture;
         }
@@ -88,8 +90,8 @@ impl Strip<'_> {
     fn draw_outages(&self, picture: &mut Picture, from: f32, to: f32) {
         let writable = self.facts.writable();
         let start = self.time(from);
-        let first = writable.partition_point(|(at, _)| *at <= start);
-        for index in first.saturating_sub(1)..writable.len() {
+        let first_index = writable.partition_point(|(at, _)| *at <= start);
+        for index in first_index.saturating_sub(1)..writable.len() {
             let (at, is_writable) = writable[index];
             let x = self.x(at);
             if x > to {
@@ -120,19 +122,21 @@ impl Strip<'_> {
     /// Draws the single bar of [`Style::Bar`], which shows each leader's term.
     fn draw_leaders(&self, picture: &mut Picture, from: f32, to: f32) {
         let (writable, heights) = (self.facts.writable(), self.heights);
-        let first = writable.partition_point(|(at, _)| *at <= self.time(from)).saturating_sub(1);
-        for (index, (at, _)) in writable.iter().enumerate().skip(first).filter(|(_, (_, is_writable))| *is_writable) {
+        let first_index = writable.partition_point(|(at, _)| *at <= self.time(from)).saturating_sub(1);
+        for (index, (at, _)) in
+            writable.iter().enumerate().skip(first_index).filter(|(_, (_, is_writable))| *is_writable)
+        {
             let until = writable.get(index + 1).map_or(self.facts.until, |(next, _)| *next);
             let (left, right) = self.clip_to_viewport((self.x(*at), self.x(until)));
             if left > to {
                 break;
             }
             picture.add_stroke(Layer::Leader, [left, heights.top, (right - left).max(0.0), heights.pitch]);
-            let step = |id: u8| {
+            let current_step = |id: u8| {
                 let lane = self.facts.lane(MonId(id));
                 lane[..lane.partition_point(|step| step.at <= *at)].last()
             };
-            let steps = (0..).zip(&self.facts.names).filter_map(|(id, name)| Some((step(id)?, name)));
+            let steps = (0..).zip(&self.facts.names).filter_map(|(id, name)| Some((current_step(id)?, name)));
             let leader = steps.filter(|(step, _)| step.state == Some(State::Leader)).max_by_key(|(step, _)| step.epoch);
             let label = leader.map(|(_, name)| Phrase::RecordedLeader.with("mon", name).text(self.lang));
             if let Some(label) =
@@ -167,7 +171,7 @@ impl Strip<'_> {
     }
 
     /// Labels an outage, with its duration once it has ended. Until then, the headline shows the elapsed time.
-    fn draw_outage_label(&self, picture: &mut Picture, x_range: Point, length: Option<Span>) {
+    fn draw_outage_label(&self, picture: &mut Picture, x_range: Point, duration: Option<Span>) {
         let (left, right) = self.clip_to_viewport(x_range);
         let finished_labels = |span: Span| {
             let span = self.lang.span(span);
@@ -175,7 +179,7 @@ impl Strip<'_> {
             [full, span]
         };
         let ongoing_labels = || [self.lang.owned(Phrase::StripOutageNow), String::new()];
-        let labels = length.map_or_else(ongoing_labels, finished_labels);
+        let labels = duration.map_or_else(ongoing_labels, finished_labels);
         let fits = |label: &String| {
             !label.is_empty() && text_width(label, 12.0, true, self.viewport.text) + 8.0 < right - left
         };
@@ -188,9 +192,9 @@ impl Strip<'_> {
     fn draw_lane(&self, picture: &mut Picture, pixels: &mut PixelTimes, mon: MonId, (from, to): Point) {
         let steps = self.facts.lane(mon);
         let start = self.time(from - LANE_OVERSCAN);
-        let first = steps.partition_point(|step| step.at <= start);
+        let first_index = steps.partition_point(|step| step.at <= start);
         let end = self.facts.until;
-        let mut index = first.saturating_sub(1);
+        let mut index = first_index.saturating_sub(1);
         while let Some(step) = steps.get(index) {
             let x = self.x(step.at);
             if x > to {
@@ -201,9 +205,9 @@ impl Strip<'_> {
             if right - x < 1.0 {
                 // Skip the other state changes within the same pixel.
                 let (pixel_end, end_x) = pixels.end_of(self, x);
-                let skipped = steps.partition_point(|step| step.at <= pixel_end);
+                let next_pixel_index = steps.partition_point(|step| step.at <= pixel_end);
                 // Keep the last of them, which may extend beyond the pixel.
-                index = index.max(skipped.saturating_sub(1));
+                index = index.max(next_pixel_index.saturating_sub(1));
                 right = self.x(steps.get(index).map_or(end, |next| next.at)).min(end_x);
             }
             self.draw_bar(picture, mon, step.state, (x, right), (from, to));
@@ -211,8 +215,8 @@ impl Strip<'_> {
         }
         // The monitor is down until its first boot.
         let start = steps.first().map_or(end, |step| step.at);
-        let existed = !self.facts.created_later.contains(&mon);
-        if existed && self.x(start) > from && steps.first().is_none_or(|step| step.boots) {
+        let exists_from_start = !self.facts.created_later.contains(&mon);
+        if exists_from_start && self.x(start) > from && steps.first().is_none_or(|step| step.boots) {
             let origin_x = self.x(Time::ZERO);
             self.draw_bar(picture, mon, Some(State::Down), (origin_x, self.x(start)), (from, to));
         }

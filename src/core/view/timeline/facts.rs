@@ -97,9 +97,9 @@ pub struct Facts {
     pub(super) last_event_time: Time,
     lanes: Vec<Vec<Step>>,
     flights: Vec<Flight>,
-    latest_end: Vec<Time>,
+    latest_end_by_block: Vec<Time>,
     /// The number of leading blocks in which every message has ended or is held.
-    settled_blocks: usize,
+    settled_block_count: usize,
     /// The second and later deliveries of duplicated messages.
     duplicates: Vec<Flight>,
     marks: Vec<Landmark>,
@@ -114,7 +114,7 @@ pub struct Facts {
     /// The monitors that do not exist until they first boot.
     pub(super) created_later: Vec<MonId>,
     /// How many lanes at the end are not drawn.
-    unused_lanes: usize,
+    unused_lane_count: usize,
 }
 
 impl Facts {
@@ -166,7 +166,7 @@ impl Facts {
 
     pub(super) fn set_lane_count(&mut self, count: usize) {
         let unused = self.lanes.len().saturating_sub(count);
-        self.layout_revision += u32::from(std::mem::replace(&mut self.unused_lanes, unused) != unused);
+        self.layout_revision += u32::from(std::mem::replace(&mut self.unused_lane_count, unused) != unused);
     }
 
     pub fn waits(&self) -> &[Wait] {
@@ -183,7 +183,7 @@ impl Facts {
     }
 
     pub fn monitors(&self) -> usize {
-        self.lanes.len() - self.unused_lanes
+        self.lanes.len() - self.unused_lane_count
     }
 
     /// Returns a monitor's state changes in time order.
@@ -200,7 +200,7 @@ impl Facts {
     /// counts as in flight only for the duration of [`Folding::held`].
     pub fn flights_in(&self, from: Time, to: Time) -> impl Iterator<Item = &Flight> {
         let count = self.flights.partition_point(|flight| flight.sent <= to);
-        let blocks = self.flights[..count].chunks(FLIGHTS_PER_BLOCK).zip(&self.latest_end);
+        let blocks = self.flights[..count].chunks(FLIGHTS_PER_BLOCK).zip(&self.latest_end_by_block);
         blocks
             .filter(move |(_, latest)| **latest >= from)
             .flat_map(|(block, _)| block)
@@ -252,39 +252,39 @@ impl Facts {
     /// Gives a finite end to blocks whose only unfinished messages are held. Held messages may never arrive, and would
     /// otherwise force every query to scan their block.
     pub(super) fn settle_blocks(&mut self) {
-        while let Some(last) = self.flights.get((self.settled_blocks + 1) * FLIGHTS_PER_BLOCK - 1) {
+        while let Some(last) = self.flights.get((self.settled_block_count + 1) * FLIGHTS_PER_BLOCK - 1) {
             if last.fate == Fate::Flying && !self.is_held(last) {
                 return;
             }
-            self.update_latest_end(self.settled_blocks);
-            if self.latest_end[self.settled_blocks] == Time(u64::MAX) {
+            self.update_latest_end(self.settled_block_count);
+            if self.latest_end_by_block[self.settled_block_count] == Time(u64::MAX) {
                 return;
             }
-            self.settled_blocks += 1;
+            self.settled_block_count += 1;
         }
     }
 
     /// Recomputes the last time at which any message of a block is visible.
-    fn update_latest_end(&mut self, block: usize) {
-        let flights = self.flights[block * FLIGHTS_PER_BLOCK..].iter().take(FLIGHTS_PER_BLOCK);
+    fn update_latest_end(&mut self, block_index: usize) {
+        let flights = self.flights[block_index * FLIGHTS_PER_BLOCK..].iter().take(FLIGHTS_PER_BLOCK);
         if let Some(latest) = flights.map(|flight| self.visible_until(flight)).max() {
-            self.latest_end[block] = latest;
+            self.latest_end_by_block[block_index] = latest;
         }
     }
 
     /// Discards messages sent before `event`, in whole blocks and only once enough have accumulated.
-    pub(super) fn forget_before(&mut self, event: u32) {
+    pub(super) fn discard_flights_before(&mut self, event: u32) {
         let stale_count = self.flights.partition_point(|f| f.send.get() < event);
         if stale_count > self.flights.len() / 8 + FLIGHTS_PER_BLOCK {
-            self.forget_flights(stale_count / FLIGHTS_PER_BLOCK * FLIGHTS_PER_BLOCK);
+            self.discard_oldest_flights(stale_count / FLIGHTS_PER_BLOCK * FLIGHTS_PER_BLOCK);
         }
     }
 
     /// Discards the oldest `count` messages.
-    pub(super) fn forget_flights(&mut self, count: usize) {
+    pub(super) fn discard_oldest_flights(&mut self, count: usize) {
         self.flights.drain(..count);
-        self.latest_end.drain(..count.div_ceil(FLIGHTS_PER_BLOCK));
-        self.settled_blocks = self.settled_blocks.saturating_sub(count.div_ceil(FLIGHTS_PER_BLOCK));
+        self.latest_end_by_block.drain(..count.div_ceil(FLIGHTS_PER_BLOCK));
+        self.settled_block_count = self.settled_block_count.saturating_sub(count.div_ceil(FLIGHTS_PER_BLOCK));
         let first = self.flights.first().map_or(self.last_event_time, |first| first.sent);
         self.duplicates.retain(|copy| copy.sent >= first);
     }
@@ -313,11 +313,11 @@ impl Facts {
     /// Records a sent message. Messages must be added in send order.
     pub fn send(&mut self, flight: Flight) {
         if self.flights.len().is_multiple_of(FLIGHTS_PER_BLOCK) {
-            self.latest_end.push(Time::ZERO);
+            self.latest_end_by_block.push(Time::ZERO);
         }
         self.flights.push(flight);
         // The block has no end until this message is delivered or lost.
-        if let Some(latest) = self.latest_end.last_mut() {
+        if let Some(latest) = self.latest_end_by_block.last_mut() {
             *latest = Time(u64::MAX);
         }
         if expands_scale(flight.kind) {

@@ -17,13 +17,13 @@ use crate::view::wording::{Lang, Phrase};
 /// Creates empty facts for a player's run. Call [`Facts::read`] to fill them.
 pub fn facts_of(player: &Player) -> Facts {
     let scenario = player.scenario();
-    let (shortest, longest) = scenario.network.latency;
-    let typical_latency = Span(u64::midpoint(shortest.0, longest.0));
+    let (min_latency, max_latency) = scenario.network.latency;
+    let typical_latency = Span(u64::midpoint(min_latency.0, max_latency.0));
     let max_latencies = player.script().iter().map(|entry| match &entry.action {
         Action::Latency { range, .. } => range.1,
-        _ => longest,
+        _ => max_latency,
     });
-    let folding = Folding::new(typical_latency, max_latencies.max().unwrap_or(longest));
+    let folding = Folding::new(typical_latency, max_latencies.max().unwrap_or(max_latency));
     let names = scenario.monitors.iter().map(|spec| spec.name.clone());
     let mut facts = Facts::new(names.collect(), folding);
     facts.created_later = (scenario.seats()..scenario.monitors.len()).map(|index| MonId(index as u8)).collect();
@@ -48,9 +48,9 @@ impl Facts {
         let reigns = player.map(Player::reigns).unwrap_or_default();
         let to_transition = |reign: &crate::player::Reign| (reign.at, reign.leader.is_some());
         let writable = self.writable();
-        let has_changed =
+        let outages_changed =
             writable.len() != reigns.len() || writable.last() != reigns.last().map(to_transition).as_ref();
-        if has_changed {
+        if outages_changed {
             self.set_writable(reigns.iter().map(to_transition).collect());
         }
         let fault =
@@ -60,11 +60,11 @@ impl Facts {
         let first_id = events.first().map_or(1, |first| first.id.get());
         if first_id < self.first_event_id || first_id > self.last_read_id + 1 {
             // A seek has moved the retained trace to another part of the run.
-            self.forget_flights(self.flights().len());
+            self.discard_oldest_flights(self.flights().len());
             self.last_read_id = first_id - 1;
         }
         self.first_event_id = first_id;
-        self.forget_before(first_id);
+        self.discard_flights_before(first_id);
         self.read_marks(marks, first_id);
         for event in events.iter().skip((self.last_read_id + 1 - first_id) as usize) {
             self.last_read_id = event.id.get();
@@ -84,7 +84,7 @@ impl Facts {
         self.settle_blocks();
         self.now = player.map_or(self.last_event_time, Player::now);
         self.until = player.map_or(self.last_event_time, Player::known_until);
-        if let Some(player) = player.filter(|_| has_changed || self.last_read_id != previous_id) {
+        if let Some(player) = player.filter(|_| outages_changed || self.last_read_id != previous_id) {
             self.find_waits(player);
         }
         if self.max_history_len == usize::MAX {

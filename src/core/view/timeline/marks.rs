@@ -36,9 +36,9 @@ impl Strip<'_> {
             let (subpixels, x) = (self.scale.x(mark.at), self.x(mark.at));
             let y = self.mark_y(mark);
             // Marks above the lanes and marks inside them are thinned out separately.
-            let last = &mut last_columns[usize::from(y > self.heights.top)];
+            let last_column = &mut last_columns[usize::from(y > self.heights.top)];
             let column = subpixels / (MARK_COLUMN_WIDTH * SUB);
-            if std::mem::replace(last, column) == column && mark.kind != MarkKind::Violation {
+            if std::mem::replace(last_column, column) == column && mark.kind != MarkKind::Violation {
                 continue;
             }
             match mark.kind {
@@ -58,9 +58,9 @@ impl Strip<'_> {
                 }
             }
             if let Some((left, label)) = self.mark_label(mark) {
-                let row = self.label_row(mark);
-                let in_lane = row > self.heights.top;
-                let y = row + if in_lane { 4.0 } else { 3.0 };
+                let row_y = self.label_row_y(mark);
+                let in_lane = row_y > self.heights.top;
+                let y = row_y + if in_lane { 4.0 } else { 3.0 };
                 let style = match mark.kind {
                     MarkKind::Violation => TextLook::Alarm,
                     _ => TextLook::Note,
@@ -72,16 +72,16 @@ impl Strip<'_> {
 
     fn ends_process(&self, mark: &Landmark) -> bool {
         let lane = mark.mon.map_or(&[][..], |mon| self.facts.lane(mon));
-        let steps = lane.partition_point(|step| step.at <= mark.at);
-        lane[..steps].last().is_some_and(|step| step.state == Some(State::Down))
+        let step_count = lane.partition_point(|step| step.at <= mark.at);
+        lane[..step_count].last().is_some_and(|step| step.state == Some(State::Down))
     }
 
     /// Returns the left edge and the text of a mark's label, which follows the mark, or precedes it near the right
     /// edge.
     fn mark_label(&self, mark: &Landmark) -> Option<(f32, String)> {
         let x = self.x(mark.at);
-        let row = self.label_row(mark);
-        let in_lane = row > self.heights.top;
+        let row_y = self.label_row_y(mark);
+        let in_lane = row_y > self.heights.top;
         let has_room = if in_lane { self.heights.pitch >= 12.0 } else { self.scale.phases.is_none() };
         if !self.is_visible(x, x) || !has_room {
             return None;
@@ -96,26 +96,26 @@ impl Strip<'_> {
         let index = marks.partition_point(|other| other.event < mark.event);
         let nearby = marks[..index].iter().rev();
         let mut nearby = nearby.take_while(|other| self.x(other.at) > left - MAX_LABEL_WIDTH);
-        let last = nearby.find(|other| self.occupies_row(other, row));
-        let has_gap = last.is_none_or(|last| self.trailing_label(last).2 + 6.0 <= left);
+        let previous_mark = nearby.find(|other| self.occupies_row(other, row_y));
+        let has_gap = previous_mark.is_none_or(|last| self.trailing_label(last).2 + 6.0 <= left);
         (left >= 0.0 && has_gap && !in_lane).then_some((left, label))
     }
 
     /// Returns the y coordinate of a mark's label: in the monitor's lane if the monitor is down, which leaves the lane
     /// empty, or else above all lanes.
-    fn label_row(&self, mark: &Landmark) -> f32 {
+    fn label_row_y(&self, mark: &Landmark) -> f32 {
         let is_down = mark.mon.is_some_and(|mon| {
             let steps = self.facts.lane(mon);
-            let next = steps.partition_point(|step| step.at <= mark.at);
-            let last = next.checked_sub(1).map(|last| steps[last].state);
+            let next_index = steps.partition_point(|step| step.at <= mark.at);
+            let last = next_index.checked_sub(1).map(|last| steps[last].state);
             last.is_none_or(|state| state == Some(State::Down))
         });
         if is_down { self.mark_y(mark) } else { self.heights.top - 9.0 }
     }
 
     /// Whether a mark or its label is in the given row.
-    fn occupies_row(&self, mark: &Landmark, row: f32) -> bool {
-        self.mark_y(mark) == row || self.label_row(mark) == row
+    fn occupies_row(&self, mark: &Landmark, row_y: f32) -> bool {
+        self.mark_y(mark) == row_y || self.label_row_y(mark) == row_y
     }
 
     /// Returns a mark's label, with its left and right edges when it is placed after the mark.
@@ -135,10 +135,10 @@ impl Strip<'_> {
     /// Whether the row is empty from `mark` to `end_x`. This checks all marks, painted or not, so that scrolling does
     /// not change the result.
     fn is_row_free(&self, mark: &Landmark, end_x: f32) -> bool {
-        let row = self.label_row(mark);
-        let later = self.marks_in(mark.at, self.time(end_x));
-        later
+        let row_y = self.label_row_y(mark);
+        let later_marks = self.marks_in(mark.at, self.time(end_x));
+        later_marks
             .filter(|other| other.event > mark.event)
-            .all(|other| !self.occupies_row(other, row) || self.x(other.at) > end_x)
+            .all(|other| !self.occupies_row(other, row_y) || self.x(other.at) > end_x)
     }
 }

@@ -110,8 +110,8 @@ impl Heights {
             _ if viewport.height < MIN_HEIGHT_FOR_TWO_LINES => (COMPACT_HEADER_HEIGHT, COMPACT_FOOTER_HEIGHTS.0),
             _ => (COMPACT_HEADER_HEIGHT, COMPACT_FOOTER_HEIGHTS.1),
         };
-        let lanes = if style == Style::Bar { 1 } else { facts.monitors() };
-        let pitch = ((viewport.height - header_height - footer_height) / lanes.max(1) as f32).max(1.0);
+        let lane_count = if style == Style::Bar { 1 } else { facts.monitors() };
+        let pitch = ((viewport.height - header_height - footer_height) / lane_count.max(1) as f32).max(1.0);
         let pitch = if style == Style::Bar { pitch.min(22.0) } else { pitch };
         let has_tall_lanes = pitch >= if scale.phases.is_some() { 15.0 } else { 19.0 };
         Self {
@@ -119,7 +119,7 @@ impl Heights {
             pitch,
             bar: if has_tall_lanes { f32::min(14.0, pitch - 3.0) } else { (pitch * 0.55).max(2.0) },
             thin: if has_tall_lanes { 4.0 } else { (pitch * 0.25).max(1.0) },
-            bottom: header_height + pitch * lanes as f32,
+            bottom: header_height + pitch * lane_count as f32,
             footer_height,
         }
     }
@@ -145,7 +145,7 @@ pub struct Strip<'a> {
     facts: &'a Facts,
     scale: Scale<'a>,
     /// The scroll position of the left edge, in 256ths of a pixel from time zero.
-    left: i64,
+    scroll_offset: i64,
     pub(crate) viewport: Room,
     heights: Heights,
     lang: Lang,
@@ -171,12 +171,12 @@ impl<'a> Strip<'a> {
         notes: &'a dyn Notes,
         facts: &'a Facts,
         scale: Scale<'a>,
-        left: i64,
+        scroll_offset: i64,
         viewport: Room,
         lang: Lang,
     ) -> Self {
         let heights = Heights::new(viewport, Style::Full, facts, &scale);
-        Self { notes, facts, scale, left, viewport, heights, lang, style: Style::Full, hides_forecast: false }
+        Self { notes, facts, scale, scroll_offset, viewport, heights, lang, style: Style::Full, hides_forecast: false }
     }
 
     #[must_use]
@@ -204,38 +204,38 @@ impl<'a> Strip<'a> {
     }
 
     fn viewport_x(&self, subpixels: i64) -> f32 {
-        (subpixels - self.left) as f32 / SUB as f32
+        (subpixels - self.scroll_offset) as f32 / SUB as f32
     }
 
     /// Returns the time at `x`, clamped to the known part of the run.
     pub fn time(&self, x: f32) -> Time {
-        self.scale.time(self.left + (x * SUB as f32) as i64)
+        self.scale.time(self.scroll_offset + (x * SUB as f32) as i64)
     }
 
     /// Returns the leftmost x that may need repainting once the run extends beyond `known_until`: the start of the last
     /// fold or of the last outage.
     pub fn live_from(&self, known_until: Time) -> f32 {
-        let last = self.facts.stretches().iter().rev().find(|s| s.from <= known_until);
-        let from = last.map_or(Time::ZERO, |stretch| stretch.to).min(known_until);
-        let latest = self.facts.writable().iter().rev().take(2);
-        let outage = latest.into_iter().find(|(_, writable)| !writable);
+        let last_stretch = self.facts.stretches().iter().rev().find(|s| s.from <= known_until);
+        let from = last_stretch.map_or(Time::ZERO, |stretch| stretch.to).min(known_until);
+        let recent_transitions = self.facts.writable().iter().rev().take(2);
+        let outage = recent_transitions.into_iter().find(|(_, writable)| !writable);
         self.x(outage.map_or(from, |(at, _)| from.min(*at)))
     }
 
     /// Returns the mark, message or monitor state at a point.
     pub fn hit(&self, x: f32, y: f32) -> Option<Found> {
         let (from, to) = (self.time(x - HIT_TOLERANCE), self.time(x + HIT_TOLERANCE));
-        let found = |event, message| Found { event, message };
+        let make_hit = |event, message| Found { event, message };
         let mark = self.marks_in(from, to).find(|mark| {
             let position = (self.x(mark.at), self.mark_y(mark));
             distance_to_segment((x, y), position, position) <= HIT_TOLERANCE
         });
         if let Some(mark) = mark {
-            return Some(found(mark.event, false));
+            return Some(make_hit(mark.event, false));
         }
         let mut nearest = (HIT_TOLERANCE, None);
         if !self.viewport.bare {
-            let is_drawn = |flight: &&Flight| self.scale.phases.is_none_or(|axis| axis.shows(flight));
+            let is_drawn = |flight: &&Flight| self.scale.phases.is_none_or(|axis| axis.shows_message(flight));
             for flight in self.facts.flights_in(from, to).filter(is_drawn) {
                 for (a, b) in self.arrow(flight).lines() {
                     let distance = distance_to_segment((x, y), a, b);
@@ -246,7 +246,7 @@ impl<'a> Strip<'a> {
             }
         }
         if let Some(event) = nearest.1 {
-            return Some(found(event, true));
+            return Some(make_hit(event, true));
         }
         let lane = (y - self.heights.top) / self.heights.pitch;
         let is_known = x <= self.x(self.facts.until) + HIT_TOLERANCE;
@@ -256,7 +256,7 @@ impl<'a> Strip<'a> {
         let steps = self.facts.lane(MonId(lane as u8));
         let at = self.time(x);
         let index = steps.partition_point(|step| step.at <= at);
-        Some(found(steps[index.checked_sub(1)?].event, false))
+        Some(make_hit(steps[index.checked_sub(1)?].event, false))
     }
 }
 

@@ -71,8 +71,8 @@ impl<'a> PhaseAxis<'a> {
             None => -OFF_SCREEN_OFFSET * SUB,
             Some((segment, ..)) if at > segment.end => self.width + OFF_SCREEN_OFFSET * SUB,
             Some((segment, left, width)) => {
-                let (elapsed, length) = (at.since(segment.start), segment.end.since(segment.start));
-                left + (i128::from(elapsed.0) * i128::from(width) / i128::from(length.0.max(1))) as i64
+                let (elapsed, duration) = (at.since(segment.start), segment.end.since(segment.start));
+                left + (i128::from(elapsed.0) * i128::from(width) / i128::from(duration.0.max(1))) as i64
             }
         }
     }
@@ -81,12 +81,12 @@ impl<'a> PhaseAxis<'a> {
         let Some((segment, left, width)) = self.segments().take_while(|(_, left, _)| *left <= x).last() else {
             return Time::ZERO;
         };
-        let length = i128::from(segment.end.since(segment.start).0);
-        segment.start + Span((length * i128::from((x - left).min(width)) / i128::from(width.max(1))) as u64)
+        let duration = i128::from(segment.end.since(segment.start).0);
+        segment.start + Span((duration * i128::from((x - left).min(width)) / i128::from(width.max(1))) as u64)
     }
 
     /// Whether a message is drawn. Only victories and the leading candidate's proposals and acks are.
-    pub fn shows(self, flight: &Flight) -> bool {
+    pub fn shows_message(self, flight: &Flight) -> bool {
         let is_in_view = (0..=self.width).contains(&self.x(flight.sent));
         // Omit messages to another side of a partition, because they do not arrive.
         is_in_view

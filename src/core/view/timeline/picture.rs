@@ -45,7 +45,7 @@ pub enum Layer {
 
 /// The pen of each [`Layer`]. Pens with a fill draw boxes, and the others draw lines. Message kinds differ in dash
 /// pattern and width as well as in color.
-const PENS: [Pen; 30] = [
+const LAYER_PENS: [Pen; 30] = [
     Pen::fill("outage"),
     Pen::line("down", 1.25).dashed(3.0, 5.0),
     Pen::line("edge", 2.0).dotted(5.0),
@@ -173,7 +173,7 @@ pub struct Text {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Picture {
     /// The boxes or lines of each layer.
-    pub strokes: [Vec<[f32; 4]>; PENS.len()],
+    pub strokes: [Vec<[f32; 4]>; LAYER_PENS.len()],
     /// The bottom center of each crown.
     pub crowns: Vec<Point>,
     pub texts: Vec<Text>,
@@ -195,8 +195,8 @@ impl Picture {
 
     /// Converts the picture to a display list. With `fade_messages`, arrows are drawn faintly.
     pub fn shapes(mut self, fade_messages: bool) -> Vec<Shape> {
-        let mut out = Vec::new();
-        for (index, (instances, mut pen)) in self.strokes.into_iter().zip(PENS).enumerate() {
+        let mut shapes = Vec::new();
+        for (index, (instances, mut pen)) in self.strokes.into_iter().zip(LAYER_PENS).enumerate() {
             if fade_messages && (Layer::Quiet as usize..=Layer::Cross as usize).contains(&index) {
                 pen.opacity *= FADED_OPACITY;
             }
@@ -204,14 +204,14 @@ impl Picture {
                 "" => Form::Lines,
                 _ => Form::Boxes(0.0),
             };
-            out.push(Shape::new(form, pen, instances));
+            shapes.push(Shape::new(form, pen, instances));
         }
         let crowns = self.crowns.iter().map(|(x, y)| [*x, *y, 0.0, 0.5]);
         let form = Form::Path(CROWN.into());
-        out.push(Shape::new(form, Pen::fill("leader"), crowns.collect()));
-        out.retain(|shape| !shape.at.is_empty());
+        shapes.push(Shape::new(form, Pen::fill("leader"), crowns.collect()));
+        shapes.retain(|shape| !shape.at.is_empty());
         self.texts.sort_by_cached_key(|text| text.look as u64);
-        out.extend(self.texts.into_iter().map(|text| {
+        shapes.extend(self.texts.into_iter().map(|text| {
             let font = text.look.of().anchor(text.anchor);
             let mut shape = Shape::text(Line::plain(text.words), text.at, font);
             if text.look.halo_width() > 0.0 {
@@ -219,7 +219,7 @@ impl Picture {
             }
             shape
         }));
-        out
+        shapes
     }
 }
 
@@ -243,34 +243,35 @@ impl Strip<'_> {
     /// covered with the `background` color.
     pub fn shapes(&self, background: &'static str) -> Vec<Shape> {
         let (viewport, heights) = (self.viewport, self.heights);
-        let mut out = self.draw(0.0, viewport.width, false);
+        let mut shapes = self.draw(0.0, viewport.width, false);
         let (x, bottom) = (self.x(self.facts.now), heights.axis().max(heights.bottom));
         if self.facts.until > self.facts.now && !self.facts.is_recorded() {
             // Fade the part of the run after the playhead.
             let mut future_mask = Shape::filled_box("panel", [x, 0.0, (viewport.width - x).max(0.0), bottom]);
             future_mask.pen.opacity = 0.72;
-            out.push(future_mask);
+            shapes.push(future_mask);
         }
         // The playhead stays within the lanes, clear of the labels above and below them.
         let playhead = ["M-5 -4H5L1 2V", &tenths(heights.bottom - heights.top + 4.0), "H-1V2Z"].concat();
-        out.push(Shape::path(Pen::fill("ink"), playhead, [x, heights.top, 0.0, 1.0]));
-        self.with_names(out, background)
+        shapes.push(Shape::path(Pen::fill("ink"), playhead, [x, heights.top, 0.0, 1.0]));
+        self.with_names(shapes, background)
     }
 
     /// Adds the column of monitor names to the left of `shapes`, and masks anything that overflows the lanes.
-    pub(crate) fn with_names(&self, mut out: Vec<Shape>, background: &'static str) -> Vec<Shape> {
+    pub(crate) fn with_names(&self, mut shapes: Vec<Shape>, background: &'static str) -> Vec<Shape> {
         let (viewport, heights) = (self.viewport, self.heights);
         for left in [-GUTTER, viewport.width] {
-            out.push(Shape::filled_box(background, [left, 0.0, GUTTER, viewport.height]));
+            shapes.push(Shape::filled_box(background, [left, 0.0, GUTTER, viewport.height]));
         }
         let font = Type::new("ink-2", 12.0).anchor(Anchor::End);
-        let exists = |id| !self.facts.created_later.contains(&MonId(id)) || !self.facts.lane(MonId(id)).is_empty();
-        let names = self.facts.names.iter().zip(0..).filter(|(_, id)| exists(*id));
+        let monitor_exists =
+            |id| !self.facts.created_later.contains(&MonId(id)) || !self.facts.lane(MonId(id)).is_empty();
+        let names = self.facts.names.iter().zip(0..).filter(|(_, id)| monitor_exists(*id));
         for (name, id) in names.filter(|_| heights.pitch >= MIN_PITCH_FOR_NAMES) {
             let name = Phrase::Mon.with("mon", name).line(self.lang);
-            out.push(Shape::text(name, (-8.0, heights.lane(MonId(id)) + 4.0), font));
+            shapes.push(Shape::text(name, (-8.0, heights.lane(MonId(id)) + 4.0), font));
         }
-        out.iter_mut().for_each(|shape| shape.move_by(GUTTER, 0.0));
-        out
+        shapes.iter_mut().for_each(|shape| shape.move_by(GUTTER, 0.0));
+        shapes
     }
 }

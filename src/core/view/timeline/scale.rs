@@ -84,26 +84,26 @@ impl Folding {
             return false;
         };
         // Whether a fold is a wait depends only on its start, so earlier folds are unaffected.
-        let first = self.stretches.partition_point(|stretch| stretch.to < changed_at) + 1;
+        let first_index = self.stretches.partition_point(|stretch| stretch.to < changed_at) + 1;
         let old_last = self.stretches.last().copied();
-        self.update_offsets(first.min(self.stretches.len()));
+        self.update_offsets(first_index.min(self.stretches.len()));
         self.stretches.last().copied() != old_last
     }
 
     /// Whether a fold that starts at `from` is a wait during an outage.
     fn is_wait(&self, from: Time) -> bool {
-        let next = self.writable.partition_point(|(at, _)| *at <= from);
-        next > 0 && !self.writable[next - 1].1
+        let next_index = self.writable.partition_point(|(at, _)| *at <= from);
+        next_index > 0 && !self.writable[next_index - 1].1
     }
 
     /// Returns a fold's width at zoom 1, in 256ths of a pixel.
     fn fold_width(&self, from: Time, to: Time) -> u64 {
-        let length = to.since(from);
-        let idle_width = idle_fold_width(length);
+        let duration = to.since(from);
+        let idle_width = idle_fold_width(duration);
         if !self.is_wait(from) {
             return idle_width;
         }
-        let linear_part = length.min(MAX_LINEAR_WAIT);
+        let linear_part = duration.min(MAX_LINEAR_WAIT);
         (WAIT_PX_PER_SECOND * 256 * linear_part.0 / 1_000_000 + idle_width - idle_fold_width(linear_part))
             .max(idle_width)
     }
@@ -121,19 +121,19 @@ impl Folding {
             last.to = last.to.max(to);
             return false;
         }
-        let first = self.stretches.partition_point(|stretch| stretch.to + merge_gap < from);
-        let end = self.stretches.partition_point(|stretch| stretch.from <= to + merge_gap);
-        for neighbor in &self.stretches[first..end] {
+        let first_index = self.stretches.partition_point(|stretch| stretch.to + merge_gap < from);
+        let end_index = self.stretches.partition_point(|stretch| stretch.from <= to + merge_gap);
+        for neighbor in &self.stretches[first_index..end_index] {
             if neighbor.from <= from && to <= neighbor.to {
                 return false;
             }
             (from, to) = (from.min(neighbor.from), to.max(neighbor.to));
         }
-        let has_moved = first < self.stretches.len();
-        self.stretches.drain(first..end);
+        let has_moved = first_index < self.stretches.len();
+        self.stretches.drain(first_index..end_index);
         let merged = Stretch { from, to, expanded_before: Span::ZERO, fold_width_before: 0 };
-        self.stretches.insert(first, merged);
-        self.update_offsets(first);
+        self.stretches.insert(first_index, merged);
+        self.update_offsets(first_index);
         has_moved
     }
 
@@ -157,17 +157,17 @@ impl Folding {
 }
 
 /// Returns the width of a fold of idle time at zoom 1, in 256ths of a pixel.
-fn idle_fold_width(length: Span) -> u64 {
+fn idle_fold_width(duration: Span) -> u64 {
     // Approximate log2(1 + seconds) in 256ths, interpolating linearly between powers of two.
-    let value = 1_000_000 + length.0;
+    let value = 1_000_000 + duration.0;
     let mut unit = 1_000_000_u64;
-    let mut log = 0;
+    let mut log2_fixed = 0;
     while value >= 2 * unit {
         unit *= 2;
-        log += 256;
+        log2_fixed += 256;
     }
-    log += (value - unit) * 256 / unit;
-    MIN_FOLD_PX * 256 + FOLD_PX_PER_DOUBLING * log
+    log2_fixed += (value - unit) * 256 / unit;
+    MIN_FOLD_PX * 256 + FOLD_PX_PER_DOUBLING * log2_fixed
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -270,7 +270,7 @@ impl<'a> Scale<'a> {
         (subpixels * self.fold_zoom / ZOOM_ONE) as i64
     }
 
-    fn start(&self, stretch: &Stretch) -> i64 {
+    fn stretch_start_x(&self, stretch: &Stretch) -> i64 {
         self.expanded_width(stretch.expanded_before) + self.zoomed_fold_width(stretch.fold_width_before)
     }
 
@@ -289,7 +289,7 @@ impl<'a> Scale<'a> {
     }
 
     fn expanded_part(&self, stretch: &Stretch) -> (Part, i64, i64) {
-        let x = self.start(stretch);
+        let x = self.stretch_start_x(stretch);
         let part = Part { from: stretch.from, to: stretch.to, folded: false, waits: false };
         (part, x, x + self.expanded_width(stretch.to.since(stretch.from)))
     }
@@ -300,7 +300,7 @@ impl<'a> Scale<'a> {
         let previous = next.checked_sub(1).map(|index| self.expanded_part(&self.stretches[index]));
         let (from, x) = previous.map_or((Time::ZERO, 0), |(part, _, end)| (part.to, end));
         let (to, end) = match self.stretches.get(next) {
-            Some(stretch) => (stretch.from, self.start(stretch)),
+            Some(stretch) => (stretch.from, self.stretch_start_x(stretch)),
             None => {
                 let to = self.end.max(at).max(from);
                 (to, x + self.zoomed_fold_width(self.folding.fold_width(from, to)))
@@ -332,7 +332,7 @@ impl<'a> Scale<'a> {
             return axis.time(x).min(self.end);
         }
         let (part, start, end) = if self.is_compressed {
-            let next = self.stretches.partition_point(|stretch| self.start(stretch) <= x);
+            let next = self.stretches.partition_point(|stretch| self.stretch_start_x(stretch) <= x);
             let previous = next.checked_sub(1).map(|index| self.expanded_part(&self.stretches[index]));
             previous.filter(|(_, _, end)| x <= *end).unwrap_or_else(|| self.folded_part(next, self.end))
         } else {

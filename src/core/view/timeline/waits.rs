@@ -126,16 +126,16 @@ fn missing_replies(player: &Player, (mon, timer): (MonId, Timer), (armed_at, to)
     };
     let events = player.known();
     let count_before = |at| events.partition_point(|event| event.at < at);
-    let peers = |kind: EventKind, message: Kind| {
+    let peers_with_event = |kind: EventKind, message: Kind| {
         let events = events[count_before(armed_at)..count_before(to)].iter();
         events
             .filter(move |e| e.kind == kind && e.mon == Some(mon) && e.message == Some(message))
             .filter_map(|event| event.peer)
     };
-    let mut missing: Vec<MonId> = peers(EventKind::Send, request).collect();
+    let mut missing: Vec<MonId> = peers_with_event(EventKind::Send, request).collect();
     missing.sort_by_cached_key(|mon| u64::from(mon.0));
     missing.dedup();
-    for responder in peers(EventKind::Deliver, reply) {
+    for responder in peers_with_event(EventKind::Deliver, reply) {
         missing.retain(|peer| *peer != responder);
     }
     missing
@@ -147,9 +147,10 @@ impl Strip<'_> {
         let waits = self.facts.waits();
         let first = waits.partition_point(|wait| wait.to <= from);
         let until = self.facts.until;
-        let latest = if self.hides_forecast { self.facts.now } else { Time(u64::MAX) };
+        let latest_shown_end = if self.hides_forecast { self.facts.now } else { Time(u64::MAX) };
         // Skip a wait that has only just begun, because it may end early.
-        let is_shown = move |wait: &&Wait| wait.to.min(until).since(wait.from) >= MIN_SHOWN_WAIT && wait.to <= latest;
+        let is_shown =
+            move |wait: &&Wait| wait.to.min(until).since(wait.from) >= MIN_SHOWN_WAIT && wait.to <= latest_shown_end;
         waits[first..].iter().take_while(move |wait| wait.from < to).filter(is_shown)
     }
 
@@ -171,25 +172,26 @@ impl Strip<'_> {
             let (left, right) = self.clip_to_viewport((x, end));
             let fits = |label: &String| text_width(label, 12.0, false, self.viewport.text) + 8.0 < right - left;
             let middle = (left + right) / 2.0;
-            let reasons = self.reasons(wait);
+            let wait_reasons = self.wait_reasons(wait);
             if self.style != Style::Full && heights.footer_height >= COMPACT_FOOTER_HEIGHTS.1 {
-                for (label, y) in [(Some(span).filter(fits), y + 14.0), (reasons.into_iter().find(fits), y + 29.0)] {
+                for (label, y) in [(Some(span).filter(fits), y + 14.0), (wait_reasons.into_iter().find(fits), y + 29.0)]
+                {
                     label
                         .into_iter()
                         .for_each(|label| picture.add_text((middle, y), Anchor::Middle, TextLook::Wait, label));
                 }
                 continue;
             }
-            let with_span =
+            let prefix_duration =
                 |reason: &String| Phrase::WaitLabel.with("span", &span).with("reason", reason).text(self.lang);
-            if let Some(label) = reasons.iter().map(with_span).chain([span.clone()]).find(fits) {
+            if let Some(label) = wait_reasons.iter().map(prefix_duration).chain([span.clone()]).find(fits) {
                 picture.add_text((middle, y + 14.0), Anchor::Middle, TextLook::Wait, label);
             }
         }
     }
 
     /// Returns alternative descriptions of a wait, from the longest to the shortest.
-    fn reasons(&self, wait: &Wait) -> Vec<String> {
+    fn wait_reasons(&self, wait: &Wait) -> Vec<String> {
         let name = |mon: &MonId| {
             let name = self.facts.names.get(mon.index());
             let name = name.map_or("?", String::as_str);

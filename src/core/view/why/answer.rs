@@ -8,7 +8,7 @@ use crate::text::Strings;
 use crate::view::gather;
 use crate::view::inspect::fields::Names;
 use crate::view::stage::overlay::{score_text, total_score};
-use crate::view::verdict::{Startup, startup};
+use crate::view::verdict::{Startup, startup_status};
 use crate::view::wording::{Lang, Phrase, tenths};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -31,7 +31,7 @@ pub fn answer(player: &Player, lang: Lang) -> InShort {
             InShort { sentence: explainer.explain_leader(leader), more: explainer.describe_victory(leader) }
         }
         None => {
-            let phrase = match startup(&gather(player), player.now()) {
+            let phrase = match startup_status(&gather(player), player.now()) {
                 Some(Startup::NotStarted) => Phrase::AnswerNotStarted,
                 Some(Startup::Electing) => Phrase::AnswerStarting,
                 None => Phrase::AnswerNone,
@@ -67,18 +67,18 @@ impl Explainer<'_> {
 
     /// Returns the monitors that have `ranks` in `monitor`'s monmap.
     fn resolve_ranks(&self, monitor: &Monitor, ranks: RankSet) -> Vec<MonId> {
-        let owner = |rank| self.world.owner(monitor.monmap.addr(rank)?);
-        ranks.iter().filter_map(owner).collect()
+        let mon_at_rank = |rank| self.world.owner(monitor.monmap.addr(rank)?);
+        ranks.iter().filter_map(mon_at_rank).collect()
     }
 
     fn explain_leader(&self, leader: &Monitor) -> String {
-        let map = &leader.monmap;
+        let monmap = &leader.monmap;
         let lower_ranks = RankSet::below(leader.rank.map_or(0, Rank::index));
         let lower_ranked = self.resolve_ranks(leader, lower_ranks);
-        let disallowed = map.disallowed_leaders();
+        let disallowed = monmap.disallowed_leaders();
         let phrase = match () {
-            () if map.len() == 1 => Phrase::AnswerOnly,
-            () if map.rules.strategy == Strategy::Connectivity => {
+            () if monmap.len() == 1 => Phrase::AnswerOnly,
+            () if monmap.rules.strategy == Strategy::Connectivity => {
                 return self.explain_leader_by_score(leader, &lower_ranked);
             }
             () if lower_ranked.is_empty() => Phrase::AnswerLowest,
@@ -145,10 +145,10 @@ impl Explainer<'_> {
         };
         let reigns = player.reigns();
         let current_index = reigns.iter().rposition(|reign| reign.at <= player.now());
-        let last_two = current_index
+        let term_and_previous = current_index
             .and_then(|current_index| Some((&reigns[current_index], &reigns[current_index.checked_sub(1)?])));
         // Count only an outage that this victory ended: one that began before it and ended shortly after it.
-        let delay = last_two
+        let delay = term_and_previous
             .filter(|(_, outage)| outage.leader.is_none() && outage.at <= victory.at)
             .filter(|(reign, _)| reign.at.since(victory.at) < MIN_NOTABLE_WAIT)
             .map(|(reign, outage)| (outage.at, reign.at.since(outage.at)))
@@ -180,8 +180,8 @@ impl Explainer<'_> {
                 _ => break,
             }
         }
-        let notable = waits.iter().rev().filter(|(.., span)| *span >= MIN_NOTABLE_WAIT);
-        notable
+        let notable_waits = waits.iter().rev().filter(|(.., span)| *span >= MIN_NOTABLE_WAIT);
+        notable_waits
             .map(|(phrase, event, span)| {
                 let span = self.names.lang.span_whole(*span);
                 let mon = event.mon.map(|mon| self.names.mon(mon));
@@ -221,15 +221,15 @@ impl Explainer<'_> {
 
     /// Explains why map updates are blocked, as a clause.
     pub(super) fn blocked_reason(&self) -> String {
-        let Some(map) = self.world.newest_map() else {
+        let Some(monmap) = self.world.newest_map() else {
             return String::new();
         };
-        let addrs = map.members.iter().map(|member| member.addr);
+        let addrs = monmap.members.iter().map(|member| member.addr);
         let members: Vec<MonId> = addrs.filter_map(|addr| self.world.owner(addr)).collect();
         let running: Vec<MonId> = members.iter().copied().filter(|mon| self.is_running(*mon)).collect();
         let is_participating = |mon: &MonId| self.world.monitor(*mon).elector.participating();
         let voters: Vec<MonId> = running.iter().copied().filter(is_participating).collect();
-        let majority = map.majority();
+        let majority = monmap.majority();
         let (phrase, count) = match () {
             () if running.is_empty() => (Phrase::NoneRuns, 0),
             () if running.len() < majority => (Phrase::NoneUp, running.len()),
@@ -240,7 +240,11 @@ impl Explainer<'_> {
                 None => (Phrase::NoneProbing, 0),
             },
         };
-        phrase.with("n", count as u64).with("all", map.len() as u64).with("need", majority as u64).text(self.names.lang)
+        phrase
+            .with("n", count as u64)
+            .with("all", monmap.len() as u64)
+            .with("need", majority as u64)
+            .text(self.names.lang)
     }
 
     /// Returns the size of the largest group of `mons` that are connected, directly or indirectly.
@@ -249,12 +253,12 @@ impl Explainer<'_> {
         let mut largest = 0;
         while let Some(first) = unvisited.pop() {
             let mut component = vec![first];
-            let mut next = 0;
-            while let Some(mon) = component.get(next).copied() {
+            let mut next_index = 0;
+            while let Some(mon) = component.get(next_index).copied() {
                 let is_neighbor = |other: &MonId| self.are_connected(mon, *other);
                 component.extend(unvisited.iter().copied().filter(is_neighbor));
                 unvisited.retain(|other| !is_neighbor(other));
-                next += 1;
+                next_index += 1;
             }
             largest = largest.max(component.len());
         }
@@ -284,9 +288,9 @@ impl Explainer<'_> {
             let phrase = if expiry == 0 { Phrase::NoneMissed } else { Phrase::NoneMissedLease };
             return Some(phrase.with("mon", &mon).with("at", at).with("expiry", tenths(expiry)).text(self.names.lang));
         }
-        let votes = |monitor: &&Monitor| monitor.elector.voters().len();
+        let vote_count = |monitor: &&Monitor| monitor.elector.voters().len();
         let mut electing = monitors().filter(|monitor| monitor.state == State::Electing);
-        let candidate = electing.clone().filter(|monitor| monitor.elector.electing_me()).max_by_key(votes);
+        let candidate = electing.clone().filter(|monitor| monitor.elector.electing_me()).max_by_key(vote_count);
         let monitor = candidate.or_else(|| electing.next())?;
         let (majority, member_count) = (monitor.monmap.majority(), monitor.monmap.len());
         let mut voters = monitor.elector.voters();

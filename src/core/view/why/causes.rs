@@ -35,7 +35,7 @@ pub struct Cause {
 }
 
 /// Returns the causes of an event, latest first. Repeated events, such as lease renewals, are merged into one entry.
-pub(super) fn causes(names: Names<'_>, event: &Event) -> Vec<Cause> {
+pub(super) fn trace_causes(names: Names<'_>, event: &Event) -> Vec<Cause> {
     let mut causes: Vec<Cause> = Vec::new();
     let mut previous: Option<&Event> = None;
     let mut effect = event;
@@ -89,8 +89,8 @@ pub fn effects(player: &Player, id: EventId, lang: Lang) -> Vec<Cause> {
         return Vec::new();
     }
     for candidate in later_events {
-        let missing = candidate.missing.filter(|_| candidate.kind != EventKind::User);
-        let offset = missing.or(candidate.cause).and_then(|cause| cause.get().checked_sub(id.get()));
+        let missing_event = candidate.missing.filter(|_| candidate.kind != EventKind::User);
+        let offset = missing_event.or(candidate.cause).and_then(|cause| cause.get().checked_sub(id.get()));
         let is_effect = offset.is_some_and(|offset| is_descendant.get(offset as usize) == Some(&true));
         is_descendant.push(is_effect);
         if !is_effect {
@@ -119,8 +119,8 @@ pub fn effects(player: &Player, id: EventId, lang: Lang) -> Vec<Cause> {
 
 fn direct_cause<'p>(names: Names<'p>, event: &Event) -> Option<(&'p Event, bool)> {
     let player = names.player;
-    let missing = event.missing.filter(|_| event.kind != EventKind::User);
-    let id = missing.or(event.cause)?;
+    let missing_event = event.missing.filter(|_| event.kind != EventKind::User);
+    let id = missing_event.or(event.cause)?;
     let origin = player.known_event(id)?;
     let cause = match origin.kind {
         // A dropped message is listed as a cause itself, with its send as the next cause.
@@ -128,7 +128,7 @@ fn direct_cause<'p>(names: Names<'p>, event: &Event) -> Option<(&'p Event, bool)
         _ => subject(player, origin),
     };
     // A cause must precede its effect.
-    (cause.id < event.id).then_some((cause, missing.is_some() && event.kind == EventKind::Timer))
+    (cause.id < event.id).then_some((cause, missing_event.is_some() && event.kind == EventKind::Timer))
 }
 
 fn is_repeated_timer(a: &Event, b: &Event) -> bool {
@@ -145,7 +145,7 @@ pub(super) fn cause_entry(names: Names<'_>, event: &Event, is_missing: bool) -> 
         event: event.id,
         at: Phrase::LogAt.with("at", thousandths(event.at.0)).text(lang),
         icon: log::icon(event),
-        words: describe(names, event, is_missing),
+        words: describe_cause(names, event, is_missing),
         branch: event.branch(),
         missing: is_missing,
         by_hand: event.kind == EventKind::User,
@@ -153,7 +153,7 @@ pub(super) fn cause_entry(names: Names<'_>, event: &Event, is_missing: bool) -> 
     }
 }
 
-fn describe(names: Names<'_>, event: &Event, is_missing: bool) -> String {
+fn describe_cause(names: Names<'_>, event: &Event, is_missing: bool) -> String {
     let lang = names.lang;
     let mon = event.mon.map(|mon| names.mon(mon)).unwrap_or_default();
     let peer = event.peer.map(|peer| names.mon(peer)).unwrap_or_default();
@@ -167,7 +167,7 @@ fn describe(names: Names<'_>, event: &Event, is_missing: bool) -> String {
         _ => Phrase::WhyDid,
     };
     let arm_event = event.cause.and_then(|cause| names.player.known_event(cause));
-    let length = arm_event.map(|arm_event| lang.span_whole(event.at.since(arm_event.at)));
+    let timer_duration = arm_event.map(|arm_event| lang.span_whole(event.at.since(arm_event.at)));
     let log_text = match phrase {
         Phrase::WhyDid => log::line(names.player, event, lang).words.text(),
         _ => String::new(),
@@ -176,7 +176,7 @@ fn describe(names: Names<'_>, event: &Event, is_missing: bool) -> String {
         .with("mon", &mon)
         .with("peer", &peer)
         .with("message", log::message(lang, event))
-        .with("length", length.unwrap_or_default())
+        .with("length", timer_duration.unwrap_or_default())
         .with("what", &log_text)
         .text(lang)
 }

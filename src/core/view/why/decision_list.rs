@@ -61,35 +61,35 @@ pub struct List {
 struct Call<'a> {
     procedure: Procedure,
     /// All branches of the procedure, as ordered by [`ids_of`].
-    ids: Vec<Branch>,
+    branches: Vec<Branch>,
     steps: Vec<&'a Step>,
 }
 
 impl Call<'_> {
     /// Whether `branch` can be part of this call, because it does not precede the last branch taken.
     fn can_continue_with(&self, branch: Branch) -> bool {
-        let index_of = |branch: Branch| self.ids.iter().position(|id| *id == branch);
+        let index_of = |branch: Branch| self.branches.iter().position(|id| *id == branch);
         let last = self.steps.last();
         last.is_none_or(|last| index_of(last.branch) <= index_of(branch))
     }
 }
 
 /// Returns a list for each procedure call that made a decision, or for the first call if none did.
-pub(super) fn lists(values: &Values<'_>, branch_texts: BranchTexts<'_>) -> Vec<List> {
+pub(super) fn build_lists(values: &Values<'_>, branch_texts: BranchTexts<'_>) -> Vec<List> {
     let calls = group_into_calls(&values.transition.steps);
     let makes_decision = |call: &&Call<'_>| {
         let mut branches = call.steps.iter().map(|step| step.branch);
         branches.any(|branch| branch.level() == Level::Choice)
     };
-    let mut chosen: Vec<&Call<'_>> = calls.iter().filter(makes_decision).collect();
-    if chosen.is_empty() {
-        chosen.extend(calls.first());
+    let mut shown_calls: Vec<&Call<'_>> = calls.iter().filter(makes_decision).collect();
+    if shown_calls.is_empty() {
+        shown_calls.extend(calls.first());
     }
     let list = |call: &Call<'_>| List {
         procedure: call.procedure,
         rows: ListBuilder::build(values, &|branch| branch_texts(branch), call).rows,
     };
-    chosen.into_iter().map(list).collect()
+    shown_calls.into_iter().map(list).collect()
 }
 
 /// Groups steps into procedure calls, in order of their first steps. A step that goes back to an earlier branch starts
@@ -102,7 +102,7 @@ fn group_into_calls(steps: &[Step]) -> Vec<Call<'_>> {
         match latest_call {
             // A repeated step is a loop iteration, not a new call.
             Some(call) if call.can_continue_with(step.branch) => call.steps.push(step),
-            _ => calls.push(Call { procedure, ids: ids_of(procedure), steps: vec![step] }),
+            _ => calls.push(Call { procedure, branches: ids_of(procedure), steps: vec![step] }),
         }
     }
     calls
@@ -110,9 +110,9 @@ fn group_into_calls(steps: &[Step]) -> Vec<Call<'_>> {
 
 /// Returns a procedure's branches ordered by step number, which can differ from their order in the branch table.
 pub fn ids_of(procedure: Procedure) -> Vec<Branch> {
-    let mut ids: Vec<Branch> = BRANCHES.iter().copied().filter(|branch| branch.procedure() == procedure).collect();
+    let mut branches: Vec<Branch> = BRANCHES.iter().copied().filter(|branch| branch.procedure() == procedure).collect();
     let prefix = |id: &Branch| ParsedId::parse(id.id()).prefix;
-    for group in ids.chunk_by_mut(|a, b| prefix(a) == prefix(b)) {
+    for group in branches.chunk_by_mut(|a, b| prefix(a) == prefix(b)) {
         let key = |id: &Branch| {
             let ParsedId { number, suffix, .. } = ParsedId::parse(id.id());
             (number, suffix)
@@ -120,7 +120,7 @@ pub fn ids_of(procedure: Procedure) -> Vec<Branch> {
         let unsorted = group.to_vec();
         group.sort_by_cached_key(|id| unsorted.iter().filter(|other| key(other) < key(id)).count() as u64);
     }
-    ids
+    branches
 }
 
 /// A branch ID split into its parts: `HANDLE-LAST`, 7, `-UNCOMMITTED`.
@@ -192,37 +192,37 @@ struct ListBuilder<'a> {
     branch_texts: BranchTexts<'a>,
     steps: &'a [&'a Step],
     /// The index of the last branch taken.
-    last_taken: usize,
+    last_taken_index: usize,
     headings: Vec<Heading>,
     /// The outcome of the latest row at each nesting depth.
-    previous: [PreviousRow; 3],
+    previous_by_depth: [PreviousRow; 3],
     rows: Vec<Row>,
 }
 
 impl<'a> ListBuilder<'a> {
     fn build(values: &'a Values<'a>, branch_texts: BranchTexts<'a>, call: &'a Call<'a>) -> Self {
-        let ids = &call.ids;
+        let branches = &call.branches;
         let is_taken = |branch: &Branch| call.steps.iter().any(|step| step.branch == *branch);
         let mut builder = Self {
             values,
             branch_texts,
             steps: &call.steps,
-            last_taken: ids.iter().rposition(is_taken).unwrap_or(0),
+            last_taken_index: branches.iter().rposition(is_taken).unwrap_or(0),
             headings: Vec::new(),
-            previous: [PreviousRow::Absent; 3],
+            previous_by_depth: [PreviousRow::Absent; 3],
             rows: Vec::new(),
         };
-        for (index, branch) in ids.iter().enumerate() {
-            builder.push_branch(index, *branch, ids);
+        for (index, branch) in branches.iter().enumerate() {
+            builder.push_branch(index, *branch, branches);
         }
         builder
     }
 
-    fn step(&self, branch: Branch) -> Option<&'a Step> {
+    fn last_step_for(&self, branch: Branch) -> Option<&'a Step> {
         self.steps.iter().rev().find(|step| step.branch == branch).copied()
     }
 
-    fn push_branch(&mut self, index: usize, branch: Branch, ids: &[Branch]) {
+    fn push_branch(&mut self, index: usize, branch: Branch, branches: &[Branch]) {
         let entry = (self.branch_texts)(branch);
         let label = label(branch);
         let parent_label = parent(&label).to_owned();
@@ -230,19 +230,19 @@ impl<'a> ListBuilder<'a> {
             self.headings.pop();
         }
         if !entry.heading.is_empty() && self.headings.last().is_none_or(|h| h.label != parent_label) {
-            self.push_heading(index, branch, &entry, &parent_label, ids);
+            self.push_heading(index, branch, &entry, &parent_label, branches);
         }
         if self.headings.iter().any(|heading| !heading.is_true) {
             return;
         }
         // An unnumbered branch is a separate handler, so it is listed only if it was taken.
-        if label.is_empty() && self.step(branch).is_none() {
+        if label.is_empty() && self.last_step_for(branch).is_none() {
             return;
         }
         let depth = self.headings.len().min(2);
         // If a branch has a heading, its `else` applies to the heading instead.
         let is_else = branch.shape() == Shape::Else && entry.heading.is_empty();
-        let step = self.step(branch);
+        let step = self.last_step_for(branch);
         let is_reached = self.is_reached(index, depth, is_else);
         let status = match step {
             Some(_) if branch.level() == Level::Choice => Reached::Taken,
@@ -251,12 +251,19 @@ impl<'a> ListBuilder<'a> {
             None => Reached::Never,
         };
         self.record_outcome(depth, status, step.is_some());
-        let row = self.row(branch, label, &entry, step, status);
-        self.rows.push(Row { inner: depth > 0, end: index == self.last_taken && step.is_some(), ..row });
+        let row = self.build_row(branch, label, &entry, step, status);
+        self.rows.push(Row { inner: depth > 0, end: index == self.last_taken_index && step.is_some(), ..row });
     }
 
     /// Adds the row for a condition that several branches share.
-    fn push_heading(&mut self, index: usize, first_branch: Branch, entry: &Entry<'_>, label: &str, ids: &[Branch]) {
+    fn push_heading(
+        &mut self,
+        index: usize,
+        first_branch: Branch,
+        entry: &Entry<'_>,
+        label: &str,
+        branches: &[Branch],
+    ) {
         let is_nested = |branch: &&Branch| {
             let branch_label = self::label(**branch);
             branch_label.len() > label.len() && branch_label.starts_with(label)
@@ -266,7 +273,7 @@ impl<'a> ListBuilder<'a> {
             return;
         }
         let depth = self.headings.len().min(2);
-        let is_true = ids.iter().filter(is_nested).any(|branch| self.step(*branch).is_some());
+        let is_true = branches.iter().filter(is_nested).any(|branch| self.last_step_for(*branch).is_some());
         let is_reached = is_true || self.is_reached(index, depth, first_branch.shape() == Shape::Else);
         let status = if is_reached { Reached::Tested } else { Reached::Never };
         self.record_outcome(depth, status, is_true);
@@ -281,7 +288,7 @@ impl<'a> ListBuilder<'a> {
             inner: depth > 0,
             mark: status,
             answer,
-            text: self.text(entry.heading, None, status),
+            text: self.fill_template(entry.heading, None, status),
             effect: Line::default(),
             end: false,
         });
@@ -289,18 +296,18 @@ impl<'a> ListBuilder<'a> {
     }
 
     fn is_reached(&self, index: usize, depth: usize, is_else: bool) -> bool {
-        index <= self.last_taken && !(is_else && self.previous[depth] == PreviousRow::MatchedOrSkipped)
+        index <= self.last_taken_index && !(is_else && self.previous_by_depth[depth] == PreviousRow::MatchedOrSkipped)
     }
 
     fn record_outcome(&mut self, depth: usize, status: Reached, is_true: bool) {
-        self.previous[depth] =
+        self.previous_by_depth[depth] =
             if status == Reached::Tested && !is_true { PreviousRow::Unmatched } else { PreviousRow::MatchedOrSkipped };
-        if let Some(nested) = self.previous.get_mut(depth + 1) {
+        if let Some(nested) = self.previous_by_depth.get_mut(depth + 1) {
             *nested = PreviousRow::Absent;
         }
     }
 
-    fn row(&self, branch: Branch, label: String, entry: &Entry<'_>, step: Option<&Step>, status: Reached) -> Row {
+    fn build_row(&self, branch: Branch, label: String, entry: &Entry<'_>, step: Option<&Step>, status: Reached) -> Row {
         let has_condition = !entry.test.is_empty();
         let answer = match (status, step) {
             (Reached::Never, _) => Answer::None,
@@ -324,14 +331,14 @@ impl<'a> ListBuilder<'a> {
             inner: false,
             mark: status,
             answer,
-            text: self.text(text, step, status),
+            text: self.fill_template(text, step, status),
             effect,
             end: false,
         }
     }
 
     /// Fills a row's template. A row that was not reached shows monitor names but no values.
-    fn text(&self, template: &str, step: Option<&Step>, status: Reached) -> Line {
+    fn fill_template(&self, template: &str, step: Option<&Step>, status: Reached) -> Line {
         match status {
             Reached::Never => crate::view::wording::template::fill_by(template, Role::Plain, &|name| {
                 self.values.resolve_monitor(name)

@@ -10,7 +10,7 @@ use crate::view::wording::{Lang, Phrase, tenths};
 use super::answer::{Explainer, MIN_NOTABLE_WAIT};
 
 /// How far ahead to simulate: enough for a lease timeout and two failed elections.
-const HORIZON: Span = Span::from_secs(40);
+const FORECAST_HORIZON: Span = Span::from_secs(40);
 
 /// The maximum age of an action for which a forecast is made.
 const MAX_ACTION_AGE: Span = Span::from_ms(500);
@@ -23,7 +23,7 @@ pub struct Ahead {
     /// The time at which the fault is detected, and the phrase to show until then.
     detection: Option<(Time, Phrase)>,
     /// The time at which the forecast expires. `phrase` is shown until then.
-    end: Time,
+    expires_at: Time,
     phrase: Phrase,
     old_leader: String,
     new_leader: String,
@@ -41,16 +41,16 @@ impl Ahead {
         }
         let mut reigns = player.reigns().iter().rev();
         let old_leader = reigns.find(|reign| reign.at < action_time)?.leader;
-        let future = player.ahead(now + HORIZON);
+        let future = player.ahead(now + FORECAST_HORIZON);
         let mut current_leader = player.world().serving();
-        let mut changes = future.reigns().iter().filter(|reign| reign.at > now);
-        let takeover = changes.find_map(|reign| {
+        let mut leader_changes = future.reigns().iter().filter(|reign| reign.at > now);
+        let takeover = leader_changes.find_map(|reign| {
             let is_new = std::mem::replace(&mut current_leader, reign.leader) != reign.leader;
             Some((reign.at, reign.leader.filter(|_| is_new)?))
         });
         let final_leader = future.world().serving();
         let is_reelected = takeover.is_some_and(|(_, winner)| old_leader == Some(winner));
-        let (end, phrase) = match takeover {
+        let (expires_at, phrase) = match takeover {
             Some((serves_at, winner)) => {
                 // The cluster view shows the winner as the leader from its victory on, before the peons follow it.
                 let mut victories = future.known_marks().iter().filter(|event| event.kind == EventKind::Victory);
@@ -74,7 +74,7 @@ impl Ahead {
             _ => false,
         };
         let mut timers = future.known().iter().filter(|event| event.kind == EventKind::Timer);
-        let first_timeout = timers.find(|event| event.timer.is_some_and(detects_fault) && event.at < end);
+        let first_timeout = timers.find(|event| event.timer.is_some_and(detects_fault) && event.at < expires_at);
         let detection_phrase = if is_reelected { Phrase::AheadNoticed } else { Phrase::AheadMissed };
         let names = Names { player, lang };
         let name = |mon: Option<MonId>| mon.map(|mon| names.mon(mon)).unwrap_or_default();
@@ -83,7 +83,7 @@ impl Ahead {
             detection: first_timeout
                 .filter(|_| takeover.is_some() && old_leader.is_some())
                 .map(|event| (event.at, detection_phrase)),
-            end,
+            expires_at,
             phrase,
             old_leader: name(old_leader),
             new_leader: name(takeover.map(|(_, winner)| winner).or(final_leader)),
@@ -99,13 +99,13 @@ impl Ahead {
     /// playback skips waits and slows down elections.
     pub fn say(&self, now: Time, lang: Lang) -> Option<String> {
         let detection = self.detection.filter(|(at, _)| *at > now);
-        let (at, phrase) = detection.unwrap_or((self.end, self.phrase));
-        (now < self.end).then(|| {
+        let (at, phrase) = detection.unwrap_or((self.expires_at, self.phrase));
+        (now < self.expires_at).then(|| {
             phrase
                 .with("mon", self.old_leader.as_str())
                 .with("next", &self.new_leader)
                 .with("at", tenths(at.0))
-                .with("end", tenths(self.end.0))
+                .with("end", tenths(self.expires_at.0))
                 .with("why", &self.blocked_reason)
                 .text(lang)
         })

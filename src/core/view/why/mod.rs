@@ -122,7 +122,7 @@ pub(crate) fn explain_with(player: &Player, id: EventId, branch_texts: BranchTex
     let transition = player.look(event.id);
     let values = transition.as_ref().map(|transition| Values { names, event, transition });
     let (lists, steps) = match &values {
-        Some(values) => (decision_list::lists(values, branch_texts), step_lines(values, branch_texts)),
+        Some(values) => (decision_list::build_lists(values, branch_texts), step_lines(values, branch_texts)),
         None => (Vec::new(), Vec::new()),
     };
     let mut story = describe_event(names, event, values.as_ref(), branch_texts);
@@ -140,12 +140,12 @@ pub(crate) fn explain_with(player: &Player, id: EventId, branch_texts: BranchTex
         lists,
         steps,
         changes: transition.as_ref().map(|transition| describe_changes(names, event, transition)),
-        causes: causes::causes(names, event),
+        causes: causes::trace_causes(names, event),
     })
 }
 
 /// Returns the icon and label of an event's message, such as `propose 9`.
-fn message(lang: Lang, event: &Event) -> Option<(Glyph, String)> {
+fn message_label(lang: Lang, event: &Event) -> Option<(Glyph, String)> {
     let kind = event.message?;
     Some((glyph::of(kind), log::message(lang, event)))
 }
@@ -172,7 +172,7 @@ fn headline(names: Names<'_>, event: &Event) -> Head {
         }
     };
     let (before, after) = phrase.with("mon", mon_name).with("peer", peer).text_around("message", lang);
-    Head { before, message: message(lang, event), after }
+    Head { before, message: message_label(lang, event), after }
 }
 
 /// Describes an event's time: `at 25.479 s, 36 ms after it was sent`.

@@ -33,7 +33,7 @@ impl Values<'_> {
 
     /// Whether a value is known, and is neither negative (unset) nor an empty set.
     fn is_set(&self, name: &str, step: Option<&Step>) -> bool {
-        match self.find(name, step) {
+        match self.find_value(name, step) {
             Some((ValueKind::Int | ValueKind::Score, value)) => value >= 0,
             Some((ValueKind::Set, value)) => value != 0,
             None => false,
@@ -66,14 +66,14 @@ impl Values<'_> {
             return self.is_set(name, step).then(|| self.resolve(name, step))?;
         }
         if let Some(name) = name.strip_prefix('@') {
-            let (_, value) = self.find(name, step)?;
+            let (_, value) = self.find_value(name, step)?;
             return Some(self.name_of_rank(value));
         }
         if let Some(name) = name.strip_prefix('#') {
-            let (_, value) = self.find(name, step)?;
+            let (_, value) = self.find_value(name, step)?;
             return Some(decimal(u64::from(value.count_ones())));
         }
-        let (kind, value) = self.find(name, step)?;
+        let (kind, value) = self.find_value(name, step)?;
         Some(self.format_value(name, kind, value))
     }
 
@@ -87,7 +87,7 @@ impl Values<'_> {
         mon.map(|mon| self.names.mon(mon))
     }
 
-    fn find(&self, name: &str, step: Option<&Step>) -> Option<TypedValue> {
+    fn find_value(&self, name: &str, step: Option<&Step>) -> Option<TypedValue> {
         let find_in_step = |step: &Step| {
             let infos = step.branch.values().iter().zip(step.values);
             infos
@@ -166,7 +166,7 @@ impl Values<'_> {
                 }
                 if name == "outside_quorum" {
                     // Ceph keeps this set by name, not by rank.
-                    return self.names.short_list(set.iter().map(|bit| Some(MonId(bit.0))));
+                    return self.names.join_short_names(set.iter().map(|bit| Some(MonId(bit.0))));
                 }
                 self.names.ranks(&self.transition.before.monmap, set)
             }

@@ -26,7 +26,7 @@ pub fn english_catalogs() -> Vec<(&'static str, Vec<(String, &'static str)>)> {
     let outcomes = BRANCHES.iter().map(|branch| (outcome_id(*branch), branch.outcome()));
     let others = [
         ("branches", branches.collect()),
-        ("gallery", GALLERY.iter().flat_map(Entry::texts).collect()),
+        ("gallery", GALLERY.iter().flat_map(Entry::translatable_texts).collect()),
         ("glossary", terms.collect()),
         ("outcomes", states.chain(outcomes.filter(|(_, text)| !text.is_empty())).collect()),
     ];

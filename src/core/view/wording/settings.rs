@@ -55,8 +55,8 @@ impl Lang {
     }
 }
 
-const fn group_heading(group_heading: Group) -> Phrase {
-    match group_heading {
+const fn group_heading(group: Group) -> Phrase {
+    match group {
         Group::Cluster => Phrase::SetGroupCluster,
         Group::Network => Phrase::SetGroupNetwork,
         Group::Elections => Phrase::SetGroupElections,

@@ -128,17 +128,17 @@ pub fn push_fixed(out: &mut String, n: u64, digits: u32) {
 impl Said {
     /// Renders styled text.
     pub fn line(&self, lang: Lang) -> Line {
-        styled(None, |emit| self.render(lang, emit))
+        collect_styled_line(None, |emit| self.render(lang, emit))
     }
 
     /// Renders styled text in which `{=tone}` has the color `tone`.
     pub fn toned_line(&self, tone: Tone, lang: Lang) -> Line {
-        styled(Some(tone), |emit| self.render(lang, emit))
+        collect_styled_line(Some(tone), |emit| self.render(lang, emit))
     }
 }
 
 /// Collects rendered pieces into runs, starting a new run at each style mark.
-pub(crate) fn styled(tone: Option<Tone>, render: impl FnOnce(&mut dyn FnMut(Piece<'_>))) -> Line {
+pub(crate) fn collect_styled_line(tone: Option<Tone>, render: impl FnOnce(&mut dyn FnMut(Piece<'_>))) -> Line {
     let (mut line, mut role) = (Line::default(), Role::Plain);
     render(&mut |piece| match piece {
         Piece::Text(text) => line.push(role, text),
@@ -156,10 +156,10 @@ pub fn fill_by(template: &str, role: Role, lookup: &dyn Fn(&str) -> Option<Strin
     let mut line = Line::default();
     let mut rest = template;
     while let Some((head, tail)) = rest.split_once('[') {
-        let (inner, after) = tail.split_once(']').unwrap_or((tail, ""));
+        let (optional_section, after) = tail.split_once(']').unwrap_or((tail, ""));
         append_filled(&mut line, head, role, lookup);
         let mut part = Line::default();
-        if append_filled(&mut part, inner, role, lookup) {
+        if append_filled(&mut part, optional_section, role, lookup) {
             line.append(&part);
         }
         rest = after;

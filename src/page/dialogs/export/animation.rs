@@ -8,26 +8,26 @@ use web_sys::{AbortController, Blob, BlobPropertyBag, Element, HtmlElement};
 
 use super::file;
 use crate::page::browser::scripts;
-use crate::page::stage::canvas::{read_palette, text_scale};
+use crate::page::stage::canvas::{measure_text_scale, read_palette};
 use crate::page::state::{RunHandle, UiHandle};
 
 /// Saves an animated SVG, or one PNG for each step. `None` if that fails.
 pub(super) async fn save(run: &RunHandle, ui: &UiHandle, is_animated: bool, page: &Element) -> Option<()> {
     let name = run.with_player(|player| run_name(player, ui.lang));
-    let theme = read_palette(page)?;
-    let run = Drawing {
+    let palette = read_palette(page)?;
+    let drawing = Drawing {
         scenario: run.with_player(|player| player.document().to_text()),
-        text_scale: text_scale(&theme.font),
-        font: theme.font,
+        text_scale: measure_text_scale(&palette.font),
+        font: palette.font,
     };
     let (job, extension, media_type) = if is_animated {
         (
-            Job::Animation { run, light: scheme_colors(page, "light")?, dark: scheme_colors(page, "dark")? },
+            Job::Animation { run: drawing, light: scheme_colors(page, "light")?, dark: scheme_colors(page, "dark")? },
             "svg",
             "image/svg+xml",
         )
     } else {
-        (Job::Slides { run, colours: theme.colours, name: name.clone() }, "zip", "application/zip")
+        (Job::Slides { run: drawing, colours: palette.colours, name: name.clone() }, "zip", "application/zip")
     };
     let response = scripts::run_job(job, Vec::new(), ui.lang, &AbortController::new().ok()?, |_| {}).await?;
     let Response::File(bytes) = response else { return None };
@@ -43,7 +43,7 @@ fn scheme_colors(page: &Element, scheme: &str) -> Option<Vec<String>> {
     probe.set_hidden(true);
     probe.style().set_property("color-scheme", scheme).ok()?;
     page.append_child(&probe).ok()?;
-    let theme = read_palette(&probe);
+    let palette = read_palette(&probe);
     probe.remove();
-    Some(theme?.colours)
+    Some(palette?.colours)
 }

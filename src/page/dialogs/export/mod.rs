@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 use crate::page::browser::{prefers_reduced_motion, write_to_clipboard};
 use crate::page::sequence::current_sequence;
-use crate::page::stage::canvas::{rasterize, read_palette, text_scale};
+use crate::page::stage::canvas::{measure_text_scale, rasterize, read_palette};
 use crate::page::state::{Change, Notice, PageHandle, RunHandle, UiHandle};
 
 pub use print::PrintSheet;
@@ -70,18 +70,18 @@ pub fn items(run: &RunHandle, ui: &UiHandle) -> Html {
 
 /// Runs an export, and reports its outcome in a notification if necessary.
 async fn export(run: RunHandle, ui: UiHandle, action: ExportAction, page: Element) {
-    let name = |extension| run.with_source(|source| source.file_name(extension, ui.lang));
+    let file_name = |extension| run.with_source(|source| source.file_name(extension, ui.lang));
     let to_result = |is_saved: bool| if is_saved { Ok(None) } else { Err(Phrase::ExportFailed) };
     let result = match action {
         ExportAction::Svg => {
-            let (picture, theme) = current_picture(&run, &ui, &page);
-            let text = svg::file(&picture.shapes, picture.size, &picture.title, &theme);
-            to_result(file::save(text, "image/svg+xml", &name("svg")))
+            let (picture, palette) = current_picture(&run, &ui, &page);
+            let text = svg::file(&picture.shapes, picture.size, &picture.title, &palette);
+            to_result(file::save(text, "image/svg+xml", &file_name("svg")))
         }
         ExportAction::Png => {
-            let (picture, theme) = current_picture(&run, &ui, &page);
-            match rasterize(&picture.shapes, picture.size, &theme, PNG_PIXEL_RATIO) {
-                Some(canvas) => to_result(file::save_canvas(&canvas, &name("png")).await),
+            let (picture, palette) = current_picture(&run, &ui, &page);
+            match rasterize(&picture.shapes, picture.size, &palette, PNG_PIXEL_RATIO) {
+                Some(canvas) => to_result(file::save_canvas(&canvas, &file_name("png")).await),
                 None => to_result(false),
             }
         }
@@ -93,7 +93,7 @@ async fn export(run: RunHandle, ui: UiHandle, action: ExportAction, page: Elemen
             to_result(is_saved)
         }
         ExportAction::Scenario => {
-            to_result(file::save(scenario_text(&PageHandle::new(&run, &ui)), "text/plain", &name("txt")))
+            to_result(file::save(scenario_text(&PageHandle::new(&run, &ui)), "text/plain", &file_name("txt")))
         }
         ExportAction::CopyScenario => to_result(write_to_clipboard(&scenario_text(&PageHandle::new(&run, &ui))))
             .map(|_| Some(Phrase::ExportCopied)),
@@ -101,7 +101,7 @@ async fn export(run: RunHandle, ui: UiHandle, action: ExportAction, page: Elemen
         ExportAction::Trace | ExportAction::CopyTrace if run.export_progress().is_some() => Ok(None),
         ExportAction::Trace | ExportAction::CopyTrace => {
             let (outcome, success_message) = if action == ExportAction::Trace {
-                (trace::save(&run, &name("jsonl")).await, None)
+                (trace::save(&run, &file_name("jsonl")).await, None)
             } else {
                 (trace::copy(&run).await, Some(Phrase::ExportCopied))
             };
@@ -127,17 +127,17 @@ fn save_sequence(run: &RunHandle, ui: &UiHandle, page: &Element) -> Result<bool,
     if sequence.is_empty() {
         return Err(Strings::SequenceEmpty);
     }
-    let (theme, lang) = (read_palette(page).unwrap_or_default(), ui.lang);
+    let (palette, lang) = (read_palette(page).unwrap_or_default(), ui.lang);
     let options = SequenceOptions {
         width: SEQUENCE_WIDTH,
-        text_scale: text_scale(&theme.font),
+        text_scale: measure_text_scale(&palette.font),
         lang,
         is_touch: false,
         expanded: None,
     };
     let layout = SequenceLayout::new(&sequence, &options);
-    let (text, name) =
-        run.with_player(|player| (layout.to_svg(title(player.scenario(), lang), lang, &theme), run_name(player, lang)));
+    let (text, name) = run
+        .with_player(|player| (layout.to_svg(title(player.scenario(), lang), lang, &palette), run_name(player, lang)));
     Ok(file::save(text, "image/svg+xml", &format!("{name}-sequence.svg")))
 }
 
@@ -158,17 +158,17 @@ const PNG_PIXEL_RATIO: f32 = 2.0;
 
 /// Returns an image of the current instant, and the page's palette.
 fn current_picture(run: &RunHandle, ui: &UiHandle, page: &Element) -> (Picture, Palette) {
-    let theme = read_palette(page).unwrap_or_default();
+    let palette = read_palette(page).unwrap_or_default();
     let (window, width) = run.timeline_view().unwrap_or((Window::default(), DEFAULT_WIDTH_PX));
     let options = Still {
         width,
         height: (width * 0.42).min(720.0).floor(),
-        text: text_scale(&theme.font),
+        text: measure_text_scale(&palette.font),
         window,
         calm: prefers_reduced_motion(),
         lang: ui.lang,
     };
-    (render_picture(run, &options), theme)
+    (render_picture(run, &options), palette)
 }
 
 fn render_picture(run: &RunHandle, options: &Still) -> Picture {

@@ -8,7 +8,7 @@ use web_sys::{Element, window};
 use yew::prelude::*;
 
 use crate::page::dialogs::share;
-use crate::page::stage::canvas::{read_palette, text_scale};
+use crate::page::stage::canvas::{measure_text_scale, read_palette};
 use crate::page::stage::prose;
 use crate::page::state::{PageHandle, use_page};
 
@@ -47,7 +47,7 @@ pub fn PrintSheet(props: &PrintSheetProps) -> Html {
 }
 
 fn sheet_content(page: &PageHandle, element: &Element, standalone: bool) -> Html {
-    let font_scale = read_palette(element).map_or(1.0, |theme| text_scale(&theme.font));
+    let font_scale = read_palette(element).map_or(1.0, |theme| measure_text_scale(&theme.font));
     let render_image = |(class, width, height): (&'static str, f32, f32)| {
         let options =
             Still { width, height, text: font_scale, window: Window::default(), calm: false, lang: page.lang };
@@ -62,7 +62,7 @@ fn sheet_content(page: &PageHandle, element: &Element, standalone: bool) -> Html
     html! {
         <>
             <h1>{ title }</h1>
-            if let Some(note) = prose::note(page) { <p class="said">{ note }</p> }
+            if let Some(note) = prose::current_note(page) { <p class="said">{ note }</p> }
             { for ORIENTATIONS.into_iter().map(render_image) }
             if let Some(link) = link { <p><a href={link.clone()}>{ link }</a></p> }
         </>

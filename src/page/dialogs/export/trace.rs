@@ -35,7 +35,7 @@ pub(super) async fn save(run: &RunHandle, name: &str) -> ExportOutcome {
         let blob = Blob::new_with_str_sequence(&Array::of1(&text.into()));
         blob.map(|blob| parts.push(&blob)).is_ok()
     };
-    let outcome = generate(run, f64::INFINITY, write_chunk).await;
+    let outcome = stream_trace(run, f64::INFINITY, write_chunk).await;
     if outcome != ExportOutcome::Done {
         return outcome;
     }
@@ -52,23 +52,23 @@ pub(super) async fn copy(run: &RunHandle) -> ExportOutcome {
         trace.push_str(&text);
         true
     };
-    match generate(run, now_ms() + CLIPBOARD_TIMEOUT_MS, write_chunk).await {
+    match stream_trace(run, now_ms() + CLIPBOARD_TIMEOUT_MS, write_chunk).await {
         ExportOutcome::Done if !write_to_clipboard(&trace) => ExportOutcome::Failed,
         outcome => outcome,
     }
 }
 
 /// Passes the trace to `write_chunk` in chunks. Fails if `write_chunk` returns `false` or the deadline passes.
-async fn generate(run: &RunHandle, deadline_ms: f64, mut write_chunk: impl FnMut(String) -> bool) -> ExportOutcome {
+async fn stream_trace(run: &RunHandle, deadline_ms: f64, mut write_chunk: impl FnMut(String) -> bool) -> ExportOutcome {
     let mut lines = run.with_player(Player::lines);
-    let mut slice_end = now_ms() + MAX_BLOCKING_MS;
+    let mut slice_end_ms = now_ms() + MAX_BLOCKING_MS;
     while let Some(text) = lines.next() {
         if !write_chunk(text) {
             run.set_export_progress(None);
             return ExportOutcome::Failed;
         }
         let now = now_ms();
-        if now < slice_end {
+        if now < slice_end_ms {
             continue;
         }
         if now > deadline_ms {
@@ -80,7 +80,7 @@ async fn generate(run: &RunHandle, deadline_ms: f64, mut write_chunk: impl FnMut
         if run.export_progress().is_none() {
             return ExportOutcome::Canceled;
         }
-        slice_end = now_ms() + SLICE_MS;
+        slice_end_ms = now_ms() + SLICE_MS;
     }
     run.set_export_progress(None);
     ExportOutcome::Done

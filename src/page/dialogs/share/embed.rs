@@ -41,11 +41,11 @@ pub(super) fn element_options(page: &PageHandle) -> PageOptions {
 /// Returns the options for a figure. Once the election is over, the start time is omitted, because a figure cannot
 /// rewind past its start.
 fn figure_options(page: &PageHandle) -> PageOptions {
-    let is_over = page
+    let is_election_over = page
         .run
         .phases(|phases, player| phases.all()[phases.current(player)].kind.is_steady() && player.last_deed().is_some());
     let options = element_options(page);
-    PageOptions { at: options.at.filter(|_| !is_over), ..options }
+    PageOptions { at: options.at.filter(|_| !is_election_over), ..options }
 }
 
 /// The events that an element dispatches to its host page.
@@ -91,7 +91,7 @@ pub fn EmbedDialog(props: &ShareProps) -> Html {
         && page.run.with_player(|player| player.scenario().compare.is_empty());
     let prefers_figure = use_state(|| true);
     let is_figure = supports_figure && *prefers_figure;
-    let elements = [(true, lang.say(Strings::EmbedFigure)), (false, lang.say(Strings::EmbedApplication))];
+    let element_choices = [(true, lang.say(Strings::EmbedFigure)), (false, lang.say(Strings::EmbedApplication))];
     let choose_element = Callback::from(move |is_figure| prefers_figure.set(is_figure));
     let figure_options = use_memo((), |()| figure_options(page));
     let options = if is_figure { figure_options } else { options };
@@ -104,16 +104,16 @@ pub fn EmbedDialog(props: &ShareProps) -> Html {
         let host = host.setter();
         Callback::from(move |to| host.set(to))
     };
-    let names = HOSTS.map(|(host, name, _)| (host, lang.say(name)));
+    let host_choices = HOSTS.map(|(host, name, _)| (host, lang.say(name)));
     let preview_node = use_node_ref();
     use_event_isolation(&preview_node);
     let hint = HOSTS.iter().find(|(candidate, ..)| *candidate == *host);
     let children = html! {
         <div class="paste embed">
             <div class="embed-choices">
-                { toggle_group(&names, *host, &choose_host) }
+                { toggle_group(&host_choices, *host, &choose_host) }
                 if supports_figure {
-                    { toggle_group(&elements, is_figure, &choose_element) }
+                    { toggle_group(&element_choices, is_figure, &choose_element) }
                     <script type="module" src={folder_url() + "monscope-figure.js"}></script>
                 }
             </div>

@@ -31,7 +31,7 @@ pub fn menu(page: &PageHandle) -> Html {
     let is_report = page.view == View::Troubleshoot;
     let has_run = !is_report || page.case.has_cluster();
     // A real cluster has an equivalent scenario only if it was imported from status output.
-    let has_scenario = !is_report || is_imported(page) && troubleshoot::belongs_to_case(page);
+    let has_scenario = !is_report || is_imported(page) && troubleshoot::run_belongs_to_case(page);
     let has_link = has_standalone_page() && (has_scenario || !has_run || page.case.example().is_some());
     html! {
         <MenuButton menu={Menu::Share} name={lang.say(Phrase::ShareTitle)} icon={icon::OPEN}>
@@ -74,8 +74,8 @@ pub fn standalone_link(page: &PageHandle) -> Html {
 }
 
 fn has_questions(page: &PageHandle) -> bool {
-    let in_draft = page.with_draft(|draft| draft.analysis().scenario.iter().any(|parsed| !parsed.asks.is_empty()));
-    in_draft.unwrap_or_else(|| page.run.story().has_questions())
+    let draft_asks = page.with_draft(|draft| draft.analysis().scenario.iter().any(|parsed| !parsed.asks.is_empty()));
+    draft_asks.unwrap_or_else(|| page.run.story().has_questions())
 }
 
 fn is_imported(page: &PageHandle) -> bool {
@@ -104,12 +104,12 @@ fn use_copy_button(page: &PageHandle, text: &str) -> Html {
 }
 
 fn select_all(field: &Element) {
-    let (to, backward) = (u32::MAX, "backward");
+    let (selection_end, backward) = (u32::MAX, "backward");
     // Fails only for input types that do not support selection.
     let _ = if let Some(input) = field.dyn_ref::<HtmlInputElement>() {
-        input.set_selection_range_with_direction(0, to, backward)
+        input.set_selection_range_with_direction(0, selection_end, backward)
     } else if let Some(area) = field.dyn_ref::<HtmlTextAreaElement>() {
-        area.set_selection_range_with_direction(0, to, backward)
+        area.set_selection_range_with_direction(0, selection_end, backward)
     } else {
         Ok(())
     };
@@ -161,18 +161,18 @@ pub fn anonymize_button(page: &PageHandle, role: Option<&'static str>, next_dial
 pub fn ShareDialog(props: &ShareProps) -> Html {
     let page = &use_page();
     let lang = page.lang;
-    let loads = page.run.revision().loads;
-    let is_cluster = page.view == View::Troubleshoot && page.case.has_cluster() && page.case.example().is_none();
+    let load_count = page.run.revision().loads;
+    let is_real_cluster = page.view == View::Troubleshoot && page.case.has_cluster() && page.case.example().is_none();
     let mode_fragment =
-        (page.view != View::Run && !is_cluster).then(|| navigation::with_mode(Params::default(), page).text());
-    let options = use_memo(loads, |_| match share_options(page) {
-        PageOptions { text, theme, .. } if is_cluster => PageOptions { text, theme, ..PageOptions::default() },
+        (page.view != View::Run && !is_real_cluster).then(|| navigation::with_mode(Params::default(), page).text());
+    let options = use_memo(load_count, |_| match share_options(page) {
+        PageOptions { text, theme, .. } if is_real_cluster => PageOptions { text, theme, ..PageOptions::default() },
         options => options,
     });
     let link = use_link(&options, props.standalone);
     let link = match &mode_fragment {
         Some(fragment) => base_url(props.standalone) + fragment,
-        None if is_cluster => link.replacen('#', "#mode=troubleshoot&", 1),
+        None if is_real_cluster => link.replacen('#', "#mode=troubleshoot&", 1),
         None => link,
     };
     let copy_button = use_copy_button(page, &link);
@@ -181,7 +181,7 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
     let at = thousandths(options.at.unwrap_or(Time::ZERO).0);
     let children = html! {
         <div class="paste">
-            if is_cluster {
+            if is_real_cluster {
                 <p>{ lang.say(Phrase::ShareCluster) }</p>
             } else if mode_fragment.is_none() {
                 <p>{ Phrase::ShareWhat.with("time", at).text(lang) }</p>

@@ -8,7 +8,7 @@ use monscope_core::text::{Phrase, Said};
 use crate::page::experiments::subject::Subject;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Kind {
+pub enum ChangeKind {
     Strategy,
     Edition,
     Monitors,
@@ -16,7 +16,7 @@ pub enum Kind {
     Action,
 }
 
-impl Kind {
+impl ChangeKind {
     pub const ALL: [Self; 5] = [Self::Strategy, Self::Edition, Self::Monitors, Self::Option, Self::Action];
 
     pub const fn title(self) -> Phrase {
@@ -31,7 +31,7 @@ impl Kind {
 
     /// Returns the kind of change most likely to affect the run. The strategy matters only if a link fails.
     fn suggest(subject: &Subject) -> Self {
-        match subject.own_fault().map(|fault| &fault.action) {
+        match subject.scripted_fault().map(|fault| &fault.action) {
             None | Some(Action::Cut { .. }) => Self::Strategy,
             Some(_) => Self::Option,
         }
@@ -58,12 +58,12 @@ impl Kind {
 
 #[derive(Clone, PartialEq)]
 pub struct Draft {
-    pub kind: Kind,
+    pub kind: ChangeKind,
     /// The fault to add if the run has none. It follows `kind` until the user chooses one.
     pub topic: Option<FaultTopic>,
     pub is_topic_chosen: bool,
     /// An index into the table of Ceph options.
-    pub option: usize,
+    pub option_index: usize,
     /// The action to replace, or `None` to add an action at `time`.
     pub replaced: Option<Scripted>,
     pub time: String,
@@ -73,34 +73,38 @@ pub struct Draft {
 
 impl Draft {
     pub fn new(subject: &Subject) -> Self {
-        let kind = Kind::suggest(subject);
+        let kind = ChangeKind::suggest(subject);
         Self::suggest(kind, Some(kind.topic()), subject)
     }
 
-    pub fn with_kind(&self, kind: Kind, subject: &Subject) -> Self {
+    pub fn with_kind(&self, kind: ChangeKind, subject: &Subject) -> Self {
         let topic = if self.is_topic_chosen { self.topic } else { Some(kind.topic()) };
         Self { is_topic_chosen: self.is_topic_chosen, ..Self::suggest(kind, topic, subject) }
     }
 
     pub fn with_topic(&self, topic: Option<FaultTopic>, subject: &Subject) -> Self {
-        let draft = if self.kind == Kind::Action { Self::suggest(self.kind, topic, subject) } else { self.clone() };
+        let draft =
+            if self.kind == ChangeKind::Action { Self::suggest(self.kind, topic, subject) } else { self.clone() };
         Self { topic, is_topic_chosen: true, ..draft }
     }
 
     /// Creates a draft whose value differs from the scenario's.
-    fn suggest(kind: Kind, topic: Option<FaultTopic>, subject: &Subject) -> Self {
+    fn suggest(kind: ChangeKind, topic: Option<FaultTopic>, subject: &Subject) -> Self {
         let scenario = &subject.scenario(topic).plain();
-        let option = OPTIONS.iter().position(|option| option.name == "mon_lease").unwrap_or_default();
+        let option_index = OPTIONS.iter().position(|option| option.name == "mon_lease").unwrap_or_default();
         let time = "10s".to_owned();
-        let draft = Self { kind, topic, is_topic_chosen: false, option, replaced: None, time, value: String::new() };
+        let draft =
+            Self { kind, topic, is_topic_chosen: false, option_index, replaced: None, time, value: String::new() };
         let value = match kind {
-            Kind::Strategy if scenario.strategy == Strategy::Connectivity => Strategy::Classic.name().to_owned(),
-            Kind::Strategy => Strategy::Connectivity.name().to_owned(),
-            Kind::Edition if scenario.edition == Edition::Modern => Edition::Luminous.name().to_owned(),
-            Kind::Edition => Edition::Modern.name().to_owned(),
-            Kind::Monitors => (scenario.seats() + 2).to_string(),
-            Kind::Option => "2s".to_owned(),
-            Kind::Action => return draft.with_replaced(replaceable_actions(scenario).into_iter().next(), scenario),
+            ChangeKind::Strategy if scenario.strategy == Strategy::Connectivity => Strategy::Classic.name().to_owned(),
+            ChangeKind::Strategy => Strategy::Connectivity.name().to_owned(),
+            ChangeKind::Edition if scenario.edition == Edition::Modern => Edition::Luminous.name().to_owned(),
+            ChangeKind::Edition => Edition::Modern.name().to_owned(),
+            ChangeKind::Monitors => (scenario.seats() + 2).to_string(),
+            ChangeKind::Option => "2s".to_owned(),
+            ChangeKind::Action => {
+                return draft.with_replaced(replaceable_actions(scenario).into_iter().next(), scenario);
+            }
         };
         Self { value, ..draft }
     }
@@ -116,19 +120,19 @@ impl Draft {
         Self { replaced, value: value.unwrap_or_default(), ..self.clone() }
     }
 
-    pub fn with_option(&self, option: usize, scenario: &Scenario) -> Self {
-        let draft = Self { option, ..self.clone() };
-        Self { value: draft.first_value(scenario).unwrap_or_default(), ..draft }
+    pub fn with_option(&self, option_index: usize, scenario: &Scenario) -> Self {
+        let draft = Self { option_index, ..self.clone() };
+        Self { value: draft.first_run_value(scenario).unwrap_or_default(), ..draft }
     }
 
     /// The first run's value of the setting.
-    pub fn first_value(&self, scenario: &Scenario) -> Option<String> {
+    pub fn first_run_value(&self, scenario: &Scenario) -> Option<String> {
         let current = match self.kind {
-            Kind::Strategy => Change::Strategy(scenario.strategy),
-            Kind::Edition => Change::Edition(scenario.edition),
-            Kind::Monitors => Change::Monitors(scenario.seats()),
-            Kind::Option => Change::Option(self.option, OPTIONS[self.option].get(&scenario.options)),
-            Kind::Action => return None,
+            ChangeKind::Strategy => Change::Strategy(scenario.strategy),
+            ChangeKind::Edition => Change::Edition(scenario.edition),
+            ChangeKind::Monitors => Change::Monitors(scenario.seats()),
+            ChangeKind::Option => Change::Option(self.option_index, OPTIONS[self.option_index].get(&scenario.options)),
+            ChangeKind::Action => return None,
         };
         scenario.change_words(&current).rsplit(' ').next().map(str::to_owned)
     }
@@ -137,24 +141,24 @@ impl Draft {
     pub fn comparison(&self, scenario: &Scenario) -> Result<Scenario, Said> {
         let compare = self.changes(scenario)?;
         let prepared = scenario.prepared_for(&compare)?;
-        let first = Scenario { compare, ..prepared };
-        let has_same_script = first.second_run()?.timeline() == first.timeline();
-        if has_same_script && first.compare.iter().all(|change| is_unchanged(change, &first)) {
+        let first_run = Scenario { compare, ..prepared };
+        let has_same_script = first_run.second_run()?.timeline() == first_run.timeline();
+        if has_same_script && first_run.compare.iter().all(|change| is_unchanged(change, &first_run)) {
             return Err(Phrase::CompareNoDifference.into());
         }
-        Ok(first)
+        Ok(first_run)
     }
 
     fn changes(&self, scenario: &Scenario) -> Result<Vec<Change>, Said> {
         let read = |line: String| read_change(&line, scenario).map_err(|error| error.said.clone());
         let value = self.value.trim();
         let line = match (self.kind, &self.replaced) {
-            (Kind::Strategy, _) => format!("strategy {value}"),
-            (Kind::Edition, _) => format!("edition {value}"),
-            (Kind::Monitors, _) => format!("monitors {value}"),
-            (Kind::Option, _) => format!("option {} {}", OPTIONS[self.option].name, value.replace(' ', "")),
-            (Kind::Action, None) => format!("at {} {value}", self.time.replace(' ', "")),
-            (Kind::Action, Some(Scripted { at, action, .. })) => {
+            (ChangeKind::Strategy, _) => format!("strategy {value}"),
+            (ChangeKind::Edition, _) => format!("edition {value}"),
+            (ChangeKind::Monitors, _) => format!("monitors {value}"),
+            (ChangeKind::Option, _) => format!("option {} {}", OPTIONS[self.option_index].name, value.replace(' ', "")),
+            (ChangeKind::Action, None) => format!("at {} {value}", self.time.replace(' ', "")),
+            (ChangeKind::Action, Some(Scripted { at, action, .. })) => {
                 let replacement = (!value.is_empty()).then(|| read(format!("at {at}s {value}"))).transpose()?;
                 return Ok([Change::Without(*at, action.clone())].into_iter().chain(replacement).collect());
             }

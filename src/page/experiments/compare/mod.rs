@@ -15,7 +15,7 @@ use super::form::text_field;
 use super::subject::Subject;
 use crate::page::state::{PageHandle, use_page};
 use crate::page::widgets::{select, with_code};
-use draft::{Draft, Kind, replaceable_actions};
+use draft::{ChangeKind, Draft, replaceable_actions};
 
 /// Simulated time from an added fault to the moment at which the comparison opens, so that the runs can diverge.
 const RESULT_DELAY: Span = Span::from_secs(30);
@@ -32,7 +32,7 @@ pub fn CompareForm(CompareProps { subject }: &CompareProps) -> Html {
     let draft = use_state(|| Draft::new(subject));
     let scenario = Rc::new(subject.scenario(draft.topic).plain());
     let error = use_state(|| None::<Said>);
-    let edit = {
+    let set_draft = {
         let (draft, error) = (draft.clone(), error.clone());
         Callback::from(move |new_draft: Draft| {
             draft.set(new_draft);
@@ -41,22 +41,22 @@ pub fn CompareForm(CompareProps { subject }: &CompareProps) -> Html {
     };
     let onsubmit = {
         let (scenario, draft, error) = (scenario.clone(), draft.clone(), error.clone());
-        let result_at = subject.question(draft.topic).map(|question| question.fault.at + RESULT_DELAY);
+        let opening_time = subject.question(draft.topic).map(|question| question.fault.at + RESULT_DELAY);
         page.callback(move |page, event: SubmitEvent| {
             event.prevent_default();
             match draft.comparison(&scenario) {
-                Ok(comparison) => page.show(comparison, result_at.unwrap_or_else(|| page.run.now())),
+                Ok(comparison) => page.show(comparison, opening_time.unwrap_or_else(|| page.run.now())),
                 Err(reason) => error.set(Some(reason)),
             }
         })
     };
-    let form = Form { page, subject, scenario: &scenario, draft: &draft, edit: &edit };
+    let form = Form { page, subject, scenario: &scenario, draft: &draft, set_draft: &set_draft };
     html! {
         <>
             <form {onsubmit}>
                 { form.question_field() }
                 { form.kind_field() }
-                if draft.kind == Kind::Action { { form.action_fields() } } else { { form.setting_fields() } }
+                if draft.kind == ChangeKind::Action { { form.action_fields() } } else { { form.setting_fields() } }
                 <div class="actions">
                     <button type="submit" class="solid">{ lang.say(Phrase::CompareStart) }</button>
                 </div>
@@ -73,7 +73,7 @@ pub fn CompareForm(CompareProps { subject }: &CompareProps) -> Html {
 
 /// Renders the buttons that open one of the compared runs as an ordinary scenario.
 fn open_run_buttons(page: &PageHandle) -> Html {
-    let Some(second) = page.second() else {
+    let Some(second_side) = page.second() else {
         return Html::default();
     };
     let button = |side: &PageHandle| {
@@ -85,7 +85,9 @@ fn open_run_buttons(page: &PageHandle) -> Html {
     html! {
         <section>
             <h3>{ page.lang.say(Phrase::CompareCurrent) }</h3>
-            <div class="actions">{ button(page) }{ (!second.run.is_recorded()).then(|| button(&second)) }</div>
+            <div class="actions">
+                { button(page) }{ (!second_side.run.is_recorded()).then(|| button(&second_side)) }
+            </div>
         </section>
     }
 }
@@ -95,23 +97,31 @@ struct Form<'a> {
     subject: &'a Rc<Subject>,
     scenario: &'a Rc<Scenario>,
     draft: &'a Draft,
-    edit: &'a Callback<Draft>,
+    set_draft: &'a Callback<Draft>,
 }
 
 impl Form<'_> {
     fn on_edit<T: 'static>(&self, change: impl Fn(&Draft, &Scenario, T) -> Draft + 'static) -> Callback<T> {
         let (draft, scenario) = (self.draft.clone(), self.scenario.clone());
-        self.edit.reform(move |value| change(&draft, &scenario, value))
+        self.set_draft.reform(move |value| change(&draft, &scenario, value))
     }
 
-    fn select_field(&self, label: Phrase, items: Vec<String>, chosen: usize, choose: Callback<usize>) -> Html {
+    fn select_field(
+        &self,
+        label: Phrase,
+        items: Vec<String>,
+        selected_index: usize,
+        on_select: Callback<usize>,
+    ) -> Html {
         let label = self.page.lang.say(label);
-        html! { <label class="field"><span>{ label }</span>{ select("", label, items, chosen, choose) }</label> }
+        html! {
+            <label class="field"><span>{ label }</span>{ select("", label, items, selected_index, on_select) }</label>
+        }
     }
 
     fn value_field(&self, label: Phrase) -> Html {
-        let set = self.on_edit(|draft, _, value| Draft { value, ..draft.clone() });
-        text_field(self.page.lang.say(label), &self.draft.value, None, set)
+        let set_value = self.on_edit(|draft, _, value| Draft { value, ..draft.clone() });
+        text_field(self.page.lang.say(label), &self.draft.value, None, set_value)
     }
 
     fn question_field(&self) -> Html {
@@ -120,40 +130,41 @@ impl Form<'_> {
     }
 
     fn kind_field(&self) -> Html {
-        let titles = Kind::ALL.map(|kind_field| self.page.lang.owned(kind_field.title())).to_vec();
+        let titles = ChangeKind::ALL.map(|kind| self.page.lang.owned(kind.title())).to_vec();
         let subject = self.subject.clone();
-        let choose = self.on_edit(move |draft, _, index: usize| draft.with_kind(Kind::ALL[index], &subject));
-        self.select_field(Phrase::CompareWhat, titles, self.draft.kind as usize, choose)
+        let on_select = self.on_edit(move |draft, _, index: usize| draft.with_kind(ChangeKind::ALL[index], &subject));
+        self.select_field(Phrase::CompareWhat, titles, self.draft.kind as usize, on_select)
     }
 
     fn setting_fields(&self) -> Html {
         let (lang, draft, choices) = (self.page.lang, self.draft, self.draft.kind.choices());
-        let first = draft.first_value(self.scenario).unwrap_or_default();
-        let second = if choices.is_empty() {
+        let first_value = draft.first_run_value(self.scenario).unwrap_or_default();
+        let second_value_field = if choices.is_empty() {
             self.value_field(Phrase::CompareSecondValue)
         } else {
-            let chosen = choices.iter().position(|choice| *choice == draft.value).unwrap_or_default();
-            let choose = self.on_edit(|it, _, index: usize| Draft { value: choices[index].to_owned(), ..it.clone() });
+            let selected_index = choices.iter().position(|choice| *choice == draft.value).unwrap_or_default();
+            let on_select =
+                self.on_edit(|it, _, index: usize| Draft { value: choices[index].to_owned(), ..it.clone() });
             self.select_field(
                 Phrase::CompareSecondValue,
                 choices.iter().map(|it| (*it).to_owned()).collect(),
-                chosen,
-                choose,
+                selected_index,
+                on_select,
             )
         };
         html! {
             <>
-                if draft.kind == Kind::Option {
+                if draft.kind == ChangeKind::Option {
                     { self.select_field(
                         Phrase::CompareOptionName,
                         OPTIONS.iter().map(|option| option.name.to_owned()).collect(),
-                        draft.option,
+                        draft.option_index,
                         self.on_edit(|it, scenario, option| it.with_option(option, scenario)),
                     ) }
                 }
-                <p>{ Phrase::CompareFirstValue.with("value", first).text(lang) }</p>
-                <key={draft.kind as u8}>{ second }</>
-                if draft.kind == Kind::Strategy && self.scenario.edition == Edition::Luminous {
+                <p>{ Phrase::CompareFirstValue.with("value", first_value).text(lang) }</p>
+                <key={draft.kind as u8}>{ second_value_field }</>
+                if draft.kind == ChangeKind::Strategy && self.scenario.edition == Edition::Luminous {
                     <p>{ lang.say(Phrase::CompareUsesModern) }</p>
                 }
             </>
@@ -163,16 +174,17 @@ impl Form<'_> {
     fn action_fields(&self) -> Html {
         let (lang, draft) = (self.page.lang, self.draft);
         let actions = replaceable_actions(self.scenario);
-        let describe = |it: &Scripted| format!("{} · {}", lang.span_left(Span(it.at.0)), self.subject.action_text(it));
+        let describe =
+            |action: &Scripted| format!("{} · {}", lang.span_left(Span(action.at.0)), self.subject.action_text(action));
         let items = actions.iter().map(describe).chain([lang.owned(Phrase::CompareAddAction)]).collect();
-        let chosen = actions.iter().position(|it| Some(it) == draft.replaced.as_ref()).unwrap_or(actions.len());
-        let choose =
-            self.on_edit(move |it, scenario, index: usize| it.with_replaced(actions.get(index).cloned(), scenario));
+        let selected_index = actions.iter().position(|it| Some(it) == draft.replaced.as_ref()).unwrap_or(actions.len());
+        let on_select = self
+            .on_edit(move |draft, scenario, index: usize| draft.with_replaced(actions.get(index).cloned(), scenario));
         let set_time = self.on_edit(|it, _, time| Draft { time, ..it.clone() });
         html! {
             <>
                 <key={draft.topic.map_or(u8::MAX, |topic| topic as u8)}>
-                    { self.select_field(Phrase::CompareFirstAction, items, chosen, choose) }
+                    { self.select_field(Phrase::CompareFirstAction, items, selected_index, on_select) }
                 </>
                 <div class="fields">
                     { self.value_field(Phrase::CompareSecondAction) }

@@ -11,7 +11,7 @@ use monscope_core::text::{Phrase, Said};
 use monscope_core::view::job::Job;
 use yew::prelude::*;
 
-use super::form::{Frame, format_seconds, parse_end_time, parse_integer, text_field};
+use super::form::{JobLayout, format_seconds, parse_end_time, parse_integer, text_field};
 use super::job::JobHandle;
 use super::subject::Subject;
 use crate::page::state::{Change, Experiment};
@@ -36,28 +36,28 @@ pub struct SweepForm {
     axes: [Axis; 2],
     runs: String,
     /// The end time, or empty for the scenario's default.
-    until: String,
+    end_time: String,
     /// The number of times that the preset has filled in the form. Used as a key to recreate each `<select>`, which
     /// ignores the `selected` attribute once the user has changed it.
-    fill_count: u32,
+    preset_fill_count: u32,
 }
 
 impl Default for SweepForm {
     fn default() -> Self {
         let topic = Some(FaultTopic::LeaderCrash);
-        Self { topic, axes: Default::default(), runs: "1000".to_owned(), until: String::new(), fill_count: 0 }
+        Self { topic, axes: Default::default(), runs: "1000".to_owned(), end_time: String::new(), preset_fill_count: 0 }
     }
 }
 
 impl SweepForm {
-    fn fill(&mut self, spec: &SweepSpec) {
-        let mut varied = spec.vary.iter().filter_map(|text| text.split_once('='));
+    fn fill_from_spec(&mut self, spec: &SweepSpec) {
+        let mut varied_settings = spec.vary.iter().filter_map(|text| text.split_once('='));
         for axis in &mut self.axes {
-            let (name, values) = varied.next().unwrap_or_default();
+            let (name, values) = varied_settings.next().unwrap_or_default();
             *axis = Axis { name: name.to_owned(), values: values.to_owned() };
         }
-        (self.runs, self.until) = (spec.runs.to_string(), spec.until.map(format_seconds).unwrap_or_default());
-        self.fill_count += 1;
+        (self.runs, self.end_time) = (spec.runs.to_string(), spec.until.map(format_seconds).unwrap_or_default());
+        self.preset_fill_count += 1;
     }
 
     /// Returns the axes to show. The second appears only once a setting is chosen.
@@ -65,12 +65,12 @@ impl SweepForm {
         &self.axes[..if self.axes.iter().all(|axis| axis.name.is_empty()) { 1 } else { 2 }]
     }
 
-    fn spec(&self) -> Result<SweepSpec, Said> {
-        let varied = self.axes.iter().filter(|axis| !axis.name.is_empty());
+    fn parse_spec(&self) -> Result<SweepSpec, Said> {
+        let used_axes = self.axes.iter().filter(|axis| !axis.name.is_empty());
         Ok(SweepSpec {
-            vary: varied.map(|Axis { name, values }| format!("{name}={values}")).collect(),
+            vary: used_axes.map(|Axis { name, values }| format!("{name}={values}")).collect(),
             runs: parse_integer(&self.runs, Phrase::SweepRuns)?,
-            until: (!self.until.trim().is_empty()).then(|| parse_end_time(&self.until)).transpose()?,
+            until: (!self.end_time.trim().is_empty()).then(|| parse_end_time(&self.end_time)).transpose()?,
         })
     }
 }
@@ -79,8 +79,8 @@ fn swept_scenario(handle: &Handle) -> Scenario {
     Subject::from_page(&handle.page).scenario(handle.state().form.topic)
 }
 
-fn start(handle: &Handle) -> Result<(), Said> {
-    let (scenario, spec) = (swept_scenario(handle), handle.state().form.spec()?);
+fn start_sweep(handle: &Handle) -> Result<(), Said> {
+    let (scenario, spec) = (swept_scenario(handle), handle.state().form.parse_spec()?);
     let is_preset = {
         let (preset, preset_spec) = shorter_lease(handle.page.lang);
         preset == scenario && preset_spec.vary == spec.vary
@@ -97,8 +97,8 @@ fn start_preset(handle: &Handle) {
     handle.page.show_paused(scenario);
     handle.page.run.go_to(at);
     handle.page.dispatch(Change::Experiment(Some(Experiment::Sweep)));
-    handle.update(|state| state.form.fill(&spec));
-    let _always_ok = start(handle);
+    handle.update(|state| state.form.fill_from_spec(&spec));
+    let _always_ok = start_sweep(handle);
 }
 
 pub fn view(handle: &Handle, subject: &Subject) -> Html {
@@ -111,38 +111,39 @@ pub fn view(handle: &Handle, subject: &Subject) -> Html {
             <div class="fields">
                 { text_field(lang.say(Phrase::SweepRuns), &form.runs, None,
                     handle.edit(|form, text| form.runs = text)) }
-                { text_field(lang.say(Phrase::ExperimentEnd), &form.until, Some(lang.say(Phrase::SweepEndDefault)),
-                    handle.edit(|form, text| form.until = text)) }
+                { text_field(lang.say(Phrase::ExperimentEnd), &form.end_time, Some(lang.say(Phrase::SweepEndDefault)),
+                    handle.edit(|form, text| form.end_time = text)) }
             </div>
         </>
     };
-    let actions = html! {
-        <button type="button" class="line" onclick={handle.on(|handle, _| start_preset(handle))}>
+    let extra_buttons = html! {
+        <button type="button" class="line" onclick={handle.callback(|handle, _| start_preset(handle))}>
             { lang.say(Phrase::SweepPreset) }
         </button>
     };
     let results = state.job.as_ref().and_then(|job| results::view(handle, job));
-    Frame { fields, start_label: Phrase::SweepStart, start, actions, results }.view(handle)
+    JobLayout { fields, start_label: Phrase::SweepStart, start: start_sweep, extra_buttons, results }.view(handle)
 }
 
 fn axis_fields(handle: &Handle, index: usize, axis: &Axis) -> Html {
-    let (lang, (setting, values)) = (handle.page.lang, AXIS_LABELS[index]);
-    let names = || [""].into_iter().chain(settings::names());
-    let options = names().map(|name| if name.is_empty() { lang.owned(Phrase::SweepNothing) } else { name.to_owned() });
-    let chosen = names().position(|name| name == axis.name).unwrap_or_default();
-    let choose = handle.on(move |handle, position: usize| {
-        let name = names().nth(position).unwrap_or_default();
+    let (lang, (setting_label, values_label)) = (handle.page.lang, AXIS_LABELS[index]);
+    let setting_names = || [""].into_iter().chain(settings::names());
+    let options =
+        setting_names().map(|name| if name.is_empty() { lang.owned(Phrase::SweepNothing) } else { name.to_owned() });
+    let selected_index = setting_names().position(|name| name == axis.name).unwrap_or_default();
+    let on_select = handle.callback(move |handle, position: usize| {
+        let name = setting_names().nth(position).unwrap_or_default();
         let values = settings::example_values(name, &swept_scenario(handle));
         handle.update(|state| state.form.axes[index] = Axis { name: name.to_owned(), values });
     });
     html! {
-        <div class="fields" key={format!("{index} {}", handle.state().form.fill_count)}>
+        <div class="fields" key={format!("{index} {}", handle.state().form.preset_fill_count)}>
             <label class="field">
-                <span>{ lang.say(setting) }</span>
-                { select(Classes::new(), lang.say(setting), options, chosen, choose) }
+                <span>{ lang.say(setting_label) }</span>
+                { select(Classes::new(), lang.say(setting_label), options, selected_index, on_select) }
             </label>
             if !axis.name.is_empty() {
-                { text_field(lang.say(values), &axis.values, None,
+                { text_field(lang.say(values_label), &axis.values, None,
                     handle.edit(move |form, text| form.axes[index].values = text)) }
             }
         </div>

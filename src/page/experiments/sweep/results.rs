@@ -31,13 +31,13 @@ pub struct SweepResults {
 impl SweepResults {
     pub fn new(sweep: Sweep, original: &Scenario, is_preset: bool) -> Self {
         let any_variant =
-            |test: &dyn Fn(&Scenario) -> bool| sweep.variants().iter().any(|variant| test(&variant.scenario));
+            |predicate: &dyn Fn(&Scenario) -> bool| sweep.variants().iter().any(|variant| predicate(&variant.scenario));
         let varies_strategy = sweep.variants().iter().flat_map(|it| &it.values).any(|(name, _)| name == "strategy");
         let notes = [
             (is_preset, Phrase::SweepPresetHint),
             (varies_strategy && original.edition != Edition::Modern, Phrase::SweepUsesModern),
             (any_variant(&|it| it.network.session != original.network.session), Phrase::SweepUsesMessenger),
-            (!any_variant(&|it| first_fault(it).is_some()), Phrase::SweepNoFaults),
+            (!any_variant(&|it| first_fault_time(it).is_some()), Phrase::SweepNoFaults),
             (sweep.ends_early(), Phrase::SweepEndsEarly),
             (omits_second_run(&sweep), Strings::SweepFirstRunOnly),
         ];
@@ -52,11 +52,11 @@ impl SweepResults {
 }
 
 impl Results for SweepResults {
-    const CANCELED: Phrase = Phrase::SweepCanceled;
+    const CANCELED_MESSAGE: Phrase = Phrase::SweepCanceled;
 
     fn receive(&mut self, response: Response) {
-        if let Response::Swept(added) = response {
-            self.tallies.iter_mut().zip(&added).for_each(|(tally, added)| tally.merge(added));
+        if let Response::Swept(new_tallies) = response {
+            self.tallies.iter_mut().zip(&new_tallies).for_each(|(tally, new_tally)| tally.merge(new_tally));
         }
     }
 
@@ -73,33 +73,41 @@ impl Results for SweepResults {
 }
 
 /// Returns the time of the first fault. Actions at 0 s only set up the cluster.
-fn first_fault(scenario: &Scenario) -> Option<Time> {
+fn first_fault_time(scenario: &Scenario) -> Option<Time> {
     scenario.script.iter().map(|scripted| scripted.at).find(|at| *at > Time::ZERO)
 }
 
-fn open_run(handle: &Handle, (variant, run): (usize, u32)) {
-    let scenario = handle.state().job.as_ref().map(|job| titled_run(job, variant, run, handle.page.lang));
+fn open_run(handle: &Handle, (variant_index, run_index): (usize, u32)) {
+    let scenario =
+        handle.state().job.as_ref().map(|job| scenario_with_run_title(job, variant_index, run_index, handle.page.lang));
     if let Some(scenario) = scenario {
         let at = opening_time(&scenario);
-        handle.open(scenario, at);
+        handle.open_result(scenario, at);
     }
 }
 
-fn titled_run(job: &StartedJob<SweepResults>, variant: usize, run: u32, lang: Lang) -> Scenario {
+fn scenario_with_run_title(
+    job: &StartedJob<SweepResults>,
+    variant_index: usize,
+    run_index: u32,
+    lang: Lang,
+) -> Scenario {
     let shorten = |text: &str| text.chars().take(MAX_TITLE_PART_CHARS).collect::<String>();
     let sweep = &job.results.sweep;
-    let label = sweep.variants()[variant].label();
+    let label = sweep.variants()[variant_index].label();
     let title = if label.is_empty() { Phrase::SweepRunTitle } else { Phrase::SweepVariantRunTitle };
-    let title =
-        title.with("title", shorten(&job.title)).with("variant", shorten(&label)).with("run", format_count(run + 1));
-    let mut scenario = sweep.scenario(variant, run);
+    let title = title
+        .with("title", shorten(&job.title))
+        .with("variant", shorten(&label))
+        .with("run", format_count(run_index + 1));
+    let mut scenario = sweep.scenario(variant_index, run_index);
     scenario.title = title.text(lang);
     // Clear the translations of the old title, which would override the new one.
     scenario.lesson.title.clear();
     scenario
 }
 
-fn label(variant: &Variant, separator: &str, lang: Lang) -> String {
+fn variant_label(variant: &Variant, separator: &str, lang: Lang) -> String {
     if variant.values.is_empty() {
         lang.owned(Phrase::SweepOnlyVariant)
     } else {
@@ -113,8 +121,8 @@ pub fn view(handle: &Handle, job: &StartedJob<SweepResults>) -> Option<Html> {
         return None;
     }
     let series: Vec<(String, &Tally)> =
-        results.rows().map(|(variant, tally)| (label(variant, " ", lang), tally)).collect();
-    let open = handle.on(open_run);
+        results.rows().map(|(variant, tally)| (variant_label(variant, " ", lang), tally)).collect();
+    let open = handle.callback(open_run);
     let blocked_columns =
         [Phrase::SweepColumnMin, Phrase::SweepColumnMedian, Phrase::SweepColumnP95, Phrase::SweepColumnMax];
     let outcome_columns = [Phrase::SweepColumnElections, Phrase::SweepColumnLeader, Phrase::SweepColumnUnrecovered];
@@ -128,11 +136,12 @@ pub fn view(handle: &Handle, job: &StartedJob<SweepResults>) -> Option<Html> {
             }
             <p class="aside">{ lang.say(Phrase::SweepChartHint) }</p>
             <div class="pair">
-                { for [Measure::Blocked, Measure::Elections].map(|measure| chart::view(measure, &series, &open, lang)) }
+                { for [Measure::BlockedTime, Measure::ElectionCount]
+                    .map(|measure| chart::view(measure, &series, &open, lang)) }
             </div>
             <div class="pair">
-                { table(results, Phrase::SweepChartBlocked, &blocked_columns, blocked_cells, lang) }
-                { table(results, Phrase::SweepTableOutcomes, &outcome_columns, outcome_cells, lang) }
+                { render_table(results, Phrase::SweepChartBlocked, &blocked_columns, blocked_cells, lang) }
+                { render_table(results, Phrase::SweepTableOutcomes, &outcome_columns, outcome_cells, lang) }
             </div>
         </>
     })
@@ -152,21 +161,21 @@ fn outcome_cells(variant: &Variant, tally: &Tally, lang: Lang) -> Option<Vec<Str
     } else {
         format!("{} ({}–{})", elections.median, elections.min, elections.max)
     };
-    let leader = |(mon, runs): (MonId, u32)| {
+    let describe_leader = |(mon, runs): (MonId, u32)| {
         let name = variant.scenario.monitors.get(mon.index()).map_or("?", |mon| &mon.name);
         Phrase::SweepLeaderRuns.with("mon", Phrase::Mon.with("mon", name)).with("runs", format_count(runs)).text(lang)
     };
-    let leaders: Vec<String> = tally.leaders().map(leader).collect();
+    let leaders: Vec<String> = tally.leaders().map(describe_leader).collect();
     let leaders = if leaders.is_empty() { lang.owned(Phrase::SweepNothing) } else { leaders.join("\n") };
     Some(vec![elections, leaders, format_count(tally.unrecovered())])
 }
 
-fn table(results: &SweepResults, caption: Phrase, columns: &[Phrase], cells: CellsFn, lang: Lang) -> Html {
-    let row = |(variant, tally): (&Variant, &Tally)| {
+fn render_table(results: &SweepResults, caption: Phrase, columns: &[Phrase], row_cells: CellsFn, lang: Lang) -> Html {
+    let render_row = |(variant, tally): (&Variant, &Tally)| {
         Some(html! {
             <tr>
-                <th scope="row">{ label(variant, "\n", lang) }</th>
-                { for cells(variant, tally, lang)?.into_iter().map(|cell| html! { <td>{ cell }</td> }) }
+                <th scope="row">{ variant_label(variant, "\n", lang) }</th>
+                { for row_cells(variant, tally, lang)?.into_iter().map(|cell| html! { <td>{ cell }</td> }) }
             </tr>
         })
     };
@@ -175,7 +184,7 @@ fn table(results: &SweepResults, caption: Phrase, columns: &[Phrase], cells: Cel
         <table>
             <caption>{ lang.say(caption) }</caption>
             <thead><tr>{ for columns.map(|column| html! { <th scope="col">{ lang.say(*column) }</th> }) }</tr></thead>
-            <tbody>{ for results.rows().filter_map(row) }</tbody>
+            <tbody>{ for results.rows().filter_map(render_row) }</tbody>
         </table>
     }
 }

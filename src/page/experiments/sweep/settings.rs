@@ -17,7 +17,9 @@ pub fn example_values(name: &str, scenario: &Scenario) -> String {
         "edition" => "luminous,modern".to_owned(),
         "latency" => "1ms,100ms,1s".to_owned(),
         "loss" => "0%,1%,10%".to_owned(),
-        _ => OPTIONS.iter().find(|it| it.name == name).map(|it| option_values(it, scenario)).unwrap_or_default(),
+        _ => {
+            OPTIONS.iter().find(|it| it.name == name).map(|it| example_option_values(it, scenario)).unwrap_or_default()
+        }
     }
 }
 
@@ -28,15 +30,15 @@ fn monitor_counts(scenario: &Scenario) -> Vec<String> {
 }
 
 /// Returns half, once and twice the scenario's value of `option`, as a comma-separated list.
-fn option_values(option: &OptionInfo, scenario: &Scenario) -> String {
+fn example_option_values(option: &OptionInfo, scenario: &Scenario) -> String {
     let value = option.get(&scenario.options);
     let mut values = vec![value.div_ceil(2), value, value.saturating_mul(2)];
     values.dedup();
-    let write = |value: u64| match option.unit {
+    let format_value = |value: u64| match option.unit {
         Unit::Seconds => format!("{}s", Number::millionths(value)),
         Unit::Factor => Number::thousandths(value).to_string(),
         Unit::Margin => Number::millionths(value).to_string(),
         _ => value.to_string(),
     };
-    values.into_iter().map(write).collect::<Vec<_>>().join(",")
+    values.into_iter().map(format_value).collect::<Vec<_>>().join(",")
 }

@@ -26,19 +26,25 @@ const MAX_LISTED_ACTIONS: usize = 3;
 /// Edited settings that have not been applied yet. They are kept while the sheet is closed.
 struct Draft {
     /// The run's load count when the draft was created.
-    loads: u32,
-    current: Settings,
+    load_count: u32,
+    applied: Settings,
     settings: Settings,
     /// Whether to replay the user's actions in the new run.
     keeps_actions: bool,
     /// The run before the last restart, unless another scenario has been loaded since.
-    previous: Option<Scenario>,
+    previous_run: Option<Scenario>,
 }
 
 impl Draft {
-    fn new(page: &PageHandle, previous: Option<Scenario>) -> Self {
-        let current = page.run.with_player(|player| Settings::of(player.scenario()));
-        Self { loads: page.run.revision().loads, settings: current.clone(), current, keeps_actions: true, previous }
+    fn new(page: &PageHandle, previous_run: Option<Scenario>) -> Self {
+        let applied = page.run.with_player(|player| Settings::of(player.scenario()));
+        Self {
+            load_count: page.run.revision().loads,
+            settings: applied.clone(),
+            applied,
+            keeps_actions: true,
+            previous_run,
+        }
     }
 
     fn read_field(&mut self, field: &HtmlInputElement) {
@@ -57,19 +63,19 @@ impl Draft {
 #[component]
 pub fn SettingsView() -> Html {
     let page = &use_page();
-    let (loads, user_actions) =
+    let (load_count, user_action_count) =
         use_run(&page.run, |run| (run.revision().loads, run.with_player(|player| player.by_hand())));
     let draft = use_mut_ref(|| Draft::new(page, None));
-    let refresh = use_force_update();
-    if draft.borrow().loads != loads {
+    let rerender = use_force_update();
+    if draft.borrow().load_count != load_count {
         *draft.borrow_mut() = Draft::new(page, None);
     }
     if !page.shows_settings {
         return Html::default();
     }
-    let controller = FormController { page: page.clone(), draft: draft.clone(), refresh };
+    let controller = FormController { page: page.clone(), draft: draft.clone(), rerender };
     let view = SettingsForm { lang: page.lang, draft: &draft.borrow(), controller: &controller };
-    html! { <SettingsSheet>{ view.render(user_actions) }</SettingsSheet> }
+    html! { <SettingsSheet>{ view.render(user_action_count) }</SettingsSheet> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -100,7 +106,7 @@ fn SettingsSheet(props: &SettingsSheetProps) -> Html {
 struct FormController {
     page: PageHandle,
     draft: Rc<RefCell<Draft>>,
-    refresh: UseForceUpdateHandle,
+    rerender: UseForceUpdateHandle,
 }
 
 impl FormController {
@@ -111,7 +117,7 @@ impl FormController {
 
     fn change(&self, change: impl FnOnce(&mut Draft)) {
         change(&mut self.draft.borrow_mut());
-        self.refresh.force_update();
+        self.rerender.force_update();
     }
 
     fn change_callback(&self, change: impl Fn(&mut Draft) + 'static) -> Callback<MouseEvent> {
@@ -120,16 +126,16 @@ impl FormController {
 
     /// Restarts the run with the draft's settings, or focuses the first invalid field. `target` is the event's target.
     fn submit(&self, target: Option<Element>) {
-        let panel = target.and_then(|target| target.closest(".settings").ok()?);
-        let previous = self.page.run.with_player(|player| player.document());
+        let sheet = target.and_then(|target| target.closest(".settings").ok()?);
+        let previous_run = self.page.run.with_player(|player| player.document());
         let is_applied = {
             let draft = self.draft.borrow();
             apply_settings(&self.page, &draft.settings, draft.keeps_actions)
         };
         if is_applied {
-            return self.after_restart(previous, panel);
+            return self.after_restart(previous_run, sheet);
         }
-        let invalid_field = panel.and_then(|panel| panel.query_selector("[aria-invalid=true]").ok()?);
+        let invalid_field = sheet.and_then(|sheet| sheet.query_selector("[aria-invalid=true]").ok()?);
         if let Some(invalid_field) =
             invalid_field.and_then(|invalid_field| invalid_field.dyn_into::<HtmlElement>().ok())
         {
@@ -142,20 +148,20 @@ impl FormController {
 
     /// Swaps the current run with the one before the last restart.
     fn restore_previous(&self, target: Option<Element>) {
-        let Some(previous) = self.draft.borrow_mut().previous.take() else {
+        let Some(previous_run) = self.draft.borrow_mut().previous_run.take() else {
             return;
         };
-        let current = self.page.run.with_player(|player| player.document());
-        restart(&self.page, previous);
-        self.after_restart(current, target.and_then(|target| target.closest(".settings").ok()?));
+        let current_run = self.page.run.with_player(|player| player.document());
+        restart(&self.page, previous_run);
+        self.after_restart(current_run, target.and_then(|target| target.closest(".settings").ok()?));
     }
 
     /// Resets the draft after a restart, and closes the sheet if it covers the stage.
-    fn after_restart(&self, previous: Scenario, panel: Option<Element>) {
-        *self.draft.borrow_mut() = Draft::new(&self.page, Some(previous));
-        let is_stage_visible = panel.is_some_and(|panel| {
-            let page = panel.parent_element();
-            page.is_some_and(|page| panel.client_width() + 8 < page.client_width())
+    fn after_restart(&self, previous_run: Scenario, sheet: Option<Element>) {
+        *self.draft.borrow_mut() = Draft::new(&self.page, Some(previous_run));
+        let is_stage_visible = sheet.is_some_and(|sheet| {
+            let page = sheet.parent_element();
+            page.is_some_and(|page| sheet.client_width() + 8 < page.client_width())
         });
         self.page.dispatch(Change::Settings(is_stage_visible));
     }
@@ -189,10 +195,10 @@ fn describe_dropped(page: &PageHandle, dropped: &Left) -> Vec<Line> {
     let mut lines = Vec::new();
     if !dropped.script.is_empty() {
         let scene = page.run.scene();
-        let name = |mon: &MonId| scene.mon(*mon).map_or("?", |mon| mon.name.as_str());
-        let listed = dropped.script.iter().take(MAX_LISTED_ACTIONS);
+        let monitor_name = |mon: &MonId| scene.mon(*mon).map_or("?", |mon| mon.name.as_str());
+        let listed_actions = dropped.script.iter().take(MAX_LISTED_ACTIONS);
         let mut actions: Vec<String> =
-            listed.map(|step| describe_action(&step.action, &name, Telling::Command, lang)).collect();
+            listed_actions.map(|step| describe_action(&step.action, &monitor_name, Telling::Command, lang)).collect();
         let hidden_count = dropped.script.len() - actions.len();
         if hidden_count > 0 {
             actions.push(Phrase::SetLeftMore.with("n", hidden_count as u64).text(lang));

@@ -26,7 +26,7 @@ pub(super) struct SettingsForm<'a> {
 
 impl SettingsForm<'_> {
     /// Renders the whole form. `user_actions` is the number of actions that the user has applied in this run.
-    pub(super) fn render(&self, user_actions: usize) -> Html {
+    pub(super) fn render(&self, user_action_count: usize) -> Html {
         let lang = self.lang;
         let oninput = self.controller.callback(|controller, event: InputEvent| {
             if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
@@ -37,17 +37,17 @@ impl SettingsForm<'_> {
             event.prevent_default();
             controller.submit(event.target_dyn_into());
         });
-        let close = self.controller.page.on_click(Change::Settings(false));
+        let on_close = self.controller.page.on_click(Change::Settings(false));
         html! {
             <form {oninput} {onsubmit} novalidate=true>
                 <div class="head">
                     <h2 tabindex="-1">{ lang.say(Phrase::SetTitle) }</h2>
                     { self.revert_button() }
-                    { icon_button(icon::CROSS, lang.say(Phrase::PageClose), close) }
+                    { icon_button(icon::CROSS, lang.say(Phrase::PageClose), on_close) }
                 </div>
                 <div class="sets">{ for Group::ALL.iter().map(|group| self.group(*group)) }</div>
                 <div class="start">
-                    if user_actions > 0 { { self.keep_actions_checkbox(user_actions) } }
+                    if user_action_count > 0 { { self.keep_actions_checkbox(user_action_count) } }
                     <button class="solid">{ lang.say(Phrase::SetStart) }</button>
                     { self.new_seed_button() }
                 </div>
@@ -61,10 +61,10 @@ impl SettingsForm<'_> {
 
     /// Renders a button that discards the edits or, if there are none, restores the previous run.
     fn revert_button(&self) -> Html {
-        if self.draft.settings != self.draft.current {
-            let discard = |draft: &mut Draft| draft.settings = draft.current.clone();
+        if self.draft.settings != self.draft.applied {
+            let discard = |draft: &mut Draft| draft.settings = draft.applied.clone();
             self.text_button(Phrase::SetDrop, self.controller.change_callback(discard))
-        } else if self.draft.previous.is_some() {
+        } else if self.draft.previous_run.is_some() {
             let revert =
                 |controller: &FormController, event: MouseEvent| controller.restore_previous(event.target_dyn_into());
             self.text_button(Phrase::SetBefore, self.controller.callback(revert))
@@ -74,9 +74,9 @@ impl SettingsForm<'_> {
     }
 
     fn new_seed_button(&self) -> Html {
-        let mut next = self.draft.settings.clone();
-        next.another_seed();
-        let title = Phrase::SetAnother.with("seed", next.text(Setting::Seed)).text(self.lang);
+        let mut reseeded = self.draft.settings.clone();
+        reseeded.another_seed();
+        let title = Phrase::SetAnother.with("seed", reseeded.text(Setting::Seed)).text(self.lang);
         let onclick = self.controller.callback(|controller, event: MouseEvent| {
             controller.change(|draft| draft.settings.another_seed());
             controller.submit(event.target_dyn_into());
@@ -87,10 +87,10 @@ impl SettingsForm<'_> {
         }
     }
 
-    fn keep_actions_checkbox(&self, user_actions: usize) -> Html {
-        let label = match user_actions {
+    fn keep_actions_checkbox(&self, user_action_count: usize) -> Html {
+        let label = match user_action_count {
             1 => self.lang.owned(Phrase::SetByHandOne),
-            _ => Phrase::SetByHand.with("n", user_actions as u64).text(self.lang),
+            _ => Phrase::SetByHand.with("n", user_action_count as u64).text(self.lang),
         };
         html! {
             <label class="check"><input type="checkbox" name="deeds" checked={self.draft.keeps_actions} />
@@ -110,33 +110,33 @@ impl SettingsForm<'_> {
             group.settings().iter().filter(is_changed).count()
         };
         let open = matches!(group, Group::Cluster | Group::Network | Group::Elections)
-            || count_changed(&self.draft.current) > 0;
+            || count_changed(&self.draft.applied) > 0;
         let is_luminous = self.draft.settings.text(Setting::Edition) == Edition::Luminous.name();
         let hint = if group.is_modern() && is_luminous { self.lang.say(Phrase::SetModern) } else { "" };
         html! {
             <details {open}>
                 <summary>{ self.lang.settings_group(group) }<span>{ hint }</span></summary>
-                { for settings.into_iter().map(|setting| self.row(setting)) }
+                { for settings.into_iter().map(|setting| self.setting_row(setting)) }
             </details>
         }
     }
 
-    fn row(&self, setting: Setting) -> Html {
+    fn setting_row(&self, setting: Setting) -> Html {
         let lang = self.lang;
         // The minimum and maximum latency share a row.
-        let second = match setting {
+        let paired_setting = match setting {
             Setting::Shortest => Some(Setting::Longest),
             Setting::Longest => return Html::default(),
             _ => None,
         };
-        let name = lang.setting(setting);
-        let name = match (setting.option(), setting.kind()) {
+        let label = lang.setting(setting);
+        let label = match (setting.option(), setting.kind()) {
             (_, Kind::Flag) => {
-                html! { <label class="flag"><code>{ name }</code>{ self.field(setting) }</label> }
+                html! { <label class="flag"><code>{ label }</code>{ self.field(setting) }</label> }
             }
-            (Some(_), _) => html! { <label for={id(setting, "")}><code>{ name }</code></label> },
-            (_, Kind::Choice(_)) => html! { <span id={id(setting, "")}>{ name }</span> },
-            _ => html! { <label for={id(setting, "")}>{ name }</label> },
+            (Some(_), _) => html! { <label for={id(setting, "")}><code>{ label }</code></label> },
+            (_, Kind::Choice(_)) => html! { <span id={id(setting, "")}>{ label }</span> },
+            _ => html! { <label for={id(setting, "")}>{ label }</label> },
         };
         let class = match setting {
             Setting::Seed => "set long",
@@ -146,18 +146,18 @@ impl SettingsForm<'_> {
         html! {
             <div {class}>
                 <div>
-                    { name }
+                    { label }
                     if setting.kind() != Kind::Flag { { self.field(setting) } }
-                    if let Some(second) = second {
-                        <label class="to" for={id(second, "")}>{ lang.setting(second) }</label>
-                        { self.field(second) }
+                    if let Some(paired_setting) = paired_setting {
+                        <label class="to" for={id(paired_setting, "")}>{ lang.setting(paired_setting) }</label>
+                        { self.field(paired_setting) }
                     }
                 </div>
                 <div>
                     <p id={id(setting, "does")}>{ lang.setting_does(setting) }</p>
-                    { self.default_hint(setting, second) }
+                    { self.default_hint(setting, paired_setting) }
                 </div>
-                { for [Some(setting), second].into_iter().flatten().map(|setting| self.error_message(setting)) }
+                { for [Some(setting), paired_setting].into_iter().flatten().map(|setting| self.error_message(setting)) }
             </div>
         }
     }
@@ -175,8 +175,8 @@ impl SettingsForm<'_> {
         let text = self.draft.settings.text(setting).to_owned();
         let name = decimal(setting.place() as u64);
         let is_invalid = self.draft.settings.wrong(setting).is_some();
-        let row = if setting == Setting::Longest { Setting::Shortest } else { setting };
-        let description_id = id(row, "does");
+        let row_setting = if setting == Setting::Longest { Setting::Shortest } else { setting };
+        let description_id = id(row_setting, "does");
         let described_by =
             if is_invalid { [&id(setting, "wrong"), " ", &description_id].concat() } else { description_id };
         let field_id = id(setting, "");
@@ -211,12 +211,12 @@ impl SettingsForm<'_> {
 
     /// Renders a setting's default value, as a reset button if the draft differs from it. A setting without a default
     /// resets to the current run's value.
-    fn default_hint(&self, setting: Setting, second: Option<Setting>) -> Html {
+    fn default_hint(&self, setting: Setting, paired_setting: Option<Setting>) -> Html {
         let lang = self.lang;
-        let row_settings = [Some(setting), second];
+        let row_settings = [Some(setting), paired_setting];
         let row_settings = || row_settings.into_iter().flatten();
         let reset_value = |setting: Setting| {
-            let current = || self.draft.current.text(setting).to_owned();
+            let current = || self.draft.applied.text(setting).to_owned();
             setting.usual().unwrap_or_else(current)
         };
         let is_unchanged = row_settings().all(|setting| reset_value(setting) == self.draft.settings.text(setting));
@@ -234,14 +234,14 @@ impl SettingsForm<'_> {
         if is_unchanged {
             return html! { <small>{ label }</small> };
         }
-        let name = [lang.setting(setting), ": ", &label].concat();
+        let aria_label = [lang.setting(setting), ": ", &label].concat();
         let values: Vec<(Setting, String)> = row_settings().zip(values).collect();
-        let revert = self.controller.change_callback(move |draft| {
+        let on_reset = self.controller.change_callback(move |draft| {
             for (setting, value) in &values {
                 draft.settings.set(*setting, value);
             }
         });
-        html! { <button type="button" class="quiet" aria-label={name} onclick={revert}>{ label }</button> }
+        html! { <button type="button" class="quiet" aria-label={aria_label} onclick={on_reset}>{ label }</button> }
     }
 
     fn fix_buttons(&self, error: &Wrong) -> Html {

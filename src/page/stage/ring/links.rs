@@ -17,8 +17,8 @@ pub(super) struct LinkLayer {
 
 /// The visible shapes of a link, and a wider invisible line that receives clicks.
 struct LinkElement {
-    link: Option<Link>,
-    role: &'static str,
+    rendered_link: Option<Link>,
+    aria_role: &'static str,
     element: Element,
     hit_area: Element,
     shapes: ShapeGroup,
@@ -35,7 +35,7 @@ impl LinkLayer {
         Some(Self { background, links: Vec::new(), link_group, arrows: ShapeGroup::new(&arrows)?, element })
     }
 
-    pub(super) fn update(&mut self, links: Vec<Link>, role: &'static str) {
+    pub(super) fn update(&mut self, links: Vec<Link>, aria_role: &'static str) {
         for removed in self.links.drain(links.len().min(self.links.len())..) {
             removed.element.remove();
         }
@@ -44,7 +44,7 @@ impl LinkLayer {
                 self.links.extend(LinkElement::new(&self.link_group));
             }
             if let Some(element) = self.links.get_mut(index) {
-                element.update(link, role);
+                element.update(link, aria_role);
             }
         }
     }
@@ -55,29 +55,29 @@ impl LinkElement {
         let element = append_svg(parent, "g", "wire")?;
         set_attr(&element, "tabindex", "-1");
         Some(Self {
-            link: None,
-            role: "",
+            rendered_link: None,
+            aria_role: "",
             hit_area: append_svg(&element, "line", "grip")?,
             shapes: ShapeGroup::new(&element)?,
             element,
         })
     }
 
-    fn update(&mut self, link: Link, role: &'static str) {
-        if std::mem::replace(&mut self.role, role) != role {
-            set_attr(&self.element, "role", role);
+    fn update(&mut self, link: Link, aria_role: &'static str) {
+        if std::mem::replace(&mut self.aria_role, aria_role) != aria_role {
+            set_attr(&self.element, "role", aria_role);
         }
-        if self.link.as_ref() == Some(&link) {
+        if self.rendered_link.as_ref() == Some(&link) {
             return;
         }
-        let ends = [link.a.0.to_string(), link.b.0.to_string()].join(" ");
-        set_attr(&self.element, "data-link", &ends);
+        let endpoints = [link.a.0.to_string(), link.b.0.to_string()].join(" ");
+        set_attr(&self.element, "data-link", &endpoints);
         set_attr(&self.element, "aria-label", &link.name);
         let ((x1, y1), (x2, y2)) = (link.from, link.to);
         for (name, value) in [("x1", x1), ("y1", y1), ("x2", x2), ("y2", y2)] {
             set_attr(&self.hit_area, name, &tenths(value));
         }
         self.shapes.update(link.shapes.clone());
-        self.link = Some(link);
+        self.rendered_link = Some(link);
     }
 }

@@ -21,7 +21,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlCanvasElement, HtmlElement};
 use yew::Callback;
 
-use super::canvas::{Canvas, read_palette, text_scale};
+use super::canvas::{Canvas, measure_text_scale, read_palette};
 use super::shape_group::{append_svg, set_attr};
 use crate::page::browser::{SizeObserver, css_zoom, prefers_reduced_motion};
 use crate::page::state::{Pace, RunHandle, Subscription};
@@ -39,7 +39,7 @@ pub struct Highlights {
 
 /// A shared handle to the cluster drawing of a run.
 #[derive(Clone)]
-pub struct Ring(Rc<Inner>);
+pub struct Ring(Rc<RingInner>);
 
 impl PartialEq for Ring {
     fn eq(&self, other: &Self) -> bool {
@@ -53,12 +53,12 @@ impl fmt::Debug for Ring {
     }
 }
 
-struct Inner {
+struct RingInner {
     run: RunHandle,
     element: HtmlElement,
     link_layer: RefCell<LinkLayer>,
     monitor_layer: Element,
-    state: RefCell<State>,
+    state: RefCell<DrawState>,
     size: Cell<(f32, f32)>,
     /// Whether the headline is beside or above the ring, rather than overlapping it.
     is_unobstructed: Cell<bool>,
@@ -70,7 +70,7 @@ struct Inner {
 
 type Observers = (Subscription, Option<SizeObserver>);
 
-struct State {
+struct DrawState {
     canvas: Canvas,
     /// The width of the page's font relative to the core's table of character widths.
     text_scale: f32,
@@ -80,7 +80,7 @@ struct State {
     painted_frame: Option<Moving>,
     lang: Lang,
     highlights: Highlights,
-    layout: Option<(LayoutKey, Rc<Layout>)>,
+    cached_layout: Option<(LayoutKey, Rc<Layout>)>,
     /// The source version, time and redraw count that the SVG layers were last drawn for.
     drawn_version: Option<(u64, Time, u32)>,
     monitors: Vec<(MonId, MonitorElement)>,
@@ -111,20 +111,20 @@ impl Ring {
         let monitor_layer = append_svg(&element, "svg", "over")?;
         set_attr(&monitor_layer, "role", "group");
         parent.append_child(&element).ok()?;
-        let state = State {
+        let state = DrawState {
             canvas: Canvas::new(&canvas)?,
             text_scale: 1.0,
             frame: Moving::default(),
             painted_frame: None,
             lang,
             highlights: Highlights::default(),
-            layout: None,
+            cached_layout: None,
             drawn_version: None,
             monitors: Vec::new(),
             partition: None,
             on_partition: Callback::noop(),
         };
-        let ring = Self(Rc::new(Inner {
+        let ring = Self(Rc::new(RingInner {
             run: run.clone(),
             element,
             link_layer: RefCell::new(link_layer),
@@ -136,7 +136,7 @@ impl Ring {
             observers: RefCell::new(None),
         }));
         ring.0.set_aria_labels(lang);
-        ring.observe();
+        ring.register_observers();
         Some(ring)
     }
 
@@ -144,8 +144,8 @@ impl Ring {
         Self::new(parent, run, lang).inspect(|ring| ring.0.is_figure.set(true))
     }
 
-    fn observe(&self) {
-        let callback = |handler: fn(&Inner)| {
+    fn register_observers(&self) {
+        let weak_callback = |handler: fn(&RingInner)| {
             let inner = Rc::downgrade(&self.0);
             move || {
                 if let Some(inner) = Weak::upgrade(&inner) {
@@ -153,8 +153,8 @@ impl Ring {
                 }
             }
         };
-        let subscription = self.0.run.subscribe(Pace::Frame, callback(Inner::paint));
-        let size_observer = SizeObserver::new(&self.0.element, callback(Inner::measure));
+        let subscription = self.0.run.subscribe(Pace::Frame, weak_callback(RingInner::paint));
+        let size_observer = SizeObserver::new(&self.0.element, weak_callback(RingInner::measure));
         *self.0.observers.borrow_mut() = Some((subscription, size_observer));
     }
 
@@ -183,8 +183,8 @@ impl Ring {
         state.on_partition = callback;
     }
 
-    pub fn read_theme(&self) {
-        self.0.read_theme();
+    pub fn reload_palette(&self) {
+        self.0.reload_palette();
     }
 
     pub fn measure(&self) {
@@ -205,13 +205,13 @@ impl Ring {
     /// Returns a monitor's circle as `(x, y, radius)`.
     pub fn monitor_circle(&self, mon: MonId) -> Option<(f32, f32, f32)> {
         let state = self.0.state.borrow();
-        let (_, layout) = state.layout.as_ref()?;
+        let (_, layout) = state.cached_layout.as_ref()?;
         let position = layout.spot(mon)?;
         Some((position.x, position.y, layout.disc))
     }
 }
 
-impl Inner {
+impl RingInner {
     /// Sets the accessible names of both SVG layers.
     fn set_aria_labels(&self, lang: Lang) {
         let link_layer = &self.link_layer.borrow().element;
@@ -231,29 +231,29 @@ impl Inner {
                 || stage.client_width() > element.client_width()
                 || verdict.is_some_and(|verdict| verdict.get_bounding_client_rect().bottom() <= top + 1.0)
         });
-        let current = (size, is_unobstructed, css_zoom(element));
-        let zoom = std::mem::replace(&mut self.state.borrow_mut().canvas.zoom, current.2);
-        let previous = (self.size.replace(size), self.is_unobstructed.replace(is_unobstructed), zoom);
-        if previous == current {
+        let metrics = (size, is_unobstructed, css_zoom(element));
+        let previous_zoom = std::mem::replace(&mut self.state.borrow_mut().canvas.zoom, metrics.2);
+        let previous_metrics = (self.size.replace(size), self.is_unobstructed.replace(is_unobstructed), previous_zoom);
+        if previous_metrics == metrics {
             return;
         }
         self.state.borrow_mut().drawn_version = None;
-        if previous.0 == (0.0, 0.0) {
+        if previous_metrics.0 == (0.0, 0.0) {
             // Computed styles are available only once the element has been laid out.
-            self.read_theme();
+            self.reload_palette();
         } else {
             self.paint();
         }
     }
 
-    fn read_theme(&self) {
+    fn reload_palette(&self) {
         if self.size.get().0 <= 0.0 {
             return;
         }
-        if let Some(theme) = read_palette(&self.element) {
+        if let Some(palette) = read_palette(&self.element) {
             let mut state = self.state.borrow_mut();
-            state.canvas.set_palette(&theme);
-            state.text_scale = text_scale(&theme.font);
+            state.canvas.set_palette(&palette);
+            state.text_scale = measure_text_scale(&palette.font);
             state.painted_frame = None;
         }
         self.paint();
@@ -276,9 +276,9 @@ impl Inner {
         let version = (run.with_source(|source| source.version()), scene.now, run.revision().redraws);
         if state.drawn_version != Some(version) {
             state.drawn_version = Some(version);
-            self.draw(&mut state, &scene, now);
+            self.draw_svg_layers(&mut state, &scene, now);
         }
-        let State { canvas, frame, painted_frame, layout: Some((_, layout)), .. } = &mut *state else {
+        let DrawState { canvas, frame, painted_frame, cached_layout: Some((_, layout)), .. } = &mut *state else {
             return;
         };
         let reduce_motion = prefers_reduced_motion();
@@ -290,7 +290,7 @@ impl Inner {
         }
     }
 
-    fn draw(&self, state: &mut State, scene: &Rc<Scene>, now: Time) {
+    fn draw_svg_layers(&self, state: &mut DrawState, scene: &Rc<Scene>, now: Time) {
         let layout = self.layout(state, scene);
         let current_scene;
         let scene = if scene.now == now {
@@ -348,7 +348,7 @@ impl Inner {
     }
 
     /// Returns the layout, which is cached until its [`LayoutKey`] changes.
-    fn layout(&self, state: &mut State, scene: &Scene) -> Rc<Layout> {
+    fn layout(&self, state: &mut DrawState, scene: &Scene) -> Rc<Layout> {
         let has_notes = |player: &monscope_core::player::Player| !player.scenario().notes.is_empty();
         let monitors = scene.monitors.iter().filter(|mon| mon.exists());
         let (width, height) = self.size.get();
@@ -381,22 +381,22 @@ impl Inner {
             sides: separated_sides(scene),
             lang: state.lang,
         };
-        match &state.layout {
+        match &state.cached_layout {
             Some((cached_key, layout)) if *cached_key == key => layout.clone(),
             _ => {
-                let arrange = if self.is_figure.get() { figure_layout } else { Layout::new };
-                let layout = Rc::new(arrange(&key.room, scene, state.lang));
-                if state.layout.as_ref().is_some_and(|(cached_key, _)| cached_key.sides != key.sides) {
+                let compute_layout = if self.is_figure.get() { figure_layout } else { Layout::new };
+                let layout = Rc::new(compute_layout(&key.room, scene, state.lang));
+                if state.cached_layout.as_ref().is_some_and(|(cached_key, _)| cached_key.sides != key.sides) {
                     self.start_slide(&state.monitors, &layout);
                 }
-                (state.layout, state.painted_frame) = (Some((key, layout.clone())), None);
+                (state.cached_layout, state.painted_frame) = (Some((key, layout.clone())), None);
                 layout
             }
         }
     }
 }
 
-impl State {
+impl DrawState {
     fn update_monitors(&mut self, views: Vec<Disc>, monitor_layer: &Element, click_action: ClickAction) {
         self.monitors.retain(|(id, monitor)| {
             let is_kept = views.iter().any(|view| view.id == *id);
@@ -412,9 +412,9 @@ impl State {
         for view in views {
             let highlights = &self.highlights;
             let flags = MonitorFlags {
-                selected: highlights.selected == Some(view.id),
-                mentioned: highlights.mentioned == Some(view.id),
-                picked: highlights.picked.contains(&view.id),
+                is_selected: highlights.selected == Some(view.id),
+                is_mentioned: highlights.mentioned == Some(view.id),
+                is_picked: highlights.picked.contains(&view.id),
                 is_tab_stop: view.id == tab_stop,
                 click_action,
             };
@@ -424,8 +424,10 @@ impl State {
                     self.canvas.pulse(view.at, view.r, view.look.hues()[0], if is_leader { 320 } else { 240 });
                     self.painted_frame = None;
                 }
-                if let Some((at, hue)) = monitor.changed_epoch(&view).filter(|_| !prefers_reduced_motion()) {
-                    self.canvas.pulse(at, 10.0, hue, 600);
+                if let Some((badge_position, hue)) =
+                    monitor.epoch_change_marker(&view).filter(|_| !prefers_reduced_motion())
+                {
+                    self.canvas.pulse(badge_position, 10.0, hue, 600);
                     self.painted_frame = None;
                 }
                 monitor.update(view, flags);

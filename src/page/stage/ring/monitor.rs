@@ -11,9 +11,9 @@ use crate::page::stage::shape_group::{ShapeGroup, append_svg, set_attr};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct MonitorFlags {
-    pub(super) selected: bool,
-    pub(super) mentioned: bool,
-    pub(super) picked: bool,
+    pub(super) is_selected: bool,
+    pub(super) is_mentioned: bool,
+    pub(super) is_picked: bool,
     pub(super) is_tab_stop: bool,
     pub(super) click_action: ClickAction,
 }
@@ -27,11 +27,11 @@ pub(super) enum ClickAction {
 }
 
 pub(super) struct MonitorElement {
-    rendered: Option<(Disc, MonitorFlags)>,
+    last_rendered: Option<(Disc, MonitorFlags)>,
     pub(super) element: Element,
     button: Element,
     /// The hit area and the selection halo.
-    rings: [Element; 2],
+    outer_circles: [Element; 2],
     body: ShapeGroup,
     label: ShapeGroup,
 }
@@ -42,71 +42,73 @@ impl MonitorElement {
         set_attr(&element, "data-mon", &id.0.to_string());
         let button = append_svg(&element, "g", "disc-button")?;
         set_attr(&button, "role", "button");
-        let rings = [append_svg(&button, "circle", "grip")?, append_svg(&button, "circle", "halo-ring")?];
+        let outer_circles = [append_svg(&button, "circle", "grip")?, append_svg(&button, "circle", "halo-ring")?];
         let body = ShapeGroup::new(&button)?;
         let label_group = append_svg(&element, "g", "")?;
         set_attr(&label_group, "aria-hidden", "true");
-        Some(Self { rendered: None, element, button, rings, body, label: ShapeGroup::new(&label_group)? })
+        Some(Self { last_rendered: None, element, button, outer_circles, body, label: ShapeGroup::new(&label_group)? })
     }
 
     /// Whether `view` has a different state from the one last rendered.
     pub(super) fn has_state_changed(&self, view: &Disc) -> bool {
-        let before = self.rendered.as_ref();
-        before.is_some_and(|(rendered, _)| rendered.look != view.look)
+        let previous = self.last_rendered.as_ref();
+        previous.is_some_and(|(rendered, _)| rendered.look != view.look)
     }
 
     /// If the epoch has changed, returns the position of the number in the epoch badge, and the badge's color.
-    pub(super) fn changed_epoch(&self, view: &Disc) -> Option<(Point, &'static str)> {
-        let (before, after) = (epoch_badge(&self.rendered.as_ref()?.0)?, epoch_badge(view)?);
+    pub(super) fn epoch_change_marker(&self, view: &Disc) -> Option<(Point, &'static str)> {
+        let (previous, current) = (epoch_badge(&self.last_rendered.as_ref()?.0)?, epoch_badge(view)?);
         let background = view.words.first()?;
         let [left, top, width, height] = *background.at.first()?;
-        (before.text() != after.text())
+        (previous.text() != current.text())
             .then_some(((left + width - height / 2.0, top + height / 2.0), background.pen.fill))
     }
 
     /// Sets the CSS offset from which the monitor slides to its new position `to`.
     pub(super) fn prepare_slide(&self, to: Point) {
-        let from = self.rendered.as_ref().map_or(to, |(rendered, _)| rendered.at);
+        let from = self.last_rendered.as_ref().map_or(to, |(rendered, _)| rendered.at);
         let offset = [&tenths(from.0 - to.0), "px ", &tenths(from.1 - to.1), "px"].concat();
         // The cast is safe, because SVG elements have the same `style` property as HTML elements.
         let _ = self.element.unchecked_ref::<HtmlElement>().style().set_property("--slide-from", &offset);
     }
 
     pub(super) fn update(&mut self, view: Disc, flags: MonitorFlags) {
-        let before = self.rendered.as_ref();
-        if before.is_some_and(|(rendered, old_flags)| *rendered == view && *old_flags == flags) {
+        let previous = self.last_rendered.as_ref();
+        if previous.is_some_and(|(rendered, old_flags)| *rendered == view && *old_flags == flags) {
             return;
         }
         // Set only changed attributes: each costs a style recalculation, and usually only a countdown has changed.
-        if before.is_none_or(|(_, old_flags)| *old_flags != flags) {
+        if previous.is_none_or(|(_, old_flags)| *old_flags != flags) {
             self.apply_flags(flags);
         }
-        if before.is_none_or(|(rendered, _)| rendered.name != view.name) {
+        if previous.is_none_or(|(rendered, _)| rendered.name != view.name) {
             set_attr(&self.button, "aria-label", &view.name);
         }
-        if before.is_none_or(|(rendered, _)| (rendered.at, rendered.r) != (view.at, view.r)) {
+        if previous.is_none_or(|(rendered, _)| (rendered.at, rendered.r) != (view.at, view.r)) {
             let ((x, y), r): (Point, _) = (view.at, view.r + halo_gap(view.r));
-            for ring in &self.rings {
+            for circle in &self.outer_circles {
                 for (name, value) in [("cx", x), ("cy", y), ("r", r)] {
-                    set_attr(ring, name, &tenths(value));
+                    set_attr(circle, name, &tenths(value));
                 }
             }
         }
         self.body.update(view.shapes.clone());
         self.label.update(view.words.clone());
-        self.rendered = Some((view, flags));
+        self.last_rendered = Some((view, flags));
     }
 
     fn apply_flags(&self, flags: MonitorFlags) {
         let mut class = String::from("mon");
-        let classes = [(" selected", flags.selected), (" told", flags.mentioned), (" picked", flags.picked)];
+        let classes = [(" selected", flags.is_selected), (" told", flags.is_mentioned), (" picked", flags.is_picked)];
         for (name, is_set) in classes {
             class.push_str(if is_set { name } else { "" });
         }
         set_attr(&self.element, "class", &class);
         let ((name, value), stale_attribute) = match flags.click_action {
             ClickAction::Ignore => return set_attr(&self.button, "role", "img"),
-            ClickAction::Select => (("aria-pressed", if flags.selected { "true" } else { "false" }), "aria-haspopup"),
+            ClickAction::Select => {
+                (("aria-pressed", if flags.is_selected { "true" } else { "false" }), "aria-haspopup")
+            }
             ClickAction::OpenMenu => (("aria-haspopup", "menu"), "aria-pressed"),
         };
         set_attr(&self.button, "tabindex", if flags.is_tab_stop { "0" } else { "-1" });

@@ -12,8 +12,8 @@ use crate::page::browser::to_js;
 
 const DRAFTS_KEY: &str = "monscope-drafts";
 /// The session storage key that identifies the draft last saved by this tab.
-const TAB_KEY: &str = "monscope-tab-draft";
-const VERSION: u32 = 1;
+const TAB_DRAFT_KEY: &str = "monscope-tab-draft";
+const FORMAT_VERSION: u32 = 1;
 const MAX_DRAFTS: usize = 20;
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -27,12 +27,12 @@ pub struct SavedDraft {
 }
 
 impl SavedDraft {
-    fn marker(&self) -> String {
-        format!("{VERSION} {}", stable_hash(&self.text))
+    fn tab_marker(&self) -> String {
+        format!("{FORMAT_VERSION} {}", stable_hash(&self.text))
     }
 
     pub(super) fn is_from_this_tab(&self) -> bool {
-        storage(true).and_then(|storage| storage.get_item(TAB_KEY).ok()?) == Some(self.marker())
+        storage(true).and_then(|storage| storage.get_item(TAB_DRAFT_KEY).ok()?) == Some(self.tab_marker())
     }
 }
 
@@ -52,36 +52,36 @@ pub(super) struct Drafts {
 
 impl Drafts {
     pub fn load() -> Self {
-        let lists = [true, false].into_iter().filter_map(|is_private| read(&storage(is_private)?));
+        let lists = [true, false].into_iter().filter_map(|is_private| read_drafts(&storage(is_private)?));
         let mut list: Vec<SavedDraft> = lists.flatten().collect();
-        if let Some(own_index) = list.iter().position(SavedDraft::is_from_this_tab) {
-            list[..=own_index].rotate_right(1);
+        if let Some(tab_draft_index) = list.iter().position(SavedDraft::is_from_this_tab) {
+            list[..=tab_draft_index].rotate_right(1);
         }
         Self { list: Rc::new(list), is_persistent: true }
     }
 
     /// Saves a draft, replacing the one whose text is `previous_text`. Returns `false` if writing to storage fails.
-    pub fn save(&mut self, draft: &SavedDraft, previous: Option<&str>) -> bool {
-        let update = |list: &mut Vec<SavedDraft>| {
+    pub fn save(&mut self, draft: &SavedDraft, previous_text: Option<&str>) -> bool {
+        let insert_draft = |list: &mut Vec<SavedDraft>| {
             // Another draft can have the same text by chance, so only one is replaced.
-            if let Some(index) = list.iter().position(|saved| saved.text == previous.unwrap_or(&draft.text)) {
+            if let Some(index) = list.iter().position(|saved| saved.text == previous_text.unwrap_or(&draft.text)) {
                 list.remove(index);
             }
             list.retain(|saved| !saved.text.is_empty());
             list.insert(0, draft.clone());
             list.truncate(MAX_DRAFTS + usize::from(draft.text.is_empty()));
         };
-        update(Rc::make_mut(&mut self.list));
-        let write = || {
-            storage(true)?.set_item(TAB_KEY, &draft.marker()).ok()?;
+        insert_draft(Rc::make_mut(&mut self.list));
+        let write_to_storage = || {
+            storage(true)?.set_item(TAB_DRAFT_KEY, &draft.tab_marker()).ok()?;
             let storage = storage(draft.is_private)?;
             // Read the list again, because another tab may have saved drafts in the meantime.
-            let mut drafts = read(&storage)?;
-            update(&mut drafts);
-            let json = JSON::stringify(&to_js(&StoredDrafts { version: VERSION, drafts })).ok()?;
+            let mut drafts = read_drafts(&storage)?;
+            insert_draft(&mut drafts);
+            let json = JSON::stringify(&to_js(&StoredDrafts { version: FORMAT_VERSION, drafts })).ok()?;
             storage.set_item(DRAFTS_KEY, &String::from(json)).ok()
         };
-        !self.is_persistent || write().is_some()
+        !self.is_persistent || write_to_storage().is_some()
     }
 }
 
@@ -94,12 +94,12 @@ fn storage(is_private: bool) -> Option<Storage> {
 }
 
 /// Reads the stored drafts. Returns `None` if they have an unknown format and must not be overwritten.
-fn read(storage: &Storage) -> Option<Vec<SavedDraft>> {
+fn read_drafts(storage: &Storage) -> Option<Vec<SavedDraft>> {
     let Some(json) = storage.get_item(DRAFTS_KEY).ok()?.and_then(|text| JSON::parse(&text).ok()) else {
         return Some(Vec::new());
     };
     serde_wasm_bindgen::from_value::<StoredDrafts>(json)
         .ok()
-        .filter(|stored| stored.version == VERSION)
+        .filter(|stored| stored.version == FORMAT_VERSION)
         .map(|stored| stored.drafts)
 }

@@ -21,7 +21,7 @@ use drafts::{Drafts, SavedDraft, fingerprint};
 pub const EDITOR_TAB: &str = "editor";
 
 /// Maximum duration of an update that runs on every keystroke. Slower updates wait for a pause in typing.
-const MAX_IMMEDIATE_MS: f64 = 60.0;
+const MAX_IMMEDIATE_UPDATE_MS: f64 = 60.0;
 /// Maximum size of a draft that is applied on every keystroke.
 const MAX_IMMEDIATE_BYTES: usize = 32_000;
 /// Maximum number of events in a run that is updated on every keystroke.
@@ -42,36 +42,36 @@ struct EditorState {
     session: RefCell<Option<Session>>,
     drafts: RefCell<Drafts>,
     /// The text that a run was last loaded from.
-    source: RefCell<Option<String>>,
+    source_text: RefCell<Option<String>>,
     /// Text that was typed but not parsed yet.
-    pending: RefCell<Option<(Rc<str>, Timeout)>>,
+    pending_edit: RefCell<Option<(Rc<str>, Timeout)>>,
     /// The durations of the last two updates. Two are kept because a single slow update may be an outlier.
-    update_ms: Cell<[f64; 2]>,
+    recent_update_ms: Cell<[f64; 2]>,
     is_unsaved: Cell<bool>,
     draft_id: Cell<u32>,
     /// The run's load count at the last search for a matching draft.
-    searched_loads: Cell<Option<u32>>,
+    last_search_load_count: Cell<Option<u32>>,
 }
 
 /// An open draft. It stays open while a story or a report replaces its run.
 struct Session {
     draft: Draft,
     /// The run's load count when this draft was loaded. A different count means that the run was replaced.
-    loads: u32,
-    at: Time,
+    load_count: u32,
+    resume_at: Time,
     saved_text: Option<String>,
     is_private: bool,
 }
 
 impl EditorHandle {
-    pub fn new(uses_storage: bool, source: Option<String>) -> Self {
+    pub fn new(uses_storage: bool, source_text: Option<String>) -> Self {
         let drafts = if uses_storage { Drafts::load() } else { Drafts::default() };
-        Self(Rc::new(EditorState { drafts: drafts.into(), source: source.into(), ..EditorState::default() }))
+        Self(Rc::new(EditorState { drafts: drafts.into(), source_text: source_text.into(), ..EditorState::default() }))
     }
 
     /// Provides the text that the run was loaded from, so that the editor can show its comments.
     pub fn set_source(&self, text: Option<String>) {
-        self.0.source.replace(text);
+        self.0.source_text.replace(text);
     }
 
     pub fn drafts(&self) -> Rc<Vec<SavedDraft>> {
@@ -79,7 +79,7 @@ impl EditorHandle {
     }
 
     pub fn pending_text(&self) -> Option<Rc<str>> {
-        self.0.pending.borrow().as_ref().map(|(text, _)| text.clone())
+        self.0.pending_edit.borrow().as_ref().map(|(text, _)| text.clone())
     }
 
     /// Returns an id that changes whenever another draft is opened.
@@ -100,7 +100,7 @@ impl EditorHandle {
     fn start_session(&self, session: Session) {
         self.0.session.replace(Some(session));
         self.0.draft_id.set(self.draft_id() + 1);
-        self.0.update_ms.take();
+        self.0.recent_update_ms.take();
     }
 
     fn with_session<T>(&self, change: impl FnOnce(&mut Session) -> T) -> Option<T> {
@@ -111,8 +111,8 @@ impl EditorHandle {
 impl PageHandle {
     /// Reads the draft, if the run is playing it.
     pub fn with_draft<T>(&self, read: impl FnOnce(&Draft) -> T) -> Option<T> {
-        let (session, loads) = (self.editor.0.session.borrow(), self.run.first().revision().loads);
-        session.as_ref().filter(|session| session.loads == loads).map(|session| read(&session.draft))
+        let (session, load_count) = (self.editor.0.session.borrow(), self.run.first().revision().loads);
+        session.as_ref().filter(|session| session.load_count == load_count).map(|session| read(&session.draft))
     }
 
     pub fn is_editing(&self) -> bool {
@@ -120,13 +120,13 @@ impl PageHandle {
     }
 
     /// Handles an edit. The update is deferred until a pause in typing if it would be slow.
-    pub fn type_text(&self, text: &str) {
+    pub fn on_text_input(&self, text: &str) {
         let (page, run) = (self.clone(), self.run.first());
         let timer = Timeout::new(TYPING_PAUSE_MS, move || page.finish_typing());
-        self.editor.0.pending.replace(Some((text.into(), timer)));
+        self.editor.0.pending_edit.replace(Some((text.into(), timer)));
         let is_expensive = text.len() > MAX_IMMEDIATE_BYTES
             || run.with_player(|player| player.world().last_event()) > MAX_IMMEDIATE_EVENTS
-            || self.editor.0.update_ms.get().iter().all(|ms| *ms > MAX_IMMEDIATE_MS);
+            || self.editor.0.recent_update_ms.get().iter().all(|ms| *ms > MAX_IMMEDIATE_UPDATE_MS);
         if !is_expensive {
             self.finish_typing();
         }
@@ -134,7 +134,7 @@ impl PageHandle {
 
     /// Brings the draft and the run up to date with what was typed.
     pub fn finish_typing(&self) {
-        let Some((text, _)) = self.editor.0.pending.take() else { return };
+        let Some((text, _)) = self.editor.0.pending_edit.take() else { return };
         self.editor.with_session(|session| session.draft.set_text(text.to_string()));
         self.commit_draft(None);
     }
@@ -173,9 +173,9 @@ impl PageHandle {
     }
 
     /// Writes any actions and overlays into the text, whether they came from the user or from the JavaScript API.
-    fn absorb_changes(&self) {
+    fn write_changes_to_draft(&self) {
         let run = self.run.first();
-        self.editor.with_session(|session| session.at = run.target_moment().0);
+        self.editor.with_session(|session| session.resume_at = run.target_moment().0);
         let has_changes = |draft: &Draft| {
             run.with_player(|player| player.by_hand() > 0 || player.scenario().overlays != draft.run().overlays)
         };
@@ -191,7 +191,7 @@ impl PageHandle {
     /// Saves the draft and reloads the run from it, at time `at` or else at the current time.
     fn commit_draft(&self, at: Option<Time>) {
         self.save_draft();
-        let (run, start) = (self.run.first(), now_ms());
+        let (run, start_ms) = (self.run.first(), now_ms());
         let Some(scenario) = self.with_draft(|draft| draft.run().clone()) else { return };
         let is_current = |player: &Player| player.by_hand() == 0 && *player.scenario() == scenario;
         if run.with_player(is_current) {
@@ -200,8 +200,8 @@ impl PageHandle {
         let has_same_monitors = run.with_player(|player| player.scenario().monitors == scenario.monitors);
         self.dispatch(Change::Edited { has_same_monitors });
         run.reload(scenario, at.unwrap_or(run.target_moment().0));
-        self.editor.with_session(|session| session.loads = run.revision().loads);
-        self.editor.0.update_ms.set([now_ms() - start, self.editor.0.update_ms.get()[0]]);
+        self.editor.with_session(|session| session.load_count = run.revision().loads);
+        self.editor.0.recent_update_ms.set([now_ms() - start_ms, self.editor.0.recent_update_ms.get()[0]]);
     }
 
     fn save_draft(&self) {

@@ -14,7 +14,7 @@ use crate::page::state::{Change, PageHandle, SANDBOX_START, View, sandbox_scenar
 
 impl Session {
     fn new(draft: Draft) -> Self {
-        Self { draft, loads: u32::MAX, at: SANDBOX_START, saved_text: None, is_private: false }
+        Self { draft, load_count: u32::MAX, resume_at: SANDBOX_START, saved_text: None, is_private: false }
     }
 
     fn from_saved(saved: &SavedDraft, fallback: &Scenario) -> Self {
@@ -30,16 +30,17 @@ impl Session {
 impl PageHandle {
     /// Keeps the editor in step with the run. It is called after each render of the page.
     pub fn sync_editor(&self) {
-        let loads = Some(self.run.revision().loads);
+        let load_count = Some(self.run.revision().loads);
         if self.view != View::Run || !self.parts.has_all() {
             return;
         }
         if self.is_editing() {
-            self.absorb_changes();
+            self.write_changes_to_draft();
         } else if self.tab == EDITOR_TAB {
             self.edit_run(false);
-        } else if self.editor.0.searched_loads.replace(loads) != loads && !self.run.story().is_shown() {
-            self.reconnect();
+        } else if self.editor.0.last_search_load_count.replace(load_count) != load_count && !self.run.story().is_shown()
+        {
+            self.link_run_to_draft();
         }
     }
 
@@ -47,7 +48,7 @@ impl PageHandle {
     pub fn edit_run(&self, prefers_draft: bool) {
         let (run, state) = (self.run.first(), &self.editor.0);
         let (at, prefers_draft) = (run.target_moment().0, prefers_draft || self.is_default_sandbox());
-        if self.find_draft() {
+        if self.open_matching_draft() {
             // Actions applied while previewing the draft as a story are not written into it.
             if !run.story().is_shown() {
                 self.editor.with_session(|session| run.with_player(|player| session.draft.record_changes(player)));
@@ -57,7 +58,7 @@ impl PageHandle {
         } else if let Some(latest) = self.editor.drafts().first().filter(|_| prefers_draft) {
             return self.open_draft(Some(latest));
         } else {
-            let draft = run.with_player(|player| Draft::from_run(player, state.source.borrow().as_deref()));
+            let draft = run.with_player(|player| Draft::from_run(player, state.source_text.borrow().as_deref()));
             let is_private = self.case.derived_keys.contains(&cluster_key(draft.run()));
             self.editor.start_session(Session { is_private, ..Session::new(draft) });
         }
@@ -72,33 +73,33 @@ impl PageHandle {
     pub fn open_draft(&self, saved: Option<&SavedDraft>) {
         self.finish_typing();
         let fallback = sandbox_scenario(self.lang);
-        let empty = || Session::new(Draft::new("", &fallback));
-        self.editor.start_session(saved.map_or_else(empty, |saved| Session::from_saved(saved, &fallback)));
+        let empty_session = || Session::new(Draft::new("", &fallback));
+        self.editor.start_session(saved.map_or_else(empty_session, |saved| Session::from_saved(saved, &fallback)));
         self.save_draft();
         self.show_draft(SANDBOX_START);
     }
 
     /// Returns to the open draft, if there is one.
     pub fn resume_editor(&self) -> bool {
-        self.editor.with_session(|session| session.at).map(|at| self.show_draft(at)).is_some()
+        self.editor.with_session(|session| session.resume_at).map(|at| self.show_draft(at)).is_some()
     }
 
     /// Opens the story or lesson in the editor.
     pub fn edit_story(&self) {
-        let (page, loads) = (self.clone(), self.run.revision().loads);
+        let (page, load_count) = (self.clone(), self.run.revision().loads);
         spawn_local(async move {
             if let Some(src) = page.run.src() {
                 // If the fetch fails, the editor still shows the lesson, but without its comments.
                 page.editor.set_source(fetch_text(&src).await.ok());
             }
-            if page.run.revision().loads == loads {
+            if page.run.revision().loads == load_count {
                 page.edit_run(false);
             }
         });
     }
 
     /// Shows the draft as a learner would see it.
-    pub fn try_draft(&self) {
+    pub fn preview_draft(&self) {
         self.finish_typing();
         if let Some(scenario) = self.with_draft(|draft| draft.analysis().scenario.clone()).flatten() {
             self.open_story(scenario, None);
@@ -106,17 +107,17 @@ impl PageHandle {
     }
 
     /// Whether the story that is shown is the open draft.
-    pub fn is_trying_draft(&self) -> bool {
+    pub fn is_previewing_draft(&self) -> bool {
         let session = self.editor.0.session.borrow();
         session.as_ref().is_some_and(|session| self.run.with_player(|player| session.describes(player.scenario())))
     }
 
     /// Links a restored run to its draft. If no draft matches, closes the open draft, unless the run simulates a fix.
-    fn reconnect(&self) {
+    fn link_run_to_draft(&self) {
         // Never link a built-in run to a draft, so that its behavior does not depend on the saved drafts.
         let is_built_in = self.is_default_sandbox() || self.run.with_player(Player::built_in).is_some();
-        if !is_built_in && self.find_draft() {
-            self.editor.with_session(|session| session.loads = self.run.revision().loads);
+        if !is_built_in && self.open_matching_draft() {
+            self.editor.with_session(|session| session.load_count = self.run.revision().loads);
             self.run.refresh();
         } else if self.case.simulation_label(self.run.revision().loads).is_none() {
             let was_edited = self.editor.0.session.take().is_some_and(|session| session.saved_text.is_some());
@@ -127,22 +128,22 @@ impl PageHandle {
     }
 
     /// Opens the draft that describes the run, if there is one.
-    fn find_draft(&self) -> bool {
+    fn open_matching_draft(&self) -> bool {
         self.finish_typing();
         let scenario = self.run.first().with_player(|player| player.begun_anew(false));
         if self.editor.with_session(|session| session.describes(&scenario)) == Some(true) {
             return true;
         }
-        let (drafts, key) = (self.editor.drafts(), fingerprint(&playable_scenario(&scenario)));
+        let (drafts, run_hash) = (self.editor.drafts(), fingerprint(&playable_scenario(&scenario)));
         // For the default cluster, consider only the latest draft, so that an older one cannot take its place.
         let candidates = drafts.iter().take(if self.is_default_sandbox() { 1 } else { drafts.len() });
         // Prefer a link's own text to another tab's draft of the same run, whose comments or questions may differ.
         let is_overridden = |saved: &SavedDraft| {
-            let source = self.editor.0.source.borrow().as_deref().map(|text| Draft::new(text, &scenario));
-            source.is_some_and(|source| fingerprint(source.run()) == key) && !saved.is_from_this_tab()
+            let source = self.editor.0.source_text.borrow().as_deref().map(|text| Draft::new(text, &scenario));
+            source.is_some_and(|source| fingerprint(source.run()) == run_hash) && !saved.is_from_this_tab()
         };
         let mut sessions = candidates
-            .filter(|saved| saved.run == key && !is_overridden(saved))
+            .filter(|saved| saved.run == run_hash && !is_overridden(saved))
             .map(|saved| Session::from_saved(saved, &scenario));
         sessions
             .find(|session| session.describes(&scenario))
@@ -165,7 +166,7 @@ impl PageHandle {
             self.dispatch(Change::Edited { has_same_monitors: false });
             run.reload(scenario, at);
         }
-        self.editor.with_session(|session| session.loads = run.revision().loads);
+        self.editor.with_session(|session| session.load_count = run.revision().loads);
         self.dispatch(Change::Tab(EDITOR_TAB));
         run.refresh();
     }

@@ -14,19 +14,19 @@ use monscope_core::mon::Time;
 use monscope_core::player::Player;
 
 use super::seek::seek_blocking;
-use super::{Inner, RunHandle};
+use super::{RunHandle, RunState};
 
-pub(super) enum Role {
+pub(super) enum ComparisonRole {
     /// The run that the page has loaded. Owns the second run, if there is a comparison.
     First(Box<RefCell<Option<SecondRun>>>),
-    Second(Weak<Inner>),
+    Second(Weak<RunState>),
 }
 
 pub(super) struct SecondRun {
     run: RunHandle,
     comparison: Comparison,
     /// The first run's load count when the comparison was created.
-    loads: u32,
+    load_count: u32,
     /// The first run's version and time when the second run was last aligned with it.
     synced_at: Option<(u64, Time)>,
 }
@@ -43,30 +43,30 @@ impl RunHandle {
     }
 
     pub fn is_second(&self) -> bool {
-        matches!(self.0.role, Role::Second(_))
+        matches!(self.0.role, ComparisonRole::Second(_))
     }
 
     /// Reads the comparison that this run is part of, if it is shown now.
     pub fn comparison<T>(&self, read: impl FnOnce(&Comparison) -> T) -> Option<T> {
         let first = self.first();
-        let Role::First(second) = &first.0.role else { return None };
+        let ComparisonRole::First(second) = &first.0.role else { return None };
         let is_shown = |second: &&SecondRun| !first.is_recorded() && second.comparison.includes(first.now());
         second.borrow().as_ref().filter(is_shown).map(|second| read(&second.comparison))
     }
 }
 
-impl Inner {
+impl RunState {
     /// The first run, if this is the second.
     pub(super) fn first(&self) -> Option<Rc<Self>> {
         match &self.role {
-            Role::First(_) => None,
-            Role::Second(first) => first.upgrade(),
+            ComparisonRole::First(_) => None,
+            ComparisonRole::Second(first) => first.upgrade(),
         }
     }
 
     /// The second run, if this is the first and their comparison has not ended.
     pub(super) fn second(&self) -> Option<RunHandle> {
-        let Role::First(second) = &self.role else { return None };
+        let ComparisonRole::First(second) = &self.role else { return None };
         let now = self.player.borrow().now();
         second.borrow().as_ref().filter(|second| second.comparison.includes(now)).map(|second| second.run.clone())
     }
@@ -77,38 +77,42 @@ impl Inner {
     }
 
     /// Calls `visit` for this run and for the second.
-    pub(super) fn each_run(&self, visit: impl Fn(&Self)) {
+    pub(super) fn for_each_run(&self, visit: impl Fn(&Self)) {
         visit(self);
         self.second().iter().for_each(|second| visit(&second.0));
     }
 
     /// Derives the second run again if the first run's scenario or script has changed.
     pub(super) fn update_comparison(&self) {
-        let Role::First(second) = &self.role else { return };
-        let (player, loads) = (self.player.borrow(), self.revision.get().loads);
+        let ComparisonRole::First(second) = &self.role else { return };
+        let (player, load_count) = (self.player.borrow(), self.revision.get().loads);
         let mut second = second.borrow_mut();
         if let Some(second) =
-            second.as_ref().filter(|second| second.loads == loads && second.comparison.is_current(&player))
+            second.as_ref().filter(|second| second.load_count == load_count && second.comparison.is_current(&player))
         {
             return second.run.0.player.borrow_mut().set_overlays(player.scenario().overlays);
         }
-        let previous = second.take().map(|second| second.run);
+        let previous_handle = second.take().map(|second| second.run);
         *second = Comparison::of(&player).map(|comparison| {
             let new_player = Player::new(comparison.second().clone());
             // Reuse the existing handle, so that the second run's stage and timeline are not recreated.
-            let run = match previous {
+            let run = match previous_handle {
                 Some(run) => {
                     run.0.player.replace(new_player);
                     run.0.phases.take();
-                    run.0.scene.take();
+                    run.0.cached_scene.take();
                     run.0.update_revision(|revision| revision.loads += 1);
                     run
                 }
-                None => RunHandle::with_role(new_player, self.playback.clone(), Role::Second(self.this.clone())),
+                None => RunHandle::with_role(
+                    new_player,
+                    self.playback.clone(),
+                    ComparisonRole::Second(self.weak_self.clone()),
+                ),
             };
             let recording = compared_real_run(&comparison).map(|real| real_recording(real, player.scenario()));
             run.0.set_recording(recording.map(Rc::new));
-            SecondRun { run, comparison, loads, synced_at: None }
+            SecondRun { run, comparison, load_count, synced_at: None }
         });
     }
 
@@ -116,7 +120,7 @@ impl Inner {
     pub(super) fn align_second(&self) {
         if !self.is_seeking()
             && !self.try_align_second()
-            && let Some(this) = self.this.upgrade()
+            && let Some(this) = self.weak_self.upgrade()
         {
             let (now, events) = self.player.borrow().moment();
             Self::start_background_seek(&this, now, events);
@@ -125,7 +129,7 @@ impl Inner {
 
     /// Seeks the second run to the first run's time. Returns `false` if that would block for too long.
     fn try_align_second(&self) -> bool {
-        let Role::First(second) = &self.role else { return true };
+        let ComparisonRole::First(second) = &self.role else { return true };
         let (first, mut second) = (self.player.borrow(), second.borrow_mut());
         let now = first.now();
         let Some(second) = second.as_mut().filter(|second| second.comparison.includes(now)) else { return true };
@@ -152,7 +156,7 @@ impl Inner {
         let mut first = self.player.borrow_mut();
         first.seek(now);
         // If a question stopped the first run early, leave `synced_at` stale so that the second run is realigned.
-        if let Role::First(second) = &self.role
+        if let ComparisonRole::First(second) = &self.role
             && let Some(second) = second.borrow_mut().as_mut().filter(|_| first.now() == now)
         {
             second.synced_at = Some((first.version(), now));

@@ -27,14 +27,14 @@ use monscope_core::view::still::Window;
 use monscope_core::view::{Recording, Scene, Source};
 
 use crate::page::browser::prefers_reduced_motion;
-use comparison::Role;
-use playback::{Frame, Playback, PlaybackTarget, reschedule};
+use comparison::ComparisonRole;
+use playback::{Frame, Playback, PlaybackTarget, reschedule_frames};
 use refresh_rate::DueUpdate;
 pub use subscription::{Pace, Subscription, use_run, use_run_at};
 
 /// A shared handle to the run that a page shows.
 #[derive(Clone)]
-pub struct RunHandle(Rc<Inner>);
+pub struct RunHandle(Rc<RunState>);
 
 impl PartialEq for RunHandle {
     fn eq(&self, other: &Self) -> bool {
@@ -63,9 +63,9 @@ pub struct Revision {
     pub explained_event: Option<EventId>,
 }
 
-struct Inner {
-    this: Weak<Self>,
-    role: Role,
+struct RunState {
+    weak_self: Weak<Self>,
+    role: ComparisonRole,
     comparison_updater: Cell<fn(&Self)>,
     player: RefCell<Player>,
     /// The run's phases, computed on first use.
@@ -87,23 +87,23 @@ struct Inner {
     src: RefCell<Option<Rc<str>>>,
     story: story::StoryState,
     /// The runs that were replaced, oldest first.
-    previous: RefCell<Vec<previous::PreviousRun>>,
+    previous_runs: RefCell<Vec<previous::PreviousRun>>,
     /// A seek that is too long for one frame.
     background_seek: RefCell<Option<seek::BackgroundSeek>>,
     export_progress: Cell<Option<u8>>,
-    scene: RefCell<Option<(u64, Rc<Scene>)>>,
+    cached_scene: RefCell<Option<(u64, Rc<Scene>)>>,
     timeline_view: Cell<Option<(Window, f32)>>,
     drawn_version: Cell<u64>,
     subscribers: subscription::Subscribers,
 }
 
 /// Suspends playback until it is dropped, without changing [`RunHandle::is_playing`].
-pub struct PauseGuard(Weak<Inner>);
+pub struct PauseGuard(Weak<RunState>);
 
 impl Drop for PauseGuard {
     fn drop(&mut self) {
         if let Some(inner) = self.0.upgrade() {
-            Inner::set_guard_count(&inner, inner.playback.guard_count.get() - 1);
+            RunState::set_pause_guard_count(&inner, inner.playback.pause_guard_count.get() - 1);
         }
     }
 }
@@ -111,20 +111,20 @@ impl Drop for PauseGuard {
 impl RunHandle {
     /// Creates a run that is paused at the start of the scenario.
     pub fn new(scenario: Scenario) -> Self {
-        let run = Self::single(scenario);
-        run.0.comparison_updater.set(Inner::update_comparison);
+        let run = Self::without_comparison(scenario);
+        run.0.comparison_updater.set(RunState::update_comparison);
         run.0.update_comparison();
         run
     }
 
     /// Like [`Self::new`], but never creates a second run, so that the figure's wasm omits the comparison code.
-    pub fn single(scenario: Scenario) -> Self {
-        Self::with_role(new_player(scenario), Rc::default(), Role::First(Box::default()))
+    pub fn without_comparison(scenario: Scenario) -> Self {
+        Self::with_role(new_player(scenario), Rc::default(), ComparisonRole::First(Box::default()))
     }
 
-    fn with_role(player: Player, playback: Rc<Playback>, role: Role) -> Self {
-        Self(Rc::new_cyclic(|this| Inner {
-            this: this.clone(),
+    fn with_role(player: Player, playback: Rc<Playback>, role: ComparisonRole) -> Self {
+        Self(Rc::new_cyclic(|this| RunState {
+            weak_self: this.clone(),
             role,
             comparison_updater: Cell::new(|_| {}),
             loop_range: Cell::new(authored_loop(player.scenario())),
@@ -139,10 +139,10 @@ impl RunHandle {
             revision: Cell::default(),
             src: RefCell::new(None),
             story: story::StoryState::default(),
-            previous: RefCell::default(),
+            previous_runs: RefCell::default(),
             background_seek: RefCell::new(None),
             export_progress: Cell::new(None),
-            scene: RefCell::new(None),
+            cached_scene: RefCell::new(None),
             timeline_view: Cell::new(None),
             drawn_version: Cell::new(0),
             subscribers: RefCell::default(),
@@ -155,7 +155,7 @@ impl RunHandle {
 
     /// The current scene. It is cached between events, so its time may lag.
     pub fn scene(&self) -> Rc<Scene> {
-        self.with_source(|source| match &mut *self.0.scene.borrow_mut() {
+        self.with_source(|source| match &mut *self.0.cached_scene.borrow_mut() {
             Some((version, scene)) if *version == source.version() => scene.clone(),
             cached => {
                 let mut scene = source.scene();
@@ -168,18 +168,18 @@ impl RunHandle {
     }
 
     pub fn revision(&self) -> Revision {
-        let own = self.0.revision.get();
-        let Some(first) = self.0.first().map(|first| first.revision.get()) else { return own };
+        let own_revision = self.0.revision.get();
+        let Some(first) = self.0.first().map(|first| first.revision.get()) else { return own_revision };
         Revision {
-            loads: first.loads + own.loads,
-            last_logged: own.last_logged,
-            explained_event: own.explained_event,
+            loads: first.loads + own_revision.loads,
+            last_logged: own_revision.last_logged,
+            explained_event: own_revision.explained_event,
             ..first
         }
     }
 
     pub fn is_playing(&self) -> bool {
-        self.0.playback.playing.get()
+        self.0.playback.is_playing.get()
     }
 
     /// Whether the page was asked not to play automatically.
@@ -200,7 +200,7 @@ impl RunHandle {
 
     /// Whether a [`PauseGuard`] is suspending playback, for example while a menu is open.
     pub fn is_suspended(&self) -> bool {
-        self.0.playback.guard_count.get() > 0
+        self.0.playback.pause_guard_count.get() > 0
     }
 
     pub fn clock(&self) -> Ref<'_, Clock> {
@@ -233,18 +233,18 @@ impl RunHandle {
         })
     }
 
-    pub fn set_playing(&self, playing: bool) {
+    pub fn set_playing(&self, is_playing: bool) {
         if let Some(first) = self.0.first() {
-            return Self(first).set_playing(playing);
+            return Self(first).set_playing(is_playing);
         }
-        self.0.playback.playing.set(playing);
+        self.0.playback.is_playing.set(is_playing);
         if !self.is_recorded() {
-            self.0.on_story_playback(playing);
-        } else if playing && self.with_source(|source| source.now() >= source.end()) {
+            self.0.on_story_playback(is_playing);
+        } else if is_playing && self.with_source(|source| source.now() >= source.end()) {
             self.0.with_source_mut(|source| source.seek(Time::ZERO));
         }
         self.0.after_command();
-        reschedule(&self.0);
+        reschedule_frames(&self.0);
     }
 
     pub fn set_autoplay_disabled(&self, is_disabled: bool) {
@@ -253,20 +253,20 @@ impl RunHandle {
 
     pub fn suspend(&self) -> PauseGuard {
         let Self(first) = self.first();
-        Inner::set_guard_count(&first, first.playback.guard_count.get() + 1);
+        RunState::set_pause_guard_count(&first, first.playback.pause_guard_count.get() + 1);
         PauseGuard(Rc::downgrade(&first))
     }
 
     /// Records whether the page is on screen. Playback is suspended while it is not.
     pub fn set_visible(&self, is_visible: bool) {
         self.0.playback.is_off_screen.set(!is_visible);
-        reschedule(&self.0);
+        reschedule_frames(&self.0);
     }
 
     /// Adds a breakpoint that pauses when `condition` becomes true. Accepts `expect` syntax, or a form like
     /// `outage >= 10s`.
-    pub fn add_breakpoint(&self, text: &str) -> Result<(), DocError> {
-        let result = self.0.player.borrow_mut().stop_when(text);
+    pub fn add_breakpoint(&self, condition: &str) -> Result<(), DocError> {
+        let result = self.0.player.borrow_mut().stop_when(condition);
         self.0.after_command();
         result
     }
@@ -344,10 +344,10 @@ impl RunHandle {
     pub fn reload(&self, scenario: Scenario, at: Time) {
         self.set_scenario(scenario);
         if !seek::seek_blocking(&mut self.player_mut(), at) {
-            Inner::start_background_seek(&self.0, at, None);
+            RunState::start_background_seek(&self.0, at, None);
         }
         self.0.after_load();
-        reschedule(&self.0);
+        reschedule_frames(&self.0);
     }
 
     /// Renders everything that depends on the run again.
@@ -372,11 +372,11 @@ fn new_player(scenario: Scenario) -> Player {
 
 /// Returns the time range of the first loop that the scenario defines.
 fn authored_loop(scenario: &Scenario) -> Option<(Time, Time)> {
-    let section = scenario.loops.first()?;
-    Some((section.from, section.to))
+    let first_loop = scenario.loops.first()?;
+    Some((first_loop.from, first_loop.to))
 }
 
-impl Inner {
+impl RunState {
     fn update_revision(&self, change: impl FnOnce(&mut Revision)) {
         let mut revision = self.revision.get();
         change(&mut revision);
@@ -384,7 +384,7 @@ impl Inner {
     }
 
     fn after_load(&self) {
-        self.scene.take();
+        self.cached_scene.take();
         self.phases.take();
         self.update_revision(|revision| revision.loads += 1);
         self.after_seek();
@@ -409,8 +409,8 @@ impl Inner {
         self.comparison_updater.get()(self);
         self.align_second();
         self.update_revision(|revision| revision.commands += 1);
-        self.each_run(Self::update_log);
-        self.each_run(Self::update_explained);
+        self.for_each_run(Self::update_log);
+        self.for_each_run(Self::update_explained_event);
         self.redraw(true);
     }
 
@@ -426,7 +426,7 @@ impl Inner {
 
     /// Shows a new event in the cluster view at once. The panels are more expensive and follow on their own schedule.
     fn redraw_cluster(&self) {
-        self.each_run(|run| drop(run.scene.take()));
+        self.for_each_run(|run| drop(run.cached_scene.take()));
         self.drawn_version.set(self.version());
         self.notify(Pace::Frame);
         self.notify(Pace::Picture);
@@ -434,7 +434,7 @@ impl Inner {
 
     /// Redraws the cluster and the countdowns, and optionally the text around them.
     fn redraw(&self, with_text: bool) {
-        self.each_run(|run| drop(run.scene.take()));
+        self.for_each_run(|run| drop(run.cached_scene.take()));
         self.drawn_version.set(self.version());
         self.update_revision(|revision| revision.redraws += 1);
         if !self.is_recorded() {
@@ -451,16 +451,16 @@ impl Inner {
     }
 
     /// Makes the latest election event the one to explain.
-    fn update_explained(&self) {
+    fn update_explained_event(&self) {
         let player = self.player.borrow();
         let latest = player.latest_of_interest().map(|event| event.id);
         self.update_revision(|revision| revision.explained_event = latest);
     }
 
-    fn set_guard_count(this: &Rc<Self>, count: u32) {
-        this.playback.guard_count.set(count);
+    fn set_pause_guard_count(this: &Rc<Self>, count: u32) {
+        this.playback.pause_guard_count.set(count);
         this.after_command();
-        reschedule(this);
+        reschedule_frames(this);
     }
 
     /// Plays for `real_us` microseconds of wall-clock time. Returns whether the view needs redrawing.
@@ -483,7 +483,7 @@ impl Inner {
     }
 }
 
-impl PlaybackTarget for Inner {
+impl PlaybackTarget for RunState {
     fn playback(&self) -> &Playback {
         &self.playback
     }
@@ -494,13 +494,14 @@ impl PlaybackTarget for Inner {
 
     fn advance(&self, frame: Frame) {
         let (in_steps, is_recorded) = (prefers_reduced_motion(), self.is_recorded());
-        let (stop, fast_forward) = match self.playback.stop.get() {
+        let (stop_time, fast_forward) = match self.playback.stop_time.get() {
             _ if is_recorded => (None, false),
-            Some(stop) => (Some(stop), self.prepare_stop(stop)),
+            Some(stop_time) => (Some(stop_time), self.prepare_stop(stop_time)),
             None => {
-                let note = self.next_story_stop();
-                let end = self.real_run_end().filter(|_| note.is_none()).inspect(|end| _ = self.prepare_stop(*end));
-                (note.or(end), note.is_some() && self.player.borrow().step_told() > Some(0))
+                let story_stop = self.next_story_stop();
+                let end =
+                    self.real_run_end().filter(|_| story_stop.is_none()).inspect(|end| _ = self.prepare_stop(*end));
+                (story_stop.or(end), story_stop.is_some() && self.player.borrow().step_told() > Some(0))
             }
         };
         let has_moved = {
@@ -513,11 +514,11 @@ impl PlaybackTarget for Inner {
         }
         self.align_second();
         let (now, is_stopped) = self.with_source(|source| (source.now(), source.is_stopped()));
-        let section = if is_recorded { self.replay_loop_range.get() } else { self.active_loop() };
-        let loop_start = section.filter(|(_, to)| now >= *to).map(|(from, _)| from);
+        let loop_range = if is_recorded { self.replay_loop_range.get() } else { self.active_loop() };
+        let loop_start = loop_range.filter(|(_, to)| now >= *to).map(|(from, _)| from);
         // A recording stops at its end, unless a loop ends there too.
-        if stop.is_some_and(|at| now >= at) || is_stopped && !(is_recorded && loop_start.is_some()) {
-            self.playback.playing.set(false);
+        if stop_time.is_some_and(|at| now >= at) || is_stopped && !(is_recorded && loop_start.is_some()) {
+            self.playback.is_playing.set(false);
             return self.after_command();
         }
         if let Some(from) = loop_start {
@@ -529,16 +530,16 @@ impl PlaybackTarget for Inner {
             return self.after_command();
         }
         let has_new_event = self.version() != self.drawn_version.get();
-        match self.playback.schedule.due(frame.now_ms) {
-            DueUpdate::Countdowns { text } => self.redraw(text),
+        match self.playback.refresh_schedule.take_due_update(frame.now_ms) {
+            DueUpdate::Countdowns { with_text } => self.redraw(with_text),
             DueUpdate::Log => {
-                self.each_run(Self::update_log);
+                self.for_each_run(Self::update_log);
                 self.update_revision(|revision| revision.redraws += 1);
                 self.notify(Pace::Text);
                 self.redraw_cluster();
             }
-            DueUpdate::Nothing if has_new_event => self.redraw_cluster(),
-            DueUpdate::Nothing => self.notify(Pace::Frame),
+            DueUpdate::AnimationOnly if has_new_event => self.redraw_cluster(),
+            DueUpdate::AnimationOnly => self.notify(Pace::Frame),
         }
     }
 }

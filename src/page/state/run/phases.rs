@@ -5,7 +5,7 @@ use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::{Clock, Player};
 use monscope_core::view::Direction;
 
-use super::{Inner, RunHandle};
+use super::{RunHandle, RunState};
 
 /// Length of the final part of a steady phase that plays in real time when playing to a stop. The rest is
 /// fast-forwarded.
@@ -14,7 +14,7 @@ const REAL_TIME_LEAD_IN: Span = Span::from_secs(2);
 impl RunHandle {
     /// Makes playback pause at `at`.
     pub fn stop_at(&self, at: Time) {
-        self.0.playback.stop.set(Some(at));
+        self.0.playback.stop_time.set(Some(at));
     }
 
     /// Reads the phases of the simulation, brought up to date with the player.
@@ -69,7 +69,7 @@ impl RunHandle {
     }
 }
 
-impl Inner {
+impl RunState {
     /// Keeps the next frame from passing `stop`. Returns whether a steady phase should be fast-forwarded.
     pub(super) fn prepare_stop(&self, stop: Time) -> bool {
         self.with_phases_mut(|player, phases| {

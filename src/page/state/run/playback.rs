@@ -44,37 +44,39 @@ pub(super) struct Playback {
     /// Whether `clock` drives a simulation. Otherwise `phase_clock` does, and only the speed of `clock` applies.
     pub is_real_time: Cell<bool>,
     pub phase_clock: RefCell<PhaseClock>,
-    pub playing: Cell<bool>,
+    pub is_playing: Cell<bool>,
     /// An explicit time at which playback pauses. Overrides the next step of a story.
-    pub stop: Cell<Option<Time>>,
+    pub stop_time: Cell<Option<Time>>,
     pub is_off_screen: Cell<bool>,
     /// The number of live `PauseGuard`s.
-    pub guard_count: Cell<u32>,
+    pub pause_guard_count: Cell<u32>,
 
-    pub schedule: RefreshSchedule,
-    request: RefCell<Option<AnimationFrame>>,
+    pub refresh_schedule: RefreshSchedule,
+    frame_request: RefCell<Option<AnimationFrame>>,
     last_frame_ms: Cell<Option<f64>>,
 }
 
 /// Starts or stops the frame loop to match the current state. No frames are requested while playback is paused.
-pub(super) fn reschedule(target: &Rc<impl PlaybackTarget + 'static>) {
+pub(super) fn reschedule_frames(target: &Rc<impl PlaybackTarget + 'static>) {
     target.playback().last_frame_ms.set(None);
     request_frame(target);
 }
 
 fn request_frame(target: &Rc<impl PlaybackTarget + 'static>) {
     let playback = target.playback();
-    let is_running =
-        playback.playing.get() && !playback.is_off_screen.get() && playback.guard_count.get() == 0 && !target.is_busy();
-    let weak = Rc::downgrade(target);
+    let is_running = playback.is_playing.get()
+        && !playback.is_off_screen.get()
+        && playback.pause_guard_count.get() == 0
+        && !target.is_busy();
+    let weak_target = Rc::downgrade(target);
     let on_frame = move |now_ms: f64| {
-        if let Some(target) = Weak::upgrade(&weak) {
+        if let Some(target) = Weak::upgrade(&weak_target) {
             let last_ms = target.playback().last_frame_ms.replace(Some(now_ms)).unwrap_or(now_ms);
-            if target.playback().playing.get() {
+            if target.playback().is_playing.get() {
                 target.advance(Frame { now_ms, elapsed_ms: now_ms - last_ms });
             }
             request_frame(&target);
         }
     };
-    *playback.request.borrow_mut() = is_running.then(|| request_animation_frame(on_frame));
+    *playback.frame_request.borrow_mut() = is_running.then(|| request_animation_frame(on_frame));
 }

@@ -7,7 +7,7 @@ use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 
-use super::{Inner, RunHandle};
+use super::{RunHandle, RunState};
 
 const MAX_PREVIOUS_RUNS: usize = 16;
 
@@ -17,52 +17,52 @@ pub(super) struct PreviousRun {
     /// The playback position, as returned by [`RunHandle::target_moment`].
     pub(super) moment: (Time, Option<u32>),
     pub(super) loop_range: Option<(Time, Time)>,
-    pub(super) playing: bool,
+    pub(super) was_playing: bool,
     pub(super) pauses_at_notes: bool,
     pub(super) src: Option<Rc<str>>,
     /// The progress in the lesson, as encoded by [`Lesson::bookmark`].
-    pub(super) lesson: String,
+    pub(super) lesson_bookmark: String,
 }
 
 impl RunHandle {
     /// Loads a scenario at its start, and remembers the current run.
     pub fn replace(&self, scenario: Scenario) {
-        self.0.remember(self.snapshot());
+        self.0.push_previous_run(self.snapshot());
         self.load(scenario);
     }
 
     /// Remembers a run as if it had just been replaced.
-    pub fn push_previous(&self, scenario: Scenario, moment: (Time, Option<u32>), playing: bool) {
-        let lesson = String::new();
-        self.0.remember(PreviousRun {
+    pub fn push_previous(&self, scenario: Scenario, moment: (Time, Option<u32>), was_playing: bool) {
+        let lesson_bookmark = String::new();
+        self.0.push_previous_run(PreviousRun {
             scenario,
             moment,
             loop_range: None,
-            playing,
+            was_playing,
             src: None,
             pauses_at_notes: false,
-            lesson,
+            lesson_bookmark,
         });
     }
 
     /// Reads the scenario that [`Self::restore_previous`] would restore, if there is one.
     pub fn with_previous<T>(&self, read: impl FnOnce(&Scenario) -> T) -> Option<T> {
-        let previous = self.0.previous.borrow();
-        previous.last().map(|last| read(&last.scenario))
+        let previous = self.0.previous_runs.borrow();
+        previous.last().map(|saved| read(&saved.scenario))
     }
 
     /// Restores the most recently replaced run. Returns whether there was one.
     pub fn restore_previous(&self) -> bool {
-        let last = self.0.previous.borrow_mut().pop();
-        last.map(|last| self.resume(last)).is_some()
+        let saved = self.0.previous_runs.borrow_mut().pop();
+        saved.map(|saved| self.restore_run(saved)).is_some()
     }
 
     /// Swaps the current run for the latest replaced one that matches. Returns whether there was one.
-    pub fn restore_latest(&self, matches: impl Fn(&Scenario) -> bool) -> bool {
-        let index = self.0.previous.borrow().iter().rposition(|run| matches(&run.scenario));
-        let Some(run) = index.map(|index| self.0.previous.borrow_mut().remove(index)) else { return false };
-        self.0.remember(self.snapshot());
-        self.resume(run);
+    pub fn restore_latest(&self, predicate: impl Fn(&Scenario) -> bool) -> bool {
+        let index = self.0.previous_runs.borrow().iter().rposition(|run| predicate(&run.scenario));
+        let Some(run) = index.map(|index| self.0.previous_runs.borrow_mut().remove(index)) else { return false };
+        self.0.push_previous_run(self.snapshot());
+        self.restore_run(run);
         true
     }
 
@@ -71,30 +71,30 @@ impl RunHandle {
             scenario: self.with_player(Player::as_made),
             moment: self.target_moment(),
             loop_range: self.loop_range(),
-            playing: self.is_playing(),
+            was_playing: self.is_playing(),
             src: self.src(),
             pauses_at_notes: self.story().pauses_at_notes(),
-            lesson: self.story().with_lesson(Lesson::bookmark),
+            lesson_bookmark: self.story().with_lesson(Lesson::bookmark),
         }
     }
 
-    fn resume(&self, last: PreviousRun) {
-        let (at, events) = last.moment;
+    fn restore_run(&self, saved: PreviousRun) {
+        let (at, events) = saved.moment;
         self.show_recording(None);
-        self.story().set_pauses_at_notes(last.pauses_at_notes.then_some(Time::ZERO));
-        self.load(last.scenario);
-        self.story().restore_bookmark(&last.lesson);
-        self.set_src(last.src);
-        self.0.loop_range.set(last.loop_range);
+        self.story().set_pauses_at_notes(saved.pauses_at_notes.then_some(Time::ZERO));
+        self.load(saved.scenario);
+        self.story().restore_bookmark(&saved.lesson_bookmark);
+        self.set_src(saved.src);
+        self.0.loop_range.set(saved.loop_range);
         self.story().skip_questions_before(at);
         self.go_to_moment(at, events);
-        self.set_playing(last.playing);
+        self.set_playing(saved.was_playing);
     }
 }
 
-impl Inner {
-    pub(super) fn remember(&self, run: PreviousRun) {
-        let mut previous = self.previous.borrow_mut();
+impl RunState {
+    pub(super) fn push_previous_run(&self, run: PreviousRun) {
+        let mut previous = self.previous_runs.borrow_mut();
         if previous.len() == MAX_PREVIOUS_RUNS {
             previous.remove(0);
         }

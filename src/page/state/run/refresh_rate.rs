@@ -14,10 +14,10 @@ const LOG_INTERVAL_MS: f64 = 1_000.0;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum DueUpdate {
     /// No text is due; only the animation advances.
-    Nothing,
+    AnimationOnly,
     /// The countdowns, and optionally the text around the cluster.
     Countdowns {
-        text: bool,
+        with_text: bool,
     },
     Log,
 }
@@ -31,20 +31,20 @@ pub(super) struct RefreshSchedule {
 
 impl RefreshSchedule {
     /// Returns the update that is due at `now_ms`, and restarts its interval.
-    pub(super) fn due(&self, now: f64) -> DueUpdate {
-        let is_due = |last: &Cell<f64>, interval_ms| {
-            let due = now - last.get() >= interval_ms;
-            last.set(if due { now } else { last.get() });
-            due
+    pub(super) fn take_due_update(&self, now_ms: f64) -> DueUpdate {
+        let restart_if_due = |last_update_ms: &Cell<f64>, interval_ms| {
+            let has_elapsed = now_ms - last_update_ms.get() >= interval_ms;
+            last_update_ms.set(if has_elapsed { now_ms } else { last_update_ms.get() });
+            has_elapsed
         };
         // The log is expensive, so it gets a frame of its own.
-        if is_due(&self.last_log_ms, LOG_INTERVAL_MS) {
+        if restart_if_due(&self.last_log_ms, LOG_INTERVAL_MS) {
             return DueUpdate::Log;
         }
-        if is_due(&self.last_countdown_ms, COUNTDOWN_INTERVAL_MS) {
-            let text = is_due(&self.last_text_ms, TEXT_INTERVAL_MS);
-            return DueUpdate::Countdowns { text };
+        if restart_if_due(&self.last_countdown_ms, COUNTDOWN_INTERVAL_MS) {
+            let with_text = restart_if_due(&self.last_text_ms, TEXT_INTERVAL_MS);
+            return DueUpdate::Countdowns { with_text };
         }
-        DueUpdate::Nothing
+        DueUpdate::AnimationOnly
     }
 }

@@ -7,26 +7,26 @@ use gloo_render::{AnimationFrame, request_animation_frame};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 
-use super::{Inner, RunHandle, reschedule};
+use super::{RunHandle, RunState, reschedule_frames};
 use crate::page::browser::now_ms;
 
 /// Maximum time that a seek may block the page. A longer seek continues in the background.
 const MAX_BLOCKING_MS: f64 = 100.0;
 
 /// The time per frame for a background seek.
-const SLICE_MS: f64 = 10.0;
+const FRAME_BUDGET_MS: f64 = 10.0;
 
 const PROGRESS_INTERVAL_MS: f64 = 400.0;
 
 /// The number of simulation steps between two checks of the deadline.
-const STEPS_PER_CHECK: usize = 500;
+const STEPS_PER_BATCH: usize = 500;
 
 pub(super) struct BackgroundSeek {
     to: Time,
     /// The event count of the target, which distinguishes positions at the same time. See [`Player::moment`].
     events: Option<u32>,
-    reported_ms: f64,
-    frame: Option<AnimationFrame>,
+    last_progress_ms: f64,
+    frame_request: Option<AnimationFrame>,
 }
 
 impl RunHandle {
@@ -42,10 +42,10 @@ impl RunHandle {
     /// Seeks to a [`Player::moment`].
     pub fn go_to_moment(&self, to: Time, events: Option<u32>) {
         self.0.background_seek.take();
-        if self.0.seek_for(to, MAX_BLOCKING_MS) {
+        if self.0.seek_within_budget(to, MAX_BLOCKING_MS) {
             self.0.player.borrow_mut().go_to_moment(to, events);
         } else {
-            Inner::start_background_seek(&self.0, to, events);
+            RunState::start_background_seek(&self.0, to, events);
         }
         self.0.after_seek();
     }
@@ -68,7 +68,7 @@ impl RunHandle {
     pub fn cancel_seek(&self) -> bool {
         let was_seeking = self.0.abort_seek();
         if was_seeking {
-            self.0.playback.playing.set(false);
+            self.0.playback.is_playing.set(false);
             self.0.after_seek();
         }
         was_seeking
@@ -85,46 +85,47 @@ impl RunHandle {
         if let Some(BackgroundSeek { to, events, .. }) = self.0.background_seek.take() {
             self.0.player.borrow_mut().go_to_moment(to, events);
             self.0.after_seek();
-            reschedule(&self.0);
+            reschedule_frames(&self.0);
         }
     }
 }
 
 /// Seeks for at most `MAX_BLOCKING_MS`. Returns whether the player reached `to`.
 pub(super) fn seek_blocking(player: &mut Player, to: Time) -> bool {
-    repeat_for(MAX_BLOCKING_MS, || player.seek_on(to, STEPS_PER_CHECK))
+    repeat_within_budget(MAX_BLOCKING_MS, || player.seek_on(to, STEPS_PER_BATCH))
 }
 
 /// Calls `step` until it returns `true` or the time is up.
-fn repeat_for(budget_ms: f64, mut step: impl FnMut() -> bool) -> bool {
-    let deadline = now_ms() + budget_ms;
+fn repeat_within_budget(budget_ms: f64, mut step: impl FnMut() -> bool) -> bool {
+    let deadline_ms = now_ms() + budget_ms;
     loop {
         if step() {
             return true;
         }
-        if now_ms() >= deadline {
+        if now_ms() >= deadline_ms {
             return false;
         }
     }
 }
 
-impl Inner {
+impl RunState {
     pub(super) fn start_background_seek(this: &Rc<Self>, to: Time, events: Option<u32>) {
-        *this.background_seek.borrow_mut() = Some(BackgroundSeek { to, events, reported_ms: now_ms(), frame: None });
+        *this.background_seek.borrow_mut() =
+            Some(BackgroundSeek { to, events, last_progress_ms: now_ms(), frame_request: None });
         // Suspends playback during the seek.
-        reschedule(this);
+        reschedule_frames(this);
         Self::request_seek_frame(this);
     }
 
     /// Seeks for at most `budget_ms`. Returns whether the target was reached.
-    fn seek_for(&self, to: Time, budget_ms: f64) -> bool {
+    fn seek_within_budget(&self, to: Time, budget_ms: f64) -> bool {
         let second = self.second();
         let mut player = self.player.borrow_mut();
-        repeat_for(budget_ms, || {
+        repeat_within_budget(budget_ms, || {
             // The second run catches up first, because it can need many more steps for the same time.
             let catch_up =
-                |second: &RunHandle| second.0.player.borrow_mut().seek_on(player.now().min(to), STEPS_PER_CHECK);
-            second.as_ref().is_none_or(catch_up) && player.seek_on(to, STEPS_PER_CHECK)
+                |second: &RunHandle| second.0.player.borrow_mut().seek_on(player.now().min(to), STEPS_PER_BATCH);
+            second.as_ref().is_none_or(catch_up) && player.seek_on(to, STEPS_PER_BATCH)
         })
     }
 
@@ -143,19 +144,19 @@ impl Inner {
     }
 
     fn request_seek_frame(this: &Rc<Self>) {
-        let weak = Rc::downgrade(this);
-        let frame = request_animation_frame(move |now_ms| {
-            if let Some(inner) = weak.upgrade() {
+        let weak_run = Rc::downgrade(this);
+        let frame_request = request_animation_frame(move |now_ms| {
+            if let Some(inner) = weak_run.upgrade() {
                 inner.continue_seek(now_ms);
                 if inner.background_seek.borrow().is_some() {
                     Self::request_seek_frame(&inner);
                 } else {
-                    reschedule(&inner);
+                    reschedule_frames(&inner);
                 }
             }
         });
         if let Some(seek) = &mut *this.background_seek.borrow_mut() {
-            seek.frame = Some(frame);
+            seek.frame_request = Some(frame_request);
         }
     }
 
@@ -163,15 +164,15 @@ impl Inner {
         let Some(mut seek) = self.background_seek.take() else {
             return;
         };
-        if self.seek_for(seek.to, SLICE_MS) {
+        if self.seek_within_budget(seek.to, FRAME_BUDGET_MS) {
             let mut player = self.player.borrow_mut();
             player.go_to_moment(seek.to, seek.events);
             drop(player);
             return self.after_seek();
         }
-        let is_report_due = now_ms - seek.reported_ms >= PROGRESS_INTERVAL_MS;
+        let is_report_due = now_ms - seek.last_progress_ms >= PROGRESS_INTERVAL_MS;
         if is_report_due {
-            seek.reported_ms = now_ms;
+            seek.last_progress_ms = now_ms;
         }
         *self.background_seek.borrow_mut() = Some(seek);
         if is_report_due {

@@ -6,7 +6,7 @@ use monscope_core::mon::Time;
 use monscope_core::view::still::Window;
 use monscope_core::view::{Recording, Replay, Source};
 
-use super::{Inner, RunHandle};
+use super::{RunHandle, RunState};
 
 impl RunHandle {
     /// Pauses and shows the end of `recording`. Passing `None` returns to the simulation, which is left unchanged.
@@ -16,13 +16,13 @@ impl RunHandle {
         }
         self.finish_seek();
         let inner = &self.0;
-        inner.playback.playing.set(false);
+        inner.playback.is_playing.set(false);
         inner.replay_loop_range.take();
         inner.set_recording(recording);
         inner.update_revision(|revision| revision.sources += 1);
-        inner.scene.take();
+        inner.cached_scene.take();
         inner.after_seek();
-        super::reschedule(inner);
+        super::reschedule_frames(inner);
     }
 
     pub fn recording(&self) -> Option<Rc<Recording>> {
@@ -52,7 +52,7 @@ impl RunHandle {
     }
 }
 
-impl Inner {
+impl RunState {
     pub(super) fn set_recording(&self, recording: Option<Rc<Recording>>) {
         self.replay.replace(recording.clone().map(|recording| Box::new(Replay::new(recording)) as Box<dyn Source>));
         self.recording.replace(recording);

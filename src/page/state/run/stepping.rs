@@ -4,7 +4,7 @@ use monscope_core::mon::Time;
 use monscope_core::sim::EventId;
 use monscope_core::view::{Direction, Stride};
 
-use super::{RunHandle, reschedule};
+use super::{RunHandle, reschedule_frames};
 
 impl RunHandle {
     /// Pauses right after a known event.
@@ -36,13 +36,13 @@ impl RunHandle {
     pub(super) fn pause_for_step(&self) {
         let Self(first) = self.first();
         first.abort_seek();
-        first.playback.playing.set(false);
-        reschedule(&first);
+        first.playback.is_playing.set(false);
+        reschedule_frames(&first);
     }
 
     /// Restores the run that was discarded when the user rewound and applied a new action.
     pub fn return_to_abandoned_run(&self) {
-        self.0.playback.playing.set(false);
+        self.0.playback.is_playing.set(false);
         let until = self.player_mut().turn_to_left();
         if let Some(until) = until {
             self.go_to(until);

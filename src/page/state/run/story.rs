@@ -7,16 +7,16 @@ use monscope_core::lesson::{AnswerReport, Command, Lesson, Phase};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 
-use super::{Inner, RunHandle};
+use super::{RunHandle, RunState};
 
 #[derive(Default)]
 pub(super) struct StoryState {
     /// If set, playback pauses at each note after this time.
-    pauses_at_notes: Cell<Option<Time>>,
+    pause_at_notes_after: Cell<Option<Time>>,
     /// The lesson's state machine, created on first use.
     lesson: RefCell<Option<Lesson>>,
     /// Whether the same lesson is being reloaded, in which case its progress is kept.
-    restarting: Cell<bool>,
+    is_restarting: Cell<bool>,
     /// The simulated time at the start of the current frame.
     frame_start: Cell<Time>,
 }
@@ -38,7 +38,7 @@ impl StoryHandle<'_> {
     }
 
     /// Whether any question is still unanswered.
-    pub fn has_unanswered(&self) -> bool {
+    pub fn has_unanswered_questions(&self) -> bool {
         self.with_lesson(|lesson, _| lesson.has_unanswered())
     }
 
@@ -64,21 +64,21 @@ impl StoryHandle<'_> {
 
     /// The instant of the current step of a story or lesson, or the start of its task.
     pub fn step_time(&self) -> Option<Time> {
-        let step = |lesson: &Lesson, player: &Player| match lesson.phase(player) {
+        let time_of_step = |lesson: &Lesson, player: &Player| match lesson.phase(player) {
             Phase::Left => None,
             Phase::Task(task_index, _) => Some(player.scenario().asks[task_index].at),
             _ => lesson.step_index(player).map(|index| lesson.steps()[index].at),
         };
-        self.with_lesson(step).filter(|_| self.run.0.has_story())
+        self.with_lesson(time_of_step).filter(|_| self.run.0.has_story())
     }
 
     /// Makes playback pause at each note later than `after`. `None` disables these pauses.
     pub fn set_pauses_at_notes(&self, after: Option<Time>) {
-        self.run.0.story.pauses_at_notes.set(after);
+        self.run.0.story.pause_at_notes_after.set(after);
     }
 
     pub fn pauses_at_notes(&self) -> bool {
-        self.run.0.notes_after().is_some()
+        self.run.0.note_pauses_start().is_some()
     }
 
     /// Skips the questions before `from`. Call this before seeking to a time that a URL names.
@@ -116,8 +116,8 @@ impl StoryHandle<'_> {
     }
 
     /// Pauses at a step, or at the first open question before it.
-    pub fn go_to_step(&self, step: usize) {
-        self.command(Command::GoTo(step));
+    pub fn go_to_step(&self, step_index: usize) {
+        self.command(Command::GoTo(step_index));
     }
 
     /// Returns to the story where the user left it. Undo brings their run back.
@@ -126,16 +126,16 @@ impl StoryHandle<'_> {
     }
 
     pub fn command(&self, command: Command) {
-        let playing = self.run.is_playing();
+        let is_playing = self.run.is_playing();
         // Save the run for Undo only if it has user actions. Do so first, because the command may end the task.
         let snapshot = (self.run.with_player(Player::by_hand) > 0).then(|| self.run.snapshot());
-        let Some(plan) = self.run.0.with_lesson_mut(|lesson, player| lesson.handle(command, player, playing)) else {
+        let Some(plan) = self.run.0.with_lesson_mut(|lesson, player| lesson.handle(command, player, is_playing)) else {
             return;
         };
         if plan.restart {
             let (scenario, src) = (self.run.with_player(|player| player.begun_anew(false)), self.run.src());
-            self.run.0.story.restarting.set(true);
-            snapshot.into_iter().for_each(|run| self.run.0.remember(run));
+            self.run.0.story.is_restarting.set(true);
+            snapshot.into_iter().for_each(|run| self.run.0.push_previous_run(run));
             self.run.load(scenario);
             self.run.set_src(src);
         }
@@ -163,7 +163,7 @@ impl RunHandle {
     }
 }
 
-impl Inner {
+impl RunState {
     fn with_lesson<T>(&self, read: impl FnOnce(&Lesson, &Player) -> T) -> T {
         let player = self.player.borrow();
         if let Some(lesson) = &*self.story.lesson.borrow() {
@@ -179,21 +179,21 @@ impl Inner {
 
     /// Attaches the lesson to a newly loaded scenario. Progress is kept only if the same lesson is restarting.
     pub(super) fn on_story_loaded(&self) {
-        if !self.story.restarting.take() {
+        if !self.story.is_restarting.take() {
             self.story.lesson.take();
         }
         self.with_lesson_mut(Lesson::attach);
     }
 
     /// Pauses at the first step if playback starts before a lesson has begun.
-    pub(super) fn on_story_playback(&self, playing: bool) {
-        if !playing || !self.has_questions() || !self.is_story_followed() {
+    pub(super) fn on_story_playback(&self, is_playing: bool) {
+        if !is_playing || !self.has_questions() || !self.is_story_followed() {
             return;
         }
         self.with_lesson_mut(|lesson, player| {
-            if let Some(first) = lesson.steps().first().filter(|_| lesson.step_index(player).is_none()) {
-                player.seek(first.at);
-                self.playback.playing.set(false);
+            if let Some(first_step) = lesson.steps().first().filter(|_| lesson.step_index(player).is_none()) {
+                player.seek(first_step.at);
+                self.playback.is_playing.set(false);
             }
         });
     }
@@ -202,31 +202,31 @@ impl Inner {
     pub(super) fn sync_story(&self) {
         self.with_lesson_mut(Lesson::sync);
         if self.is_question_open() {
-            self.playback.playing.set(false);
+            self.playback.is_playing.set(false);
         }
     }
 
     /// Returns the time range that playback should currently repeat.
     pub(super) fn active_loop(&self) -> Option<(Time, Time)> {
-        let (section, player) = (self.loop_range.get(), self.player.borrow());
-        let mut authored = player.scenario().loops.iter().map(|section| (section.from, section.to));
-        let is_authored = authored.clone().any(|range| Some(range) == section);
+        let (loop_range, player) = (self.loop_range.get(), self.player.borrow());
+        let mut authored_loops = player.scenario().loops.iter().map(|loop_range| (loop_range.from, loop_range.to));
+        let is_authored = authored_loops.clone().any(|range| Some(range) == loop_range);
         if self.has_story() {
-            return self.with_lesson(|lesson, _| lesson.active_loop()).or(section.filter(|_| !is_authored));
+            return self.with_lesson(|lesson, _| lesson.active_loop()).or(loop_range.filter(|_| !is_authored));
         }
         if !is_authored {
-            return section;
+            return loop_range;
         }
         // Use the first of the scenario's loops that has not ended, so that seeking past a loop exits it.
-        let next_loop = authored.find(|(from, to)| from < to && self.story.frame_start.get() < *to);
-        self.loop_range.set(next_loop.or(section));
+        let next_loop = authored_loops.find(|(from, to)| from < to && self.story.frame_start.get() < *to);
+        self.loop_range.set(next_loop.or(loop_range));
         next_loop
     }
 
     /// Arms and returns the story's next stop. Called before each frame.
     pub(super) fn next_story_stop(&self) -> Option<Time> {
         self.story.frame_start.set(self.player.borrow().now());
-        let after = self.notes_after().filter(|_| self.has_story()).unwrap_or(Time(u64::MAX));
+        let after = self.note_pauses_start().filter(|_| self.has_story()).unwrap_or(Time(u64::MAX));
         self.with_lesson_mut(|lesson, player| lesson.arm_next_stop(player, after))
     }
 
@@ -236,15 +236,15 @@ impl Inner {
 
     /// Whether the page shows a story, even one that the user has left.
     fn has_story(&self) -> bool {
-        self.has_questions() || self.notes_after().is_some() && self.player.borrow().steps().len() > 1
+        self.has_questions() || self.note_pauses_start().is_some() && self.player.borrow().steps().len() > 1
     }
 
     fn is_story_followed(&self) -> bool {
         self.has_story() && !matches!(self.with_lesson(Lesson::phase), Phase::Left | Phase::Task(..))
     }
 
-    fn notes_after(&self) -> Option<Time> {
-        if self.has_questions() { Some(Time::ZERO) } else { self.story.pauses_at_notes.get() }
+    fn note_pauses_start(&self) -> Option<Time> {
+        if self.has_questions() { Some(Time::ZERO) } else { self.story.pause_at_notes_after.get() }
     }
 
     fn has_questions(&self) -> bool {

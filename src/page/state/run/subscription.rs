@@ -5,7 +5,7 @@ use std::rc::{Rc, Weak};
 
 use yew::prelude::*;
 
-use super::{Inner, RunHandle};
+use super::{RunHandle, RunState};
 
 /// How often a subscriber is called during playback. Every subscriber is also called after each command.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -31,7 +31,7 @@ impl RunHandle {
     }
 }
 
-impl Inner {
+impl RunState {
     fn add_subscriber(&self, pace: Pace, callback: Subscription) -> Subscription {
         let mut subscribers = self.subscribers.borrow_mut();
         subscribers.retain(|(_, callback)| callback.strong_count() > 0);
@@ -42,11 +42,11 @@ impl Inner {
     /// Calls the subscribers of this run and of the second run.
     pub(super) fn notify(&self, pace: Pace) {
         let subscribers = self.subscribers.borrow();
-        let due = subscribers.iter().filter(|(subscribed_pace, _)| *subscribed_pace == pace);
-        let due: Vec<Subscription> = due.filter_map(|(_, callback)| callback.upgrade()).collect();
+        let recipients = subscribers.iter().filter(|(subscribed_pace, _)| *subscribed_pace == pace);
+        let recipients: Vec<Subscription> = recipients.filter_map(|(_, callback)| callback.upgrade()).collect();
         // Release the borrow first, because a callback may add a subscriber.
         drop(subscribers);
-        due.iter().for_each(|callback| callback());
+        recipients.iter().for_each(|callback| callback());
         self.second().iter().for_each(|second| second.0.notify(pace));
     }
 }
@@ -69,27 +69,27 @@ where
     T: Clone + PartialEq + 'static,
 {
     let value = select(run);
-    let (handle, rendered) = (run.clone(), value.clone());
-    use_render_when(pace, run, Box::new(move || select(&handle) != rendered));
+    let (handle, rendered_value) = (run.clone(), value.clone());
+    use_render_when(pace, run, Box::new(move || select(&handle) != rendered_value));
     value
 }
 
 /// The part of [`use_run_at`] that is not generic, so that it is compiled only once.
 #[hook]
 fn use_render_when(pace: Pace, run: &RunHandle, is_outdated: Box<dyn Fn() -> bool>) {
-    let update = use_force_update();
-    let latest = use_mut_ref(|| None);
-    latest.replace(Some(is_outdated));
+    let rerender = use_force_update();
+    let latest_predicate = use_mut_ref(|| None);
+    latest_predicate.replace(Some(is_outdated));
     // Subscribe to the first run: it drives both runs, and keeps notifying after a comparison has ended.
     use_effect_with((pace, run.first()), move |(pace, run)| {
-        let check = move || {
-            if latest.borrow().as_ref().is_some_and(|is_outdated| is_outdated()) {
-                update.force_update();
+        let render_if_outdated = move || {
+            if latest_predicate.borrow().as_ref().is_some_and(|is_outdated| is_outdated()) {
+                rerender.force_update();
             }
         };
         // The run may have changed between the render and this effect.
-        check();
-        let subscription = run.subscribe(*pace, check);
+        render_if_outdated();
+        let subscription = run.subscribe(*pace, render_if_outdated);
         move || drop(subscription)
     });
 }

@@ -14,16 +14,16 @@ use crate::page::state::PageHandle;
 use crate::page::story::course;
 use crate::page::widgets::link;
 
-pub(super) struct Context<'a> {
+pub(super) struct ItemContext<'a> {
     pub(super) page: &'a PageHandle,
     pub(super) story_url: &'a Callback<&'static str, Option<String>>,
     pub(super) progress: &'a Progress,
     /// The id of the open lesson or story.
-    pub(super) current: Option<String>,
+    pub(super) current_id: Option<String>,
 }
 
-pub(super) fn view(context: &Context<'_>, entry: &LearnEntry) -> Html {
-    let Context { page, story_url, progress, current } = context;
+pub(super) fn view(context: &ItemContext<'_>, entry: &LearnEntry) -> Html {
+    let ItemContext { page, story_url, progress, current_id } = context;
     let (lang, id) = (page.lang, entry.id());
     let (class, title, url) = match entry {
         LearnEntry::Lesson(lesson) => {
@@ -32,9 +32,9 @@ pub(super) fn view(context: &Context<'_>, entry: &LearnEntry) -> Html {
         }
         LearnEntry::Story(story) => (None, lang.told(story.headline()).to_owned(), story_url.emit(story.slug)),
     };
-    let finished = entry.is_finished(progress).then(|| Strings::LearnFinished.into());
-    let is_finished = finished.is_some();
-    let facts = [entry.kind()].into_iter().chain(finished).chain(entry.scores(progress));
+    let finished_label = entry.is_finished(progress).then(|| Strings::LearnFinished.into());
+    let is_finished = finished_label.is_some();
+    let facts = [entry.kind_label()].into_iter().chain(finished_label).chain(entry.scores(progress));
     let content = html! {
         <>
             <Thumbnail entry={entry.clone()} />
@@ -45,7 +45,7 @@ pub(super) fn view(context: &Context<'_>, entry: &LearnEntry) -> Html {
             { is_finished.then(|| icon::CHECK.view()) }
         </>
     };
-    let (current, entry) = ((current.as_ref() == Some(&id)).then_some("true"), entry.clone());
+    let (current, entry) = ((current_id.as_ref() == Some(&id)).then_some("true"), entry.clone());
     html! {
         <li key={id} {class}>{ link(url, current, page.callback(move |page, ()| open(page, &entry)), content) }</li>
     }
@@ -56,13 +56,13 @@ pub(super) fn open(page: &PageHandle, entry: &LearnEntry) {
         LearnEntry::Story(story) => page.open_built_in(story),
         LearnEntry::Lesson(lesson) => match &lesson.scenario {
             Some(scenario) => page.open_story(Scenario::clone(scenario), Some(&lesson.path.url())),
-            None => spawn_local(course::open(page.clone(), lesson.path.clone())),
+            None => spawn_local(course::open_lesson(page.clone(), lesson.path.clone())),
         },
     }
 }
 
 /// Renders the link to the introductory article. Returns `None` on a site built with a bundler, which lacks it.
-pub(super) fn article(lang: Lang) -> Option<Html> {
+pub(super) fn article_link(lang: Lang) -> Option<Html> {
     let file = if lang == Lang::En { "primer.html".to_owned() } else { format!("primer.{}.html", lang.tag()) };
     let href = site_folder()? + &file;
     Some(html! {

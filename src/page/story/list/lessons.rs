@@ -14,7 +14,7 @@ use crate::page::state::PageHandle;
 use crate::page::story::course;
 
 #[derive(Clone)]
-pub(super) struct Lessons {
+pub(super) struct LessonList {
     /// Whether the course index is still being fetched.
     pub(super) is_loading: bool,
     pub(super) lessons: Vec<ListedLesson>,
@@ -23,17 +23,25 @@ pub(super) struct Lessons {
 
 /// Returns the course's lessons, fetching them again whenever `attempt` changes.
 #[hook]
-pub(super) fn use_lessons(page: &PageHandle, attempt: u32) -> Lessons {
+pub(super) fn use_lessons(page: &PageHandle, attempt: u32) -> LessonList {
     let redraw = use_force_update();
     let key = (course::current_lesson(page), page.lang, attempt);
-    let state = use_memo(key.clone(), |_| RefCell::new(Lessons { is_loading: true, lessons: Vec::new(), error: None }));
+    let state =
+        use_memo(key.clone(), |_| RefCell::new(LessonList { is_loading: true, lessons: Vec::new(), error: None }));
     let lessons = state.borrow().clone();
-    use_effect_with(key, move |(current, lang, _)| spawn_local(load(current.clone(), *lang, state, redraw)));
+    use_effect_with(key, move |(open_lesson, lang, _)| {
+        spawn_local(load_lessons(open_lesson.clone(), *lang, state, redraw))
+    });
     lessons
 }
 
-async fn load(current: Option<LessonPath>, lang: Lang, state: Rc<RefCell<Lessons>>, redraw: UseForceUpdateHandle) {
-    let (paths, error) = match fetch_paths(current, lang).await {
+async fn load_lessons(
+    open_lesson: Option<LessonPath>,
+    lang: Lang,
+    state: Rc<RefCell<LessonList>>,
+    redraw: UseForceUpdateHandle,
+) {
+    let (paths, error) = match fetch_paths(open_lesson, lang).await {
         Ok(paths) => (paths, None),
         Err(error) => (Vec::new(), Some(error)),
     };
@@ -42,7 +50,7 @@ async fn load(current: Option<LessonPath>, lang: Lang, state: Rc<RefCell<Lessons
         Some(path) => fetch_text(&format!("{}topics.txt", path.course)).await.unwrap_or_default(),
         None => String::new(),
     };
-    state.replace(Lessons { is_loading: false, lessons: ListedLesson::list(paths.clone(), &topics, lang), error });
+    state.replace(LessonList { is_loading: false, lessons: ListedLesson::list(paths.clone(), &topics, lang), error });
     redraw.force_update();
     for (index, path) in paths.into_iter().enumerate() {
         let (state, redraw) = (state.clone(), redraw.clone());
@@ -58,13 +66,13 @@ async fn load(current: Option<LessonPath>, lang: Lang, state: Rc<RefCell<Lessons
 
 /// Fetches the lesson paths of the open lesson's course, or else of the built-in course. A site built with a bundler
 /// has no built-in course.
-async fn fetch_paths(current: Option<LessonPath>, lang: Lang) -> Result<Vec<LessonPath>, String> {
-    if let Some(current) = current
-        && let Ok(lessons) = course::fetch_index(&current).await
-        && lessons.contains(&current)
+async fn fetch_paths(open_lesson: Option<LessonPath>, lang: Lang) -> Result<Vec<LessonPath>, String> {
+    if let Some(open_lesson) = open_lesson
+        && let Ok(lessons) = course::fetch_index(&open_lesson).await
+        && lessons.contains(&open_lesson)
     {
         return Ok(lessons);
     }
-    let Some(built_in) = course::built_in(lang) else { return Ok(Vec::new()) };
+    let Some(built_in) = course::built_in_path(lang) else { return Ok(Vec::new()) };
     course::fetch_index(&built_in).await
 }

@@ -26,10 +26,10 @@ pub struct CourseProps {
 #[component]
 pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
     let page = &use_page();
-    let (lang, heading, field) = (page.lang, use_node_ref(), use_node_ref());
-    let (progress, attempts) = (use_state(storage::load), use_state(|| 0_u32));
-    let course = lessons::use_lessons(page, *attempts);
-    use_list_focus(page, &heading, &field);
+    let (lang, heading, search_field) = (page.lang, use_node_ref(), use_node_ref());
+    let (progress, retry_count) = (use_state(storage::load), use_state(|| 0_u32));
+    let course = lessons::use_lessons(page, *retry_count);
+    use_list_focus(page, &heading, &search_field);
     // Wait for the lessons, or the stories would shift under the pointer when they arrive.
     let is_waiting = course.is_loading && page.query.is_empty();
     let topics = if is_waiting { Vec::new() } else { LearnEntry::by_topic(&course.lessons, &page.query, lang) };
@@ -40,7 +40,7 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
         let heading = heading.clone();
         move |_| {
             focus(heading.cast());
-            attempts.set(*attempts + 1);
+            retry_count.set(*retry_count + 1);
         }
     };
     let clear_progress = {
@@ -52,17 +52,17 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
         }
     };
     let oninput = page.callback(|page, event: InputEvent| {
-        if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
-            page.dispatch(Change::Search(field.value()));
+        if let Some(search_field) = event.target_dyn_into::<HtmlInputElement>() {
+            page.dispatch(Change::Search(search_field.value()));
         }
     });
-    let first = topics.first().and_then(|(_, entries)| entries.first()).cloned();
+    let first_entry = topics.first().and_then(|(_, entries)| entries.first()).cloned();
     let onsubmit = page.callback(move |page, event: SubmitEvent| {
         event.prevent_default();
-        first.iter().for_each(|entry| item::open(page, entry));
+        first_entry.iter().for_each(|entry| item::open(page, entry));
     });
-    let context = item::Context { page, story_url, progress: &progress, current: super::course::entry_id(page) };
-    let topic = |(title, entries): &(Phrase, Vec<LearnEntry>)| {
+    let context = item::ItemContext { page, story_url, progress: &progress, current_id: super::course::entry_id(page) };
+    let render_topic = |(title, entries): &(Phrase, Vec<LearnEntry>)| {
         let finished = entries.iter().filter(|entry| entry.is_finished(&progress)).count();
         let count = Strings::LearnFinishedCount.with("n", finished as u64).with("all", entries.len() as u64);
         html! {
@@ -76,7 +76,7 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
         <section class="learn" aria-label={lang.say(Phrase::NavLearn)} onkeydown={on_key}>
             <form {onsubmit}>
                 <h1 tabindex="-1" ref={heading}>{ lang.say(Phrase::NavLearn) }</h1>
-                <input type="search" ref={field} aria-label={lang.say(Phrase::PickSearch)} {oninput}
+                <input type="search" ref={search_field} aria-label={lang.say(Phrase::PickSearch)} {oninput}
                     placeholder={lang.say(Strings::LearnSearchHint)} />
                 if page.run.story().has_questions() || !page.parts.has_bar() {
                     <button type="button" class="line" onclick={page.on_click(Change::View(View::Run))}>
@@ -85,7 +85,7 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
                 }
             </form>
             if page.query.is_empty() {
-                { item::article(lang) }
+                { item::article_link(lang) }
                 if !course.lessons.is_empty() {
                     <p>{ lang.say(Strings::LearnIntro) }</p>
                 }
@@ -97,7 +97,7 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
                 </p>
             }
             <p role="status">{ status.map(|status| lang.say(status)) }</p>
-            <div>{ for topics.iter().map(topic) }</div>
+            <div>{ for topics.iter().map(render_topic) }</div>
             if !progress.is_empty() && !topics.is_empty() {
                 <p>
                     { lang.say(Phrase::CourseStored) }
@@ -112,22 +112,23 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
 
 /// Restores and focuses the search field. When a lesson replaces the list, moves the focus to that lesson.
 #[hook]
-fn use_list_focus(page: &PageHandle, heading: &NodeRef, field: &NodeRef) {
-    let (run, query, heading, field) = (page.run.clone(), page.query.clone(), heading.clone(), field.clone());
+fn use_list_focus(page: &PageHandle, heading: &NodeRef, search_field: &NodeRef) {
+    let (run, query, heading, search_field) =
+        (page.run.clone(), page.query.clone(), heading.clone(), search_field.clone());
     use_effect_with((), move |()| {
-        let field = field.cast::<HtmlInputElement>();
-        let root = field.as_ref().and_then(|field| field.closest(".monscope").ok()?);
-        field.iter().for_each(|field| field.set_value(&query));
+        let search_field = search_field.cast::<HtmlInputElement>();
+        let root = search_field.as_ref().and_then(|search_field| search_field.closest(".monscope").ok()?);
+        search_field.iter().for_each(|search_field| search_field.set_value(&query));
         // Do not focus the field on a touchscreen, where the on-screen keyboard would cover the list.
-        if let Some(field) = field.filter(|_| !has_coarse_pointer()) {
-            field.select();
-            focus(Some(field.into()));
+        if let Some(search_field) = search_field.filter(|_| !has_coarse_pointer()) {
+            search_field.select();
+            focus(Some(search_field.into()));
         } else {
             focus(heading.cast());
         }
         let can_take_focus = move |root: &Element| {
-            let active = shadow_root(root).and_then(|shadow| shadow.active_element());
-            run.story().has_questions() && active.is_none_or(|active| active == *root)
+            let focused = shadow_root(root).and_then(|shadow| shadow.active_element());
+            run.story().has_questions() && focused.is_none_or(|focused| focused == *root)
         };
         move || spawn_local(async move { root.filter(can_take_focus).iter().for_each(focus_story) })
     });
@@ -139,11 +140,12 @@ fn on_key(event: KeyboardEvent) {
     let focusable = target.closest(".learn").ok().flatten().and_then(|it| it.query_selector_all("input, li > *").ok());
     let Some(focusable) = focusable else { return };
     let focusable_at = |index: u32| focusable.item(index)?.dyn_into::<Element>().ok();
-    let current = (0..focusable.length()).find(|index| focusable_at(*index).as_ref() == Some(&target)).unwrap_or(0);
+    let focused_index =
+        (0..focusable.length()).find(|index| focusable_at(*index).as_ref() == Some(&target)).unwrap_or(0);
     match event.key().as_str() {
         key @ ("ArrowDown" | "ArrowUp") => {
             event.prevent_default();
-            focus(focusable_at(if key == "ArrowDown" { current + 1 } else { current.saturating_sub(1) }));
+            focus(focusable_at(if key == "ArrowDown" { focused_index + 1 } else { focused_index.saturating_sub(1) }));
         }
         key if key.chars().count() == 1 && key != " " && !event.ctrl_key() && !event.meta_key() => {
             event.stop_propagation();

@@ -20,10 +20,10 @@ pub(super) struct ThumbnailProps {
 #[component]
 pub(super) fn Thumbnail(ThumbnailProps { entry }: &ThumbnailProps) -> Html {
     let (redraw, id) = (use_force_update(), entry.id());
-    let picture =
+    let cached_svg =
         CACHE.with_borrow(|cache| cache.iter().find(|(cached_id, _)| *cached_id == id).map(|(_, svg)| svg.clone()));
-    use_effect_with(picture.is_none().then(|| entry.clone()), move |missing| {
-        let timer = missing.clone().map(|entry| {
+    use_effect_with(cached_svg.is_none().then(|| entry.clone()), move |uncached_entry| {
+        let timer = uncached_entry.clone().map(|entry| {
             Timeout::new(0, move || {
                 let Some(shapes) = entry_thumbnail(&entry) else { return };
                 let svg = format!("<svg viewBox='0 0 48 48' aria-hidden=true>{shapes}</svg>");
@@ -33,5 +33,5 @@ pub(super) fn Thumbnail(ThumbnailProps { entry }: &ThumbnailProps) -> Html {
         });
         move || drop(timer)
     });
-    html! { <i class="thumbnail">{ picture.map(Html::from_html_unchecked) }</i> }
+    html! { <i class="thumbnail">{ cached_svg.map(Html::from_html_unchecked) }</i> }
 }

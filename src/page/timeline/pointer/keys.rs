@@ -19,14 +19,14 @@ impl TimelineController {
         }
     }
 
-    fn key(&self, key: &str, shift: bool) -> bool {
+    fn key(&self, key: &str, has_shift: bool) -> bool {
         let run = &self.run;
         self.renderer.borrow_mut().follow_playhead();
         let pan =
             |fraction: f32| self.change_view(|renderer, source| renderer.pan(source, fraction * renderer.width()));
         match key {
-            "ArrowLeft" if shift => pan(-PAN_FRACTION),
-            "ArrowRight" if shift => pan(PAN_FRACTION),
+            "ArrowLeft" if has_shift => pan(-PAN_FRACTION),
+            "ArrowRight" if has_shift => pan(PAN_FRACTION),
             "ArrowLeft" | "ArrowDown" => run.skip(Stride::Event, Direction::Back),
             "ArrowRight" | "ArrowUp" => run.skip(Stride::Event, Direction::Forward),
             "PageDown" => run.skip(Stride::Election, Direction::Back),
@@ -35,11 +35,11 @@ impl TimelineController {
             "End" => run.go_to(run.with_source(|source| source.end())),
             "+" | "=" => self.zoom(1_500),
             "-" => self.zoom(667),
-            "0" => self.change_view(TimelineRenderer::fit),
+            "0" => self.change_view(TimelineRenderer::zoom_to_fit),
             "Enter" if !run.is_recorded() => {
-                let last = run.with_player(|player| player.events().last().map(|event| event.id));
+                let last_event = run.with_player(|player| player.events().last().map(|event| event.id));
                 self.ui.borrow().dispatch(Change::InspectSecond(run.is_second()));
-                self.ui.borrow().dispatch(Change::SelectEvent(last));
+                self.ui.borrow().dispatch(Change::SelectEvent(last_event));
             }
             _ => return false,
         }

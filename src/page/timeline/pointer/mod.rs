@@ -19,7 +19,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlCanvasElement, HtmlElement, KeyboardEvent, PointerEvent, ShadowRoot, WheelEvent};
 use yew::prelude::*;
 
-use super::canvas::{Mode, TimelineElements, TimelineRenderer};
+use super::canvas::{DrawMode, TimelineElements, TimelineRenderer};
 
 use super::has_phase_axis;
 use super::marker::Marker;
@@ -47,12 +47,12 @@ pub(super) struct TimelineController {
     run: RunHandle,
     ui: RefCell<UiHandle>,
     renderer: RefCell<TimelineRenderer>,
-    hover: Cell<Option<Found>>,
+    hovered_event: Cell<Option<Found>>,
     gesture: Cell<Option<Gesture>>,
 
-    touches: Cell<PinchTracker>,
+    pinch_tracker: Cell<PinchTracker>,
     /// The theme and color revision last painted. Stored separately, because an old `UiHandle` yields the latest state.
-    theme: Cell<(Theme, u32)>,
+    painted_theme: Cell<(Theme, u32)>,
     /// The last event or recording version seen, to detect when the ARIA values are outdated.
     aria_version: Cell<u64>,
 
@@ -91,22 +91,22 @@ impl TimelineController {
                 playhead: marker(".playhead")?,
                 loop_range: marker(".section")?,
                 future_shade: marker(".after")?,
-                names: marker(".names")?,
+                lane_names: marker(".names")?,
                 cover: marker(".covered")?,
                 margins: Marker::new(root.clone().dyn_into().ok()?),
                 event_ring: marker(".spot")?,
-                frame: marker(".frame")?,
+                viewport_outline: marker(".frame")?,
             },
         );
         let controller = Rc::new(Self {
             run,
             renderer: RefCell::new(renderer),
             ui: RefCell::new(ui),
-            hover: Cell::new(None),
+            hovered_event: Cell::new(None),
             gesture: Cell::new(None),
 
-            touches: Cell::default(),
-            theme: Cell::default(),
+            pinch_tracker: Cell::default(),
+            painted_theme: Cell::default(),
             aria_version: Cell::new(0),
 
             lanes: query(".lanes")?,
@@ -124,7 +124,7 @@ impl TimelineController {
             _subscription: self.run.subscribe(Pace::Countdown, move || for_paint.paint()),
             _size_observer: SizeObserver::new(&self.lanes, move || for_resize.measure()),
             _listeners: [
-                listen(&self.lanes, LANE_EVENTS, move |event| for_lanes.on_event(event)),
+                listen(&self.lanes, LANE_EVENTS, move |event| for_lanes.on_lane_event(event)),
                 listen(&self.minimap, MINIMAP_EVENTS, move |event| for_minimap.on_minimap_event(event)),
             ],
         }
@@ -132,14 +132,14 @@ impl TimelineController {
 
     /// Updates the timeline after a render. `verdict` is the current headline, for screen readers.
     pub(super) fn update(&self, ui: UiHandle, verdict: &str) {
-        let previous = self.ui.replace(ui);
+        let previous_ui = self.ui.replace(ui);
         let ui = self.ui.borrow().clone();
         let theme = (ui.theme, ui.color_revision);
-        if self.theme.replace(theme) != theme {
-            self.read_theme();
+        if self.painted_theme.replace(theme) != theme {
+            self.reload_palette();
         }
         self.run.with_source(|source| {
-            self.renderer.borrow_mut().set_real_time(source, ui.axis == Axis::ToScale);
+            self.renderer.borrow_mut().set_to_scale(source, ui.axis == Axis::ToScale);
             // Screen readers announce every change of a focused slider, so update a focused one only while paused.
             let version =
                 if self.run.is_recorded() { source.version() } else { self.run.revision().last_logged.into() };
@@ -149,7 +149,7 @@ impl TimelineController {
             }
         });
         // During playback, the subscription triggers the repaints.
-        if !self.run.is_playing() || previous != ui {
+        if !self.run.is_playing() || previous_ui != ui {
             self.paint();
         }
     }
@@ -159,9 +159,9 @@ impl TimelineController {
     }
 
     fn update_aria_values(&self, source: &dyn Source, lang: Lang, verdict: &str) {
-        let ms = |at: Time| decimal(at.0 / 1_000);
-        set_attr(&self.lanes, "aria-valuemax", &ms(source.end()));
-        set_attr(&self.lanes, "aria-valuenow", &ms(source.now()));
+        let format_ms = |at: Time| decimal(at.0 / 1_000);
+        set_attr(&self.lanes, "aria-valuemax", &format_ms(source.end()));
+        set_attr(&self.lanes, "aria-valuenow", &format_ms(source.now()));
         let position = match self.run.first().is_recorded() {
             true => Phrase::RecordedPosition.with("clock", source.clock_text(lang)),
             false => Phrase::StripNow.with("at", thousandths(source.now().0)),
@@ -169,29 +169,29 @@ impl TimelineController {
         set_attr(&self.lanes, "aria-valuetext", &position.with("verdict", verdict).text(lang));
     }
 
-    fn read_theme(&self) {
-        self.renderer.borrow_mut().read_theme(&self.lanes);
+    fn reload_palette(&self) {
+        self.renderer.borrow_mut().reload_palette(&self.lanes);
         self.paint();
     }
 
     fn measure(&self) {
         let size = |element: &HtmlElement| (element.client_width() as f32, element.client_height() as f32);
         self.renderer.borrow_mut().set_sizes(size(&self.lanes), size(&self.minimap));
-        self.read_theme();
+        self.reload_palette();
     }
 
     fn paint(&self) {
         let mut renderer = self.renderer.borrow_mut();
-        renderer.set_mode(Mode {
+        renderer.set_mode(DrawMode {
             is_presenting: self.ui.borrow().is_presenting,
             in_story: !self.run.is_recorded() && self.run.story().is_followed(),
-            is_locked: self.run.story().is_question_open(),
+            is_question_open: self.run.story().is_question_open(),
             is_dragged: matches!(self.gesture.get(), Some(Gesture::Scrubbing(_))),
             aligned_end: self.run.comparison(Comparison::end).filter(|_| self.ui.borrow().view == View::Run),
             is_second: self.run.is_second(),
             has_phase_axis: has_phase_axis(&PageHandle::new(&self.run, &self.ui.borrow())),
         });
-        let highlighted = self.hover.get().map(|hit| hit.event).or(self.ui.borrow().event);
+        let highlighted = self.hovered_event.get().map(|hit| hit.event).or(self.ui.borrow().event);
         self.run.with_player(|player| renderer.set_highlight(player, highlighted));
         renderer.update(&self.run);
     }
@@ -204,22 +204,22 @@ impl TimelineController {
         ((x / zoom) as f32, (y / zoom) as f32)
     }
 
-    fn on_event(&self, event: &Event) {
+    fn on_lane_event(&self, event: &Event) {
         if self.run.story().is_question_open() {
             return self.end_gesture();
         }
-        if let Some(key) = event.dyn_ref::<KeyboardEvent>() {
-            return self.on_key(key);
+        if let Some(key_event) = event.dyn_ref::<KeyboardEvent>() {
+            return self.on_key(key_event);
         }
-        let Some(mouse) = event.dyn_ref::<MouseEvent>() else {
+        let Some(mouse_event) = event.dyn_ref::<MouseEvent>() else {
             return;
         };
-        let (x, y) = Self::local_position(&self.lanes, mouse);
+        let (x, y) = Self::local_position(&self.lanes, mouse_event);
         if event.dyn_ref().is_some_and(|pointer| self.on_touch(pointer, x)) {
             return;
         }
         match event.type_().as_str() {
-            "pointerdown" => self.on_down(event, mouse, (x, y)),
+            "pointerdown" => self.on_down(event, mouse_event, (x, y)),
             "pointermove" => self.on_move(x, y),
             "pointerup" => {
                 if let Some(Gesture::Pressed(_)) = self.gesture.get() {
@@ -230,7 +230,7 @@ impl TimelineController {
             }
             "pointercancel" => self.end_gesture(),
             "pointerleave" => self.set_hover(None, x, y),
-            _ => self.on_wheel(event, mouse, x),
+            _ => self.on_wheel(event, mouse_event, x),
         }
     }
 
@@ -239,43 +239,43 @@ impl TimelineController {
         if event.pointer_type() != "touch" {
             return false;
         }
-        let (id, mut touches) = (event.pointer_id(), self.touches.get());
-        let was_pinching = touches.is_pinching();
+        let (id, mut pinch_tracker) = (event.pointer_id(), self.pinch_tracker.get());
+        let was_pinching = pinch_tracker.is_pinching();
         let pinch = match event.type_().as_str() {
             "pointerdown" => {
-                touches.on_down(id, x);
+                pinch_tracker.on_down(id, x);
                 None
             }
-            "pointermove" => touches.on_move(id, x),
+            "pointermove" => pinch_tracker.on_move(id, x),
             _ => {
-                touches.on_up(id);
+                pinch_tracker.on_up(id);
                 None
             }
         };
-        self.touches.set(touches);
+        self.pinch_tracker.set(pinch_tracker);
         if let Some(pinch) = pinch {
             self.change_view(|renderer, source| {
                 renderer.pan(source, pinch.pan_px);
-                renderer.zoom(source, pinch.center, pinch.zoom_milli);
+                renderer.zoom(source, pinch.center_x, pinch.zoom_milli);
             });
         }
-        if touches.is_pinching() && !was_pinching {
+        if pinch_tracker.is_pinching() && !was_pinching {
             self.end_gesture();
         }
-        was_pinching || touches.is_pinching()
+        was_pinching || pinch_tracker.is_pinching()
     }
 
-    fn on_down(&self, event: &Event, mouse: &MouseEvent, (x, y): (f32, f32)) {
-        if !matches!(mouse.button(), 0 | 1) {
+    fn on_down(&self, event: &Event, mouse_event: &MouseEvent, (x, y): (f32, f32)) {
+        if !matches!(mouse_event.button(), 0 | 1) {
             return;
         }
-        capture(&self.lanes, event);
+        capture_and_focus(&self.lanes, event);
         event.prevent_default();
-        if mouse.button() == 1 || mouse.shift_key() {
+        if mouse_event.button() == 1 || mouse_event.shift_key() {
             self.gesture.set(Some(Gesture::Panning(x)));
             return;
         }
-        if mouse.alt_key() {
+        if mouse_event.alt_key() {
             let from = self.time_at(x);
             return self.gesture.set(Some(Gesture::SelectingLoop(from)));
         }
@@ -299,15 +299,15 @@ impl TimelineController {
                 let hit = self.hit_test(x, y);
                 self.set_hover(hit, x, y);
             }
-            Some(Gesture::Pressed(from)) if (x - from).abs() < DRAG_THRESHOLD_PX => {}
+            Some(Gesture::Pressed(press_x)) if (x - press_x).abs() < DRAG_THRESHOLD_PX => {}
             Some(Gesture::Pressed(_) | Gesture::Scrubbing(_)) => self.scrub_to(x),
             Some(Gesture::SelectingLoop(from)) => {
                 let to = self.time_at(x);
                 self.run.set_loop_range(Some((from.min(to), from.max(to))));
             }
-            Some(Gesture::Panning(from)) => {
+            Some(Gesture::Panning(previous_x)) => {
                 self.gesture.set(Some(Gesture::Panning(x)));
-                self.change_view(|renderer, source| renderer.pan(source, from - x));
+                self.change_view(|renderer, source| renderer.pan(source, previous_x - x));
             }
         }
     }
@@ -340,7 +340,7 @@ impl TimelineController {
 
     /// Shows a tooltip for the hovered event, and highlights its causes and effects.
     fn set_hover(&self, hit: Option<Found>, x: f32, y: f32) {
-        if self.hover.replace(hit) == hit {
+        if self.hovered_event.replace(hit) == hit {
             return;
         }
         let text = hit.and_then(|hit| self.run.with_player(|player| self.tooltip_text(player, hit)));
@@ -380,15 +380,15 @@ impl TimelineController {
 
     /// Scrolls the timeline to the time that is pressed or dragged over on the minimap.
     fn on_minimap_event(&self, event: &Event) {
-        let Some(mouse) = event.dyn_ref::<MouseEvent>() else {
+        let Some(mouse_event) = event.dyn_ref::<MouseEvent>() else {
             return;
         };
         if event.type_() == "pointerdown" {
-            capture(&self.minimap, event);
-        } else if mouse.buttons() == 0 {
+            capture_and_focus(&self.minimap, event);
+        } else if mouse_event.buttons() == 0 {
             return;
         }
-        let (x, _) = Self::local_position(&self.minimap, mouse);
+        let (x, _) = Self::local_position(&self.minimap, mouse_event);
         let Some(at) = self.renderer.borrow().minimap_time(x) else { return };
         if !self.renderer.borrow().has_fixed_axis() {
             self.change_view(|renderer, source| renderer.scroll_to(source, at, 0.5));
@@ -398,13 +398,13 @@ impl TimelineController {
         }
     }
 
-    fn on_wheel(&self, event: &Event, mouse: &MouseEvent, x: f32) {
+    fn on_wheel(&self, event: &Event, mouse_event: &MouseEvent, x: f32) {
         let Some(wheel) = event.dyn_ref::<WheelEvent>() else {
             return;
         };
         let lanes = &self.lanes;
         // On a scrollable page, leave the wheel to the page until the timeline is focused or Ctrl is held.
-        if !self.has_focus() && !mouse.ctrl_key() && is_page_scrollable(lanes)
+        if !self.has_focus() && !mouse_event.ctrl_key() && is_page_scrollable(lanes)
             || self.renderer.borrow().has_fixed_axis()
         {
             return;
@@ -412,7 +412,7 @@ impl TimelineController {
         event.prevent_default();
         let (dx, dy) = (wheel.delta_x() as f32, wheel.delta_y() as f32);
         self.change_view(|renderer, source| {
-            if mouse.shift_key() || dx.abs() > dy.abs() {
+            if mouse_event.shift_key() || dx.abs() > dy.abs() {
                 renderer.pan(source, if dx == 0.0 { dy } else { dx });
             } else {
                 renderer.zoom(source, x, if dy < 0.0 { 1_200 } else { 833 });
@@ -434,16 +434,16 @@ fn set_attr(element: &Element, name: &str, value: &str) {
 }
 
 /// Captures the pointer for `element`, and focuses it.
-fn capture(element: &HtmlElement, event: &Event) {
+fn capture_and_focus(element: &HtmlElement, event: &Event) {
     if let Some(pointer) = event.dyn_ref::<PointerEvent>() {
         // Fails only if the pointer is no longer active.
         let _ = element.set_pointer_capture(pointer.pointer_id());
     }
     // Blur first, or the timeline would inherit the previous element's focus ring, which a pointer user does not need.
     let root = element.get_root_node().dyn_into::<ShadowRoot>().ok();
-    if let Some(previous) = root.and_then(|root| root.active_element()) {
+    if let Some(focused) = root.and_then(|root| root.active_element()) {
         // SVG elements have the same `blur` method as HTML elements.
-        let _ = previous.unchecked_into::<HtmlElement>().blur();
+        let _ = focused.unchecked_into::<HtmlElement>().blur();
     }
     let _ = element.focus();
 }

@@ -8,7 +8,7 @@ use crate::input::logs::Finding;
 use crate::text::{Arg, Lang, Phrase};
 use crate::view::Proof;
 use crate::view::draw::text_width::{SAMPLE, text_width};
-use crate::view::recording::events::proof;
+use crate::view::recording::events::quote_line;
 use crate::view::wording::{Line, Role};
 
 /// The maximum number of findings shown. The most important ones come first.
@@ -113,10 +113,10 @@ impl Recorded {
     /// Builds the overview. `was_canceled` adds a note that reading was stopped early.
     pub fn overview(&self, was_canceled: bool, lang: Lang) -> Overview {
         let run = &self.run;
-        let files: Vec<&str> =
+        let file_names: Vec<&str> =
             run.files.iter().map(|file| file.name.as_str()).filter(|name| !name.is_empty()).collect();
-        let lines: u64 = run.files.iter().map(|file| file.lines).sum();
-        let sources = Phrase::RecordedRead.with("files", lang.list(&files)).with("lines", lines);
+        let line_count: u64 = run.files.iter().map(|file| file.lines).sum();
+        let sources = Phrase::RecordedRead.with("files", lang.list(&file_names)).with("lines", line_count);
         let sources = sources.with("from", self.clock(crate::mon::Time::ZERO)).with("to", self.clock(self.end()));
         let mut report = diagnosis::diagnose(&self.evidence, &Options::new(&self.evidence, lang));
         report.add_events(run, lang);
@@ -124,8 +124,8 @@ impl Recorded {
         let is_listed =
             |index: usize| index == 0 || report.events.get(index).is_none_or(|it| it.explained_by.is_empty());
         let incidents: Vec<_> = run.findings.iter().enumerate().filter(|it| is_listed(it.0)).map(|it| it.1).collect();
-        let omitted = (causes.len() + incidents.len()).saturating_sub(MAX_FINDINGS + 1) as u64;
-        let omitted = (omitted > 0).then(|| Phrase::RecordedOmitted.with("count", omitted).text(lang));
+        let omitted_count = (causes.len() + incidents.len()).saturating_sub(MAX_FINDINGS + 1) as u64;
+        let omitted_note = (omitted_count > 0).then(|| Phrase::RecordedOmitted.with("count", omitted_count).text(lang));
         let verdict = (!self.evidence.is_empty()).then(|| report.quorum.text.clone());
         let cancel_note = was_canceled.then(|| lang.say(Phrase::RecordedStopped).to_owned());
         let (summary, findings) = incidents.split_first().unzip();
@@ -138,7 +138,7 @@ impl Recorded {
             remarks: verdict
                 .into_iter()
                 .chain(run.remarks.iter().map(|remark| remark.text(lang)))
-                .chain(omitted)
+                .chain(omitted_note)
                 .chain(cancel_note)
                 .collect(),
             head: summary.text(),
@@ -157,8 +157,8 @@ impl Recorded {
     }
 
     fn format_cause(&self, finding: &diagnosis::Finding, lang: Lang) -> Found {
-        let check = finding.next.iter().find(|step| !step.changes_cluster && !step.commands.is_empty());
-        let command = check.map(|step| step.commands.join("; "));
+        let read_only_step = finding.next.iter().find(|step| !step.changes_cluster && !step.commands.is_empty());
+        let command = read_only_step.map(|step| step.commands.join("; "));
         let to_proof = |quote: &Quote| Proof {
             file: quote.file.clone(),
             number: quote.line.unwrap_or(1),
@@ -171,7 +171,7 @@ impl Recorded {
                 Confidence::Possible => Known::Unknown,
             },
             text: finding.sentences(lang),
-            next: check.zip(command.as_ref()).map(|(step, command)| format!("{} `{command}`", step.text)),
+            next: read_only_step.zip(command.as_ref()).map(|(step, command)| format!("{} `{command}`", step.text)),
             command,
             at_ms: match &finding.when {
                 Some(when) => [when.span.from, when.span.to].map(|at| self.time_of(at).0 / 1_000),
@@ -191,7 +191,7 @@ impl Recorded {
                 _ => None,
             },
             at_ms: [incident.when.from, incident.when.to].map(|at| self.time_of(at).0 / 1_000),
-            lines: incident.lines.iter().take(MAX_QUOTED_LINES).map(|line| proof(&self.run, *line)).collect(),
+            lines: incident.lines.iter().take(MAX_QUOTED_LINES).map(|line| quote_line(&self.run, *line)).collect(),
         }
     }
 }

@@ -54,9 +54,10 @@ impl Recorded {
         let zoom = window.zoom.unwrap_or(min_zoom).clamp(min_zoom, ZOOM_MAX);
         let scale = Scale::new(facts.folding(), window.squeezed, zoom, end);
         let max_scroll = (scale.x(end) - (width * SUB as f32) as i64).max(0);
-        let (pinned_ms, x) = window.pinned;
-        let left = (scale.x(Time::from_ms(pinned_ms)) - ((x - GUTTER) * SUB as f32) as i64).clamp(0, max_scroll);
-        let timeline = Strip::new(self, &facts, scale, left, viewport, lang);
+        let (pinned_ms, pinned_x) = window.pinned;
+        let scroll_left =
+            (scale.x(Time::from_ms(pinned_ms)) - ((pinned_x - GUTTER) * SUB as f32) as i64).clamp(0, max_scroll);
+        let timeline = Strip::new(self, &facts, scale, scroll_left, viewport, lang);
         let offsets = (0..=(width / CLOCK_STEP_PX) as u16).map(|index| f32::from(index) * CLOCK_STEP_PX);
         RecordedStrip {
             svg: timeline.with_names(timeline.draw(0.0, width, false), "panel").iter().map(svg::element).collect(),

@@ -1,7 +1,7 @@
 //! Starts each monitor that answered `mon_status` with its own state and monmap.
 
-use super::members::find;
-use super::{Model, differ, is_same_member};
+use super::members::find_monitor;
+use super::{ObservedCluster, is_same_member, known_to_differ};
 use crate::input::observation::{Answer, Monmap};
 use crate::mon::MonId;
 use crate::scenario::format::read::check_name;
@@ -9,15 +9,15 @@ use crate::scenario::{Led, MonSpec, Origin, Scenario, Starts, addr_key, default_
 use crate::text::{Phrase, Said};
 
 /// Applies each `mon_status` answer to `scenario`. `monmap` is the scenario's monmap, without placeholder addresses.
-pub(super) fn apply(model: &Model<'_>, monmap: &Monmap, scenario: &mut Scenario) {
+pub(super) fn apply(model: &ObservedCluster<'_>, monmap: &Monmap, scenario: &mut Scenario) {
     if model.answers.len() > 1 {
         add_remarks(model, scenario);
     }
     // Monitors outside the monmap are added in the order in which the scenario parser would add them.
     for index in 0.. {
         if index == scenario.monitors.len() {
-            let outsider = model.answers.iter().find(|(_, name, _)| find(scenario, name).is_none());
-            if outsider.and_then(|(_, name, answer)| find_or_add(scenario, name, &answer.monmap)).is_none() {
+            let non_member = model.answers.iter().find(|(_, name, _)| find_monitor(scenario, name).is_none());
+            if non_member.and_then(|(_, name, answer)| find_or_add(scenario, name, &answer.monmap)).is_none() {
                 return;
             }
         }
@@ -31,25 +31,25 @@ fn apply_answer(scenario: &mut Scenario, index: usize, answer: &Answer, cluster_
     let (own_monmap, mon) = (&answer.monmap, &scenario.monitors[index]);
     let epoch =
         own_monmap.epoch.filter(|epoch| *epoch <= limits::EPOCH_MAX).map_or(scenario.monmap_epoch, |it| it as u32);
-    let fsid = own_monmap.fsid.clone().filter(|_| differ(&own_monmap.fsid, &scenario.fsid));
+    let foreign_fsid = own_monmap.fsid.clone().filter(|_| known_to_differ(&own_monmap.fsid, &scenario.fsid));
     let has_same_members = own_monmap.members.len() == cluster_monmap.members.len()
         && own_monmap.members.iter().zip(&cluster_monmap.members).all(|(a, b)| is_same_member(a, b));
-    let expected = address(cluster_monmap, &mon.name).unwrap_or(&mon.addr);
-    let new_addr = address(own_monmap, &mon.name).filter(|it| *it != expected).cloned();
+    let expected_addr = member_address(cluster_monmap, &mon.name).unwrap_or(&mon.addr);
+    let new_addr = member_address(own_monmap, &mon.name).filter(|it| *it != expected_addr).cloned();
     let is_member = mon.seat;
     let is_alone = own_monmap.members.len() == 1 && scenario.seats() > 1;
-    if is_member && (fsid.is_some() || is_alone || new_addr.is_some()) {
+    if is_member && (foreign_fsid.is_some() || is_alone || new_addr.is_some()) {
         start_out_of_quorum(scenario, MonId(index as u8));
     }
     let has_own_monmap = !is_member
         || !has_same_members && !own_monmap.members.is_empty()
         || epoch != scenario.monmap_epoch
-        || fsid.is_some();
+        || foreign_fsid.is_some();
     if has_own_monmap {
         let members = own_monmap.members.iter().filter(|_| !has_same_members || !is_member);
         let members = members.filter_map(|member| find_or_add(scenario, &member.name, own_monmap)).collect();
         let mon = &mut scenario.monitors[index];
-        (mon.own_map, mon.monmap_epoch, mon.fsid, mon.public_addr) = (members, Some(epoch), fsid, new_addr);
+        (mon.own_map, mon.monmap_epoch, mon.fsid, mon.public_addr) = (members, Some(epoch), foreign_fsid, new_addr);
     }
     // The recorded quorum already implies the state of its members.
     scenario.monitors[index].state = Some(answer.state).filter(|state| has_own_monmap || !state.in_quorum());
@@ -68,32 +68,33 @@ fn start_out_of_quorum(scenario: &mut Scenario, mon: MonId) {
     }
 }
 
-fn address<'a>(monmap: &'a Monmap, name: &str) -> Option<&'a String> {
+fn member_address<'a>(monmap: &'a Monmap, name: &str) -> Option<&'a String> {
     monmap.member(name)?.address.as_ref()
 }
 
 /// Returns the id of `name`, adding the monitor if needed. `None` if the scenario is full or the name is invalid.
 fn find_or_add(scenario: &mut Scenario, name: &str, monmap: &Monmap) -> Option<MonId> {
-    let (known, index) = (find(scenario, name), scenario.monitors.len());
-    if known.is_some() || index as u64 >= limits::MONS_MAX || check_name(name).is_err() {
-        return known;
+    let (existing_id, new_index) = (find_monitor(scenario, name), scenario.monitors.len());
+    if existing_id.is_some() || new_index as u64 >= limits::MONS_MAX || check_name(name).is_err() {
+        return existing_id;
     }
     let is_free = |addr: &String| scenario.monitors.iter().all(|mon| addr_key(&mon.addr) != addr_key(addr));
-    let addr = address(monmap, name).cloned().into_iter().chain((index..).map(default_addr)).find(is_free)?;
-    scenario.monitors.push(MonSpec { name: name.to_owned(), addr, seat: false, ..MonSpec::nth(index) });
-    Some(MonId(index as u8))
+    let addr =
+        member_address(monmap, name).cloned().into_iter().chain((new_index..).map(default_addr)).find(is_free)?;
+    scenario.monitors.push(MonSpec { name: name.to_owned(), addr, seat: false, ..MonSpec::nth(new_index) });
+    Some(MonId(new_index as u8))
 }
 
 /// Adds import remarks that list the `mon_status` answers, and how each differs from the cluster's monmap.
-fn add_remarks(model: &Model<'_>, scenario: &mut Scenario) {
+fn add_remarks(model: &ObservedCluster<'_>, scenario: &mut Scenario) {
     let states: Vec<_> = model.answers.iter().map(|(_, name, it)| format!("mon.{name} {}", it.state.name())).collect();
     let summary = Phrase::GivenAnswers.with("count", states.len() as u64).with("states", states.join(", "));
     scenario.import_remarks.extend([summary].into_iter().chain(partition_remark(model)));
     for (_, name, answer) in &model.answers {
         let epoch = answer.monmap.epoch.unwrap_or_default();
-        let phrase = if differ(&answer.monmap.fsid, &scenario.fsid) {
+        let phrase = if known_to_differ(&answer.monmap.fsid, &scenario.fsid) {
             Phrase::GivenOtherCluster
-        } else if find(scenario, name).is_none() {
+        } else if find_monitor(scenario, name).is_none() {
             Phrase::GivenNoSeat
         } else if epoch != u64::from(scenario.monmap_epoch) {
             Phrase::GivenOtherMap
@@ -105,12 +106,12 @@ fn add_remarks(model: &Model<'_>, scenario: &mut Scenario) {
 }
 
 /// Returns a remark if the probing monitors form two disjoint groups.
-fn partition_remark(model: &Model<'_>) -> Option<Said> {
+fn partition_remark(model: &ObservedCluster<'_>) -> Option<Said> {
     let mut groups = model.answers.iter().filter_map(|(_, name, Answer { reached, .. })| {
         (reached.len() > 1 && reached.iter().any(|it| it == name)).then_some(reached)
     });
     let first = groups.next()?;
     let second = groups.find(|group| group.iter().all(|mon| !first.contains(mon)))?;
-    let list = |names: &[String]| format!("mon.{}", names.join(", mon."));
-    Some(Phrase::GivenHalves.with("some", list(first)).with("others", list(second)))
+    let format_names = |names: &[String]| format!("mon.{}", names.join(", mon."));
+    Some(Phrase::GivenHalves.with("some", format_names(first)).with("others", format_names(second)))
 }

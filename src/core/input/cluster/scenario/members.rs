@@ -37,9 +37,9 @@ pub(super) fn build(mut listing: Listing) -> Scenario {
     if scenario.by_rank() != rank_order(&scenario.monitors, RankOrder::AsListed) {
         scenario.rank_order = RankOrder::AsListed;
     }
-    scenario.tiebreaker = resolve(&mut scenario, &listing.tiebreaker).first().copied();
-    scenario.disallowed = resolve(&mut scenario, &listing.disallowed);
-    scenario.marked_down = resolve(&mut scenario, &listing.marked_down);
+    scenario.tiebreaker = resolve_names(&mut scenario, &listing.tiebreaker).first().copied();
+    scenario.disallowed = resolve_names(&mut scenario, &listing.disallowed);
+    scenario.marked_down = resolve_names(&mut scenario, &listing.marked_down);
     scenario.marked_down.sort();
     if listing.edition == Edition::Modern && listing.min_release > 0 {
         set_min_release(&mut scenario, listing.min_release);
@@ -50,15 +50,15 @@ pub(super) fn build(mut listing: Listing) -> Scenario {
     scenario
 }
 
-pub(super) fn find(scenario: &Scenario, name: &str) -> Option<MonId> {
+pub(super) fn find_monitor(scenario: &Scenario, name: &str) -> Option<MonId> {
     scenario.monitors.iter().position(|mon| mon.name == name).map(|index| MonId(index as u8))
 }
 
 /// Looks up a list of names, and adds a remark for each that is not in the monmap.
-pub(super) fn resolve(scenario: &mut Scenario, names: &str) -> Vec<MonId> {
+pub(super) fn resolve_names(scenario: &mut Scenario, names: &str) -> Vec<MonId> {
     let mut ids = Vec::new();
     for name in names.split([',', ' ']).filter(|name| !name.is_empty()) {
-        match find(scenario, name) {
+        match find_monitor(scenario, name) {
             Some(id) => ids.push(id),
             None => scenario.import_remarks.push(Phrase::PrintedStranger.with("name", name)),
         }

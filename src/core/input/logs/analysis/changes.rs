@@ -59,15 +59,15 @@ fn monmap_change(incident: &Incident) -> Option<ChangeRecord> {
 
 /// The outage that this election ended, if it followed a stall or took many rounds.
 fn past_outage(merged: &MergedLog, election: &Election, stalls: &[Stall]) -> Option<ChangeRecord> {
-    let last = election.won_at.or(election.is_decided().then_some(election.tried_at))?;
-    let has_no_gap = is_continuous(merged.between(election.at, last), last);
+    let decided_at = election.won_at.or(election.is_decided().then_some(election.tried_at))?;
+    let has_no_gap = is_continuous(merged.between(election.at, decided_at), decided_at);
     let (monitor, period, line) = match stalls::ended_by(stalls, election) {
         Some(stall) => {
-            let last = if has_no_gap { last } else { election.at };
+            let last = if has_no_gap { decided_at } else { election.at };
             (stall.monitor, Period { first: stall.outage_start(), last }, stall.line)
         }
         None if has_no_gap && election.rounds > 2 && election.won_at?.since(election.at) >= MIN_LONG_ELECTION_US => {
-            (*election.called_by.first()?, Period { first: election.at, last }, *election.lines.first()?)
+            (*election.called_by.first()?, Period { first: election.at, last: decided_at }, *election.lines.first()?)
         }
         None => return None,
     };
@@ -88,24 +88,25 @@ fn is_continuous(events: &[MergedEvent], end: Instant) -> bool {
 
 /// The period at the end of a monitor's own log in which it only probes or retries an election.
 fn ongoing_outage(merged: &MergedLog, events: &[MergedEvent], monitor: usize) -> Option<ChangeRecord> {
-    let (_, end) = merged.mons[monitor].log?;
+    let (_, log_end) = merged.mons[monitor].log?;
     let is_attempt = |event: &&MergedEvent| event.mon == monitor && (event.kind.is_timeout() || round(event).is_some());
-    let mut first: Option<&MergedEvent> = None;
+    let mut first_attempt: Option<&MergedEvent> = None;
     let mut attempts = events.iter().rev().filter(is_attempt).peekable();
-    let last = **attempts.peek()?;
+    let last_attempt = **attempts.peek()?;
     for event in attempts {
         // A timeout shows that the monitor was in a quorum until then.
         if event.kind.is_timeout() {
-            first = Some(event);
+            first_attempt = Some(event);
             break;
         }
-        if first.map_or(end, |next| next.at).since(event.at) > MAX_ROUND_US {
+        if first_attempt.map_or(log_end, |next| next.at).since(event.at) > MAX_ROUND_US {
             break;
         }
-        first = Some(event);
+        first_attempt = Some(event);
     }
-    let first = first?;
-    let period = Period { first: first.at, last: end };
-    let record = ChangeRecord { change: Change::NoQuorum, monitors: vec![monitor], period, line: first.line };
-    (last.kind.is_timeout() || last.at.since(first.at) >= MIN_FAILED_ELECTION_US).then_some(record)
+    let first_attempt = first_attempt?;
+    let period = Period { first: first_attempt.at, last: log_end };
+    let record = ChangeRecord { change: Change::NoQuorum, monitors: vec![monitor], period, line: first_attempt.line };
+    (last_attempt.kind.is_timeout() || last_attempt.at.since(first_attempt.at) >= MIN_FAILED_ELECTION_US)
+        .then_some(record)
 }

@@ -13,7 +13,7 @@ use crate::input::logs::analysis::victories::{Victory, round};
 use crate::input::logs::parse::event::{EventKind, Provenance};
 
 /// Two monitors whose clocks are compared.
-type Pair = (usize, usize);
+type MonitorPair = (usize, usize);
 
 /// Minimum clock offset to correct when measured from messages. A smaller one may just be latency.
 const MIN_MESSAGE_OFFSET_US: i64 = 20_000;
@@ -22,7 +22,7 @@ const MIN_MESSAGE_OFFSET_US: i64 = 20_000;
 const MIN_ROUND_OFFSET_US: i64 = 2_000_000;
 
 /// Maximum timestamp error caused by logging delays and by clock skew that Ceph tolerates.
-const MAX_DISPLACEMENT_US: i64 = 1_000_000;
+const MAX_TIMESTAMP_ERROR_US: i64 = 1_000_000;
 
 /// The offset of a monitor's clock from that of the reference monitor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,12 +44,12 @@ impl Clock {
 
 /// Aligns all clocks with that of a reference monitor, which is first in the result.
 pub(in crate::input) fn align(merged: &mut MergedLog) -> Vec<Clock> {
-    let measured = skew::compensate(merged);
-    let offset = |monitor: usize| measured.get(&monitor).copied().unwrap_or_default();
+    let skew_us_by_mon = skew::compensate(merged);
+    let offset = |monitor: usize| skew_us_by_mon.get(&monitor).copied().unwrap_or_default();
     let mut clocks = align_by_messages(merged);
-    let reference = clocks.first().map_or(0, |clock| offset(clock.monitor));
-    for clock in clocks.iter_mut().filter(|clock| offset(clock.monitor) != reference) {
-        let ahead = clock.ahead.unwrap_or_default() + offset(clock.monitor) - reference;
+    let reference_offset = clocks.first().map_or(0, |clock| offset(clock.monitor));
+    for clock in clocks.iter_mut().filter(|clock| offset(clock.monitor) != reference_offset) {
+        let ahead = clock.ahead.unwrap_or_default() + offset(clock.monitor) - reference_offset;
         (clock.ahead, clock.is_exact) = (Some(ahead), false);
     }
     clocks
@@ -57,27 +57,28 @@ pub(in crate::input) fn align(merged: &mut MergedLog) -> Vec<Clock> {
 
 /// Retimes election calls logged near a victory, so that their order matches their epochs. Returns whether any changed.
 pub(in crate::input) fn order_by_epochs(merged: &mut MergedLog, victories: &[Victory]) -> bool {
-    let mut moves = Vec::new();
+    let mut retimed_events = Vec::new();
     for victory in victories.iter().filter(|victory| victory.is_timed) {
         let start = merged.events.partition_point(|event| event.at < victory.at);
-        let nearby = merged.between(victory.at, victory.at.plus(MAX_DISPLACEMENT_US));
+        let nearby = merged.between(victory.at, victory.at.plus(MAX_TIMESTAMP_ERROR_US));
         for (index, event) in (start..).zip(nearby.iter().take(100)) {
             let Some((round, epoch)) = round(event).zip(victory.epoch) else { continue };
-            let shift = match event.at == victory.at {
+            let shift_us = match event.at == victory.at {
                 true if round > epoch => 1,
                 false if round < epoch && victory.quorum.contains(&event.mon) => -1,
                 _ => continue,
             };
-            let call = (start..index).rfind(|call| merged.events[*call].mon == event.mon);
-            let call = call.filter(|call| merged.events[*call].kind == EventKind::ElectionCall);
-            moves.extend(call.into_iter().chain([index]).map(|index| (index, victory.at.plus(shift))));
+            let call_index = (start..index).rfind(|call_index| merged.events[*call_index].mon == event.mon);
+            let call_index = call_index.filter(|call_index| merged.events[*call_index].kind == EventKind::ElectionCall);
+            retimed_events
+                .extend(call_index.into_iter().chain([index]).map(|index| (index, victory.at.plus(shift_us))));
         }
     }
-    for (index, at) in &moves {
+    for (index, at) in &retimed_events {
         merged.events[*index].at = *at;
     }
     merged.events.sort_by_key(|event| event.at);
-    !moves.is_empty()
+    !retimed_events.is_empty()
 }
 
 fn align_by_messages(merged: &mut MergedLog) -> Vec<Clock> {
@@ -105,10 +106,10 @@ fn align_by_messages(merged: &mut MergedLog) -> Vec<Clock> {
             changed = false;
             for ((a, b), offset) in pair_offsets {
                 for (from, to, offset) in [(*b, *a, *offset), (*a, *b, -*offset)] {
-                    if let Some((known, is_source_exact)) = offsets.get(&from).copied()
+                    if let Some((source_offset, is_source_exact)) = offsets.get(&from).copied()
                         && !offsets.contains_key(&to)
                     {
-                        offsets.insert(to, (known + offset, is_source_exact && is_exact));
+                        offsets.insert(to, (source_offset + offset, is_source_exact && is_exact));
                         changed = true;
                     }
                 }
@@ -142,7 +143,7 @@ fn align_by_messages(merged: &mut MergedLog) -> Vec<Clock> {
 }
 
 /// Estimates how far the first clock of each pair is ahead of the second, from messages that both monitors logged.
-fn offsets_from_messages(events: &[MergedEvent]) -> BTreeMap<Pair, i64> {
+fn offsets_from_messages(events: &[MergedEvent]) -> BTreeMap<MonitorPair, i64> {
     // Send times, keyed by sender, receiver (for acks) and epoch.
     let mut acks = BTreeMap::new();
     let mut victories = BTreeMap::new();
@@ -157,11 +158,11 @@ fn offsets_from_messages(events: &[MergedEvent]) -> BTreeMap<Pair, i64> {
             _ => {}
         }
     }
-    let mut min_latencies: BTreeMap<Pair, i64> = BTreeMap::new();
+    let mut min_latencies: BTreeMap<MonitorPair, i64> = BTreeMap::new();
     for event in events.iter().filter(|event| event.provenance == Provenance::Own) {
         let Some(peer) = event.peer else { continue };
         let sent_at = match event.kind {
-            EventKind::Acked => acks.get(&(peer, event.mon, event.number)),
+            EventKind::AckReceived => acks.get(&(peer, event.mon, event.number)),
             EventKind::LoseElection => victories.get(&(peer, event.number)),
             _ => None,
         };
@@ -176,23 +177,23 @@ fn offsets_from_messages(events: &[MergedEvent]) -> BTreeMap<Pair, i64> {
         .filter_map(|((a, b), inbound)| {
             let outbound = min_latencies.get(&(*b, *a))?;
             // Only a negative latency proves that the clocks differ: a cut link can delay messages for a long time.
-            let is_possible = *inbound >= 0 && *outbound >= 0;
-            Some(((*a, *b), if is_possible { 0 } else { (inbound - outbound) / 2 }))
+            let clocks_may_agree = *inbound >= 0 && *outbound >= 0;
+            Some(((*a, *b), if clocks_may_agree { 0 } else { (inbound - outbound) / 2 }))
         })
         .collect()
 }
 
 /// Returns a zero offset for each pair of monitors that logged the same round at about the same time.
-fn offsets_from_rounds(events: &[MergedEvent]) -> BTreeMap<Pair, i64> {
-    let mut latest: BTreeMap<usize, &MergedEvent> = BTreeMap::new();
-    let mut agreeing = BTreeMap::new();
+fn offsets_from_rounds(events: &[MergedEvent]) -> BTreeMap<MonitorPair, i64> {
+    let mut last_round_by_mon: BTreeMap<usize, &MergedEvent> = BTreeMap::new();
+    let mut offsets = BTreeMap::new();
     for event in events.iter().filter(|event| round(event).is_some()) {
-        latest.insert(event.mon, event);
+        last_round_by_mon.insert(event.mon, event);
         let is_simultaneous =
             |other: &&&MergedEvent| round(other) == round(event) && event.at.since(other.at) < MIN_ROUND_OFFSET_US;
-        for other in latest.values().filter(|other| other.mon != event.mon).filter(is_simultaneous) {
-            agreeing.insert((event.mon.min(other.mon), event.mon.max(other.mon)), 0);
+        for other in last_round_by_mon.values().filter(|other| other.mon != event.mon).filter(is_simultaneous) {
+            offsets.insert((event.mon.min(other.mon), event.mon.max(other.mon)), 0);
         }
     }
-    agreeing
+    offsets
 }

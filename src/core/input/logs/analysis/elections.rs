@@ -41,7 +41,7 @@ pub(in crate::input) fn find(merged: &MergedLog, initial: Option<&Victory>, vict
         let previous = index.checked_sub(1).map(|index| &victories[index]).or(initial);
         let events =
             ElectionEvents { merged, events: &merged.events[from..to.max(from)], previous, victory: Some(victory) };
-        elections.push(events.election(elections.last()));
+        elections.push(events.to_election(elections.last()));
         from = to.max(from);
     }
     let events = ElectionEvents {
@@ -53,7 +53,7 @@ pub(in crate::input) fn find(merged: &MergedLog, initial: Option<&Victory>, vict
     // A call from outside the quorum starts no election unless a member joins it.
     let has_started = events.events.iter().any(|event| is_call(event) && events.was_member(event.mon));
     if has_started {
-        elections.push(events.election(elections.last()));
+        elections.push(events.to_election(elections.last()));
     }
     elections
 }
@@ -74,25 +74,25 @@ impl ElectionEvents<'_> {
         self.previous.is_none_or(|previous| previous.quorum.is_empty() || previous.quorum.contains(&mon))
     }
 
-    fn election(&self, previous: Option<&Election>) -> Election {
-        let Some(first) = self.first_call() else { return self.election_without_call(previous) };
-        let (reason, certainty) = self.reason(first);
-        let calls = self.events.iter().filter(|event| is_call(event) && event.at >= first.at);
-        let tried_at = calls.clone().map(|event| event.at).max().unwrap_or(first.at);
+    fn to_election(&self, previous: Option<&Election>) -> Election {
+        let Some(first_call) = self.first_call() else { return self.election_without_call(previous) };
+        let (reason, certainty) = self.find_reason(first_call);
+        let calls = self.events.iter().filter(|event| is_call(event) && event.at >= first_call.at);
+        let tried_at = calls.clone().map(|event| event.at).max().unwrap_or(first_call.at);
         let rounds = calls.clone().filter_map(round);
         let last_round = rounds.clone().max();
-        let mut distinct: Vec<u32> = rounds.collect();
-        distinct.sort_unstable();
-        distinct.dedup();
-        let mut called_by = vec![self.proposer(first).unwrap_or(first.mon)];
-        for event in calls.take_while(|event| event.at.since(first.at) <= MAX_REACTION_US) {
-            if !called_by.contains(&event.mon) && self.cause(event).is_some() {
+        let mut distinct_rounds: Vec<u32> = rounds.collect();
+        distinct_rounds.sort_unstable();
+        distinct_rounds.dedup();
+        let mut called_by = vec![self.proposer(first_call).unwrap_or(first_call.mon)];
+        for event in calls.take_while(|event| event.at.since(first_call.at) <= MAX_REACTION_US) {
+            if !called_by.contains(&event.mon) && self.find_cause(event).is_some() {
                 called_by.push(event.mon);
             }
         }
         let victory = self.victory;
         Election {
-            at: first.at,
+            at: first_call.at,
             called_by,
             reason,
             reason_is: certainty,
@@ -101,8 +101,8 @@ impl ElectionEvents<'_> {
             epoch: victory.map_or(last_round, |victory| victory.epoch),
             won_at: victory.filter(|victory| victory.is_timed).map(|victory| victory.at),
             tried_at,
-            rounds: distinct.len().max(1) as u32,
-            lines: [Some(first.line), victory.and_then(|victory| victory.line)].into_iter().flatten().collect(),
+            rounds: distinct_rounds.len().max(1) as u32,
+            lines: [Some(first_call.line), victory.and_then(|victory| victory.line)].into_iter().flatten().collect(),
         }
     }
 
@@ -132,45 +132,45 @@ impl ElectionEvents<'_> {
     /// The first call by a member of the last quorum, or the call that it reacted to.
     fn first_call(&self) -> Option<&MergedEvent> {
         let mut calls = self.events.iter().filter(|event| is_call(event));
-        let member = calls.clone().find(|event| self.was_member(event.mon));
-        let Some(member) = member else {
+        let member_call = calls.clone().find(|event| self.was_member(event.mon));
+        let Some(member_call) = member_call else {
             // The logs of the quorum's members are missing.
             let won_at = self.victory?.at;
             return calls.find(|event| won_at.since(event.at) < 10 * SECOND).or(calls.next_back());
         };
-        let first = calls.find(|event| member.at.since(event.at) <= MAX_REACTION_US)?;
+        let first_call = calls.find(|event| member_call.at.since(event.at) <= MAX_REACTION_US)?;
         // Calls can share a timestamp. Prefer one with a logged cause, and then one from outside the quorum.
-        let simultaneous = calls.take_while(|event| event.at == first.at).take(100);
-        [first]
+        let simultaneous = calls.take_while(|event| event.at == first_call.at).take(100);
+        [first_call]
             .into_iter()
             .chain(simultaneous)
-            .min_by_key(|event| (self.cause(event).is_none(), self.was_member(event.mon)))
+            .min_by_key(|event| (self.find_cause(event).is_none(), self.was_member(event.mon)))
     }
 
     /// The monitor whose proposal caused the first logged call, if its own log is missing.
-    fn proposer(&self, first: &MergedEvent) -> Option<usize> {
-        let is_recent = |event: &&MergedEvent| (0..=SECOND / 20).contains(&first.at.since(event.at));
+    fn proposer(&self, first_call: &MergedEvent) -> Option<usize> {
+        let is_recent = |event: &&MergedEvent| (0..=SECOND / 20).contains(&first_call.at.since(event.at));
         let is_proposal = |event: &&MergedEvent| {
-            matches!(event.kind, EventKind::Proposed | EventKind::OldProposal)
-                && event.mon == first.mon
-                && event.line < first.line
+            matches!(event.kind, EventKind::ProposalReceived | EventKind::OldProposal)
+                && event.mon == first_call.mon
+                && event.line < first_call.line
         };
         let peer = self
             .events
             .iter()
             .rev()
-            .skip_while(|event| event.at > first.at)
+            .skip_while(|event| event.at > first_call.at)
             .take_while(is_recent)
             .find(is_proposal)?
             .peer?;
         self.merged.mons[peer].log.is_none().then_some(peer).filter(|peer| {
             // The peer's calls may be in the cluster log.
-            !self.events.iter().any(|event| is_call(event) && event.mon == *peer && event.at <= first.at)
+            !self.events.iter().any(|event| is_call(event) && event.mon == *peer && event.at <= first_call.at)
         })
     }
 
     /// The event in the caller's own log that caused the call.
-    fn cause(&self, call: &MergedEvent) -> Option<&MergedEvent> {
+    fn find_cause(&self, call: &MergedEvent) -> Option<&MergedEvent> {
         let is_cause = |event: &&MergedEvent| {
             event.mon == call.mon
                 && matches!(
@@ -190,9 +190,9 @@ impl ElectionEvents<'_> {
         events.iter().rev().take(10_000).filter(is_cause).find(|event| call.at.since(event.at) <= max_delay(event))
     }
 
-    fn reason(&self, first: &MergedEvent) -> (Reason, Sure) {
+    fn find_reason(&self, first_call: &MergedEvent) -> (Reason, Sure) {
         let in_log = |reason| (reason, Sure::InLog);
-        if let Some(cause) = self.cause(first) {
+        if let Some(cause) = self.find_cause(first_call) {
             return match cause.kind {
                 EventKind::LeaseTimeout if self.was_leader_busy() => (Reason::SlowStore, Sure::Concluded),
                 EventKind::LeaseTimeout if cause.is_writing && self.lost_other_peon(cause.mon) => {
@@ -207,17 +207,17 @@ impl ElectionEvents<'_> {
                 _ => in_log(Reason::Restart),
             };
         }
-        let is_recent = |event: &&MergedEvent| (0..=MAX_CAUSE_DELAY_US).contains(&first.at.since(event.at));
+        let is_recent = |event: &&MergedEvent| (0..=MAX_CAUSE_DELAY_US).contains(&first_call.at.since(event.at));
         let mut recent = self.events.iter().filter(is_recent);
         if recent.clone().any(|event| matches!(event.kind, EventKind::Command | EventKind::Joined | EventKind::Removed))
         {
             return in_log(Reason::Monmap);
         }
-        if self.has_next_monmap() {
+        if self.has_monmap_changed() {
             return (Reason::Monmap, Sure::Concluded);
         }
-        if recent.any(|event| event.kind == EventKind::OldProposal && event.mon == first.mon)
-            || !self.was_member(first.mon)
+        if recent.any(|event| event.kind == EventKind::OldProposal && event.mon == first_call.mon)
+            || !self.was_member(first_call.mon)
         {
             return in_log(Reason::Outsider);
         }
@@ -226,19 +226,19 @@ impl ElectionEvents<'_> {
         let following = self
             .events
             .iter()
-            .skip_while(|event| event.at < first.at)
-            .take_while(|event| event.at.since(first.at) <= MAX_EPOCH_DELAY_US);
-        match following.filter(|event| event.mon == first.mon).find_map(round) {
-            None => self.reason_from_quorums(first),
+            .skip_while(|event| event.at < first_call.at)
+            .take_while(|event| event.at.since(first_call.at) <= MAX_EPOCH_DELAY_US);
+        match following.filter(|event| event.mon == first_call.mon).find_map(round) {
+            None => self.reason_from_quorums(first_call),
             // The first leader commits the initial monmap, which makes all monitors probe again.
             Some(_) if self.previous.is_some_and(|previous| previous.epoch == Some(FIRST_EPOCH)) => {
                 (Reason::Monmap, Sure::Concluded)
             }
             // The caller's election timer fired, so it had not received the victory.
-            Some(_) if first.kind != EventKind::ElectionCall && self.is_retry(first) => {
+            Some(_) if first_call.kind != EventKind::ElectionCall && self.is_retry(first_call) => {
                 (Reason::Outsider, Sure::Concluded)
             }
-            Some(_) => match self.reason_from_quorums(first) {
+            Some(_) => match self.reason_from_quorums(first_call) {
                 (Reason::Outsider, certainty) => (Reason::Outsider, certainty),
                 _ => Default::default(),
             },
@@ -246,17 +246,17 @@ impl ElectionEvents<'_> {
     }
 
     /// Whether the monmap epoch rose by one. Every monmap change causes an election, even if its command is not logged.
-    fn has_next_monmap(&self) -> bool {
+    fn has_monmap_changed(&self) -> bool {
         let epoch = |victory: Option<&Victory>| Some(self.merged.monmap_after(victory?.at)?.number);
         epoch(self.previous).zip(epoch(self.victory)).is_some_and(|(old, new)| new.checked_sub(old) == Some(1))
     }
 
     /// Whether the caller also called shortly before. Otherwise its log begins here, or lacks lines.
-    fn is_retry(&self, first: &MergedEvent) -> bool {
+    fn is_retry(&self, first_call: &MergedEvent) -> bool {
         let events = &self.merged.events;
-        let earlier = events[..events.partition_point(|event| event.at < first.at)].iter().rev();
-        let mut earlier = earlier.take_while(|event| first.at.since(event.at) <= MAX_ROUND_US);
-        earlier.any(|event| event.mon == first.mon && is_call(event))
+        let earlier = events[..events.partition_point(|event| event.at < first_call.at)].iter().rev();
+        let mut earlier = earlier.take_while(|event| first_call.at.since(event.at) <= MAX_ROUND_US);
+        earlier.any(|event| event.mon == first_call.mon && is_call(event))
     }
 
     /// Whether the leader won again with `peon` but without another peon. A leader sends no leases while it waits for a
@@ -278,27 +278,27 @@ impl ElectionEvents<'_> {
         let leader = self.previous.and_then(|previous| previous.winner).or(victory.quorum.first().copied());
         let is_reelected =
             leader == victory.winner && self.previous.is_none_or(|previous| previous.quorum == victory.quorum);
-        let count = timeouts.clone().count();
+        let timeout_count = timeouts.clone().count();
         timeouts.peek().is_some()
             && timeouts.all(|event| event.is_writing)
             && is_reelected
-            && count + 1 == victory.quorum.len()
+            && timeout_count + 1 == victory.quorum.len()
     }
 
     /// Infers the election's reason by comparing the old and new quorums, for logs that state no reason.
-    fn reason_from_quorums(&self, first: &MergedEvent) -> (Reason, Sure) {
+    fn reason_from_quorums(&self, first_call: &MergedEvent) -> (Reason, Sure) {
         let (Some(previous), Some(victory)) = (self.previous, self.victory) else { return Default::default() };
         if previous.quorum.is_empty() || victory.quorum.is_empty() {
             return Default::default();
         }
-        let is_gone = |mon: &usize| !victory.quorum.contains(mon);
+        let has_left_quorum = |mon: &usize| !victory.quorum.contains(mon);
         let has_new_member = victory.quorum.iter().any(|mon| !previous.quorum.contains(mon));
         // A peon that joins the first call was still responding.
-        let first_events = self.merged.between(first.at, first.at.plus(MAX_REACTION_US));
+        let first_events = self.merged.between(first_call.at, first_call.at.plus(MAX_REACTION_US));
         let is_lost =
-            |mon: &usize| is_gone(mon) && !first_events.iter().any(|event| event.mon == *mon && is_call(event));
+            |mon: &usize| has_left_quorum(mon) && !first_events.iter().any(|event| event.mon == *mon && is_call(event));
         match previous.winner {
-            Some(leader) if is_gone(&leader) && first.mon != leader => (Reason::Lease, Sure::Concluded),
+            Some(leader) if has_left_quorum(&leader) && first_call.mon != leader => (Reason::Lease, Sure::Concluded),
             _ if has_new_member => (Reason::Outsider, Sure::Concluded),
             _ if previous.quorum.iter().any(is_lost) => (Reason::PeonLost, Sure::Concluded),
             _ => Default::default(),

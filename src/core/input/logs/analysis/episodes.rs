@@ -10,7 +10,7 @@ use crate::input::logs::run::{Election, Kind, Reason, Run, Sure, When};
 
 /// The default of `mon_clock_drift_allowed`.
 const MAX_DRIFT_US: i64 = 50_000;
-const MAX_LINES: usize = 50;
+const MAX_EVIDENCE_LINES: usize = 50;
 /// How long after maintenance an election is attributed to it. A stop is detected within 13 s, and a starting monitor
 /// can need several elections to join.
 const MAINTENANCE_EFFECT_US: i64 = 30 * SECOND;
@@ -84,7 +84,7 @@ impl Episode {
             monitors: incident.monitors.clone(),
             when: incident.when,
             certainty: incident.certainty,
-            lines: incident.lines.iter().copied().take(MAX_LINES).collect(),
+            lines: incident.lines.iter().copied().take(MAX_EVIDENCE_LINES).collect(),
             line_count: incident.lines.len(),
             occurrences: 1,
             interval_us: None,
@@ -99,7 +99,13 @@ impl Episode {
         Some(Self {
             when: When { from: incidents.first()?.when.from, to: incidents.iter().map(|it| it.when.to).max()? },
             certainty: incidents.iter().map(|incident| incident.certainty).max()?,
-            lines: incidents.iter().rev().flat_map(|incident| &incident.lines).copied().take(MAX_LINES).collect(),
+            lines: incidents
+                .iter()
+                .rev()
+                .flat_map(|incident| &incident.lines)
+                .copied()
+                .take(MAX_EVIDENCE_LINES)
+                .collect(),
             line_count: incidents.iter().map(|incident| incident.lines.len()).sum(),
             occurrences: incidents.len() as u32,
             interval_us: regular_interval(incidents.iter().map(|incident| incident.when.from)),
@@ -119,7 +125,13 @@ impl Run {
         }
         let mut episodes = vec![Episode {
             count: self.elections.len() as u32,
-            lines: self.elections.iter().flat_map(|election| &election.lines).copied().take(MAX_LINES).collect(),
+            lines: self
+                .elections
+                .iter()
+                .flat_map(|election| &election.lines)
+                .copied()
+                .take(MAX_EVIDENCE_LINES)
+                .collect(),
             line_count: self.elections.iter().map(|election| election.lines.len()).sum(),
             ..Episode::new(&Incident::new(Kind::Elections, Vec::new(), self.period(), Sure::InLog))
         }];
@@ -152,8 +164,9 @@ impl Run {
             matches!(election.reason, Reason::Restart | Reason::QuorumExit | Reason::QuorumEnter | Reason::Monmap)
                 || !maintenance.ending_between(election.at.plus(-MAINTENANCE_EFFECT_US), election.at).is_empty()
         };
-        let is_fault =
-            |it: &Incident| !MAINTENANCE_KINDS.contains(&it.kind) && !matches!(it.kind, Kind::Back | Kind::Writes);
+        let is_fault = |incident: &Incident| {
+            !MAINTENANCE_KINDS.contains(&incident.kind) && !matches!(incident.kind, Kind::Back | Kind::Writes)
+        };
         let unexplained: Vec<&Election> = self.elections.iter().filter(|election| !is_maintenance(election)).collect();
         if self.quorum_lost_at().is_some()
             || unexplained.iter().any(|election| !matches!(election.reason, Reason::Unknown | Reason::Outsider))

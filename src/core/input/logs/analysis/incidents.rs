@@ -31,7 +31,7 @@ const MAX_COMMAND_SPREAD_US: i64 = 2 * SECOND;
 /// Maximum delay between systemd starting the unit and the monitor's first log line.
 const MAX_LAUNCH_DELAY_US: i64 = 20 * SECOND;
 /// The `Incident::number` of a start that only systemd has logged.
-const LAUNCHED: u32 = u32::MAX;
+const STARTED_BY_SYSTEMD: u32 = u32::MAX;
 /// Maximum delay between a process logging why it stops and its exit.
 const MAX_EXIT_DELAY_US: i64 = 120 * SECOND;
 const EXIT_KINDS: [Kind; 6] =
@@ -73,8 +73,8 @@ impl<'a> IncidentIndex<'a> {
 
     /// Returns the incidents that end in `from..=to`.
     pub(in crate::input) fn ending_between(&self, from: Instant, to: Instant) -> &[&'a Incident] {
-        let until = &self.0[..self.0.partition_point(|incident| incident.when.to <= to)];
-        &until[until.partition_point(|incident| incident.when.to < from)..]
+        let ended_incidents = &self.0[..self.0.partition_point(|incident| incident.when.to <= to)];
+        &ended_incidents[ended_incidents.partition_point(|incident| incident.when.to < from)..]
     }
 
     /// Returns up to 200 incidents that end by `at`, newest first. Older ones are unlikely to be still in effect.
@@ -117,8 +117,8 @@ pub(in crate::input) fn find(
     let broken_links = links::find(merged, elections);
     incidents.extend(losses::find(merged, elections, &broken_links, end));
     incidents.extend(broken_links);
-    let causes = [Kind::BrokenLink, Kind::CutOff, Kind::Lost, Kind::Restart, Kind::Freeze];
-    let causes = IncidentIndex::new(&incidents, |incident| causes.contains(&incident.kind));
+    let cause_kinds = [Kind::BrokenLink, Kind::CutOff, Kind::Lost, Kind::Restart, Kind::Freeze];
+    let causes = IncidentIndex::new(&incidents, |incident| cause_kinds.contains(&incident.kind));
     let mut inferred = from_elections(elections);
     inferred.retain(|incident| {
         // Drop a `LeftOut` incident if the monitor was unreachable or had just started.
@@ -145,7 +145,7 @@ pub(in crate::input) fn find(
 
 /// Replaces the parts of each crash loop, and of each monitor's flapping, by one incident.
 pub(in crate::input) fn summarize(merged: &MergedLog, incidents: &[Incident]) -> Vec<Incident> {
-    let mut summarized = crash_loops(incidents);
+    let mut summarized = merge_crash_loops(incidents);
     merge_flapping(merged, &mut summarized);
     summarized.sort_by_key(|incident| incident.when.from);
     summarized
@@ -171,9 +171,10 @@ fn changes_monmap(merged: &MergedLog, index: usize) -> bool {
 }
 
 /// Additions and removals that only the difference between two consecutive monmaps shows.
-fn membership_changes(merged: &MergedLog, known: &[Incident]) -> Vec<Incident> {
-    let known =
-        IncidentIndex::new(known, |incident| incident.kind == Kind::Monmap && incident.certainty != Sure::Unknown);
+fn membership_changes(merged: &MergedLog, known_changes: &[Incident]) -> Vec<Incident> {
+    let known_changes = IncidentIndex::new(known_changes, |incident| {
+        incident.kind == Kind::Monmap && incident.certainty != Sure::Unknown
+    });
     // Skip monmaps with `mon_host` placeholders: replacing those by names is not a membership change.
     let has_names = |event: &&MergedEvent| {
         !merged.list(event).is_empty()
@@ -183,7 +184,7 @@ fn membership_changes(merged: &MergedLog, known: &[Incident]) -> Vec<Incident> {
         merged.events.iter().filter(|event| event.kind == EventKind::Monmap && event.number > 0).filter(has_names);
     let mut incidents = Vec::new();
     for (old, new) in monmaps.clone().zip(monmaps.skip(1)).filter(|(old, new)| new.number - 1 == old.number) {
-        let logged = known.ending_between(old.at.plus(-MAP_CHANGE_DELAY_US), new.at.plus(MAP_CHANGE_DELAY_US));
+        let logged = known_changes.ending_between(old.at.plus(-MAP_CHANGE_DELAY_US), new.at.plus(MAP_CHANGE_DELAY_US));
         for (number, superset, subset) in [(JOINED, new, old), (REMOVED, old, new)] {
             let changed: Vec<usize> =
                 merged.list(superset).iter().copied().filter(|mon| !merged.list(subset).contains(mon)).collect();
@@ -231,7 +232,7 @@ fn from_lines(merged: &MergedLog) -> Vec<Incident> {
             }
             EventKind::WriteBurst => incident.monitors.clear(),
             EventKind::LateLease => incident.monitors = event.peer.into_iter().collect(),
-            EventKind::UnitStarted => incident.number = LAUNCHED,
+            EventKind::UnitStarted => incident.number = STARTED_BY_SYSTEMD,
             EventKind::Joined => incident.number = JOINED,
             EventKind::Removed => incident.number = REMOVED,
             EventKind::NotInMap => incident.number = NOT_IN_MAP,
@@ -255,10 +256,10 @@ fn from_lines(merged: &MergedLog) -> Vec<Incident> {
         {
             incidents.pop();
         }
-        let is_same = |other: &&mut Incident| {
+        let is_same_incident = |other: &&mut Incident| {
             let has_same_monitors = other.monitors == incident.monitors;
             match kind {
-                Kind::Restart => has_same_monitors && other.kind == kind && other.number == LAUNCHED,
+                Kind::Restart => has_same_monitors && other.kind == kind && other.number == STARTED_BY_SYSTEMD,
                 Kind::Writes => other.kind == kind,
                 Kind::Shutdown | Kind::Crash => {
                     has_same_monitors && (other.kind == kind || other.kind == Kind::DiskFull)
@@ -268,7 +269,7 @@ fn from_lines(merged: &MergedLog) -> Vec<Incident> {
             }
         };
         let mut recent = incidents.iter_mut().rev().take(100).filter(|other| event.at.since(other.when.to) <= max_gap);
-        match recent.find(is_same) {
+        match recent.find(is_same_incident) {
             Some(other) if kind == Kind::Restart => *other = incident,
             Some(other) => {
                 other.lines.push(event.line);
@@ -300,11 +301,11 @@ fn from_elections(elections: &[Election]) -> Vec<Incident> {
         if monitors.is_empty() || kind == Kind::LeftOut && election.quorum.is_none() {
             continue;
         }
-        let known = incidents.iter_mut().rfind(|other| other.kind == kind && other.monitors == monitors);
-        if let Some(known) = known.filter(|known| when.from.since(known.when.to) <= MAX_INCIDENT_GAP_US) {
-            known.number += 1;
-            known.when.to = when.to;
-            known.lines.extend(&election.lines);
+        let existing = incidents.iter_mut().rfind(|other| other.kind == kind && other.monitors == monitors);
+        if let Some(existing) = existing.filter(|existing| when.from.since(existing.when.to) <= MAX_INCIDENT_GAP_US) {
+            existing.number += 1;
+            existing.when.to = when.to;
+            existing.lines.extend(&election.lines);
         } else {
             let lines = election.lines.clone();
             incidents.push(Incident { lines, number: 1, ..Incident::new(kind, monitors, when, Sure::Concluded) });
@@ -323,7 +324,7 @@ fn from_elections(elections: &[Election]) -> Vec<Incident> {
 }
 
 /// Replaces each series of rapid restarts by one crash loop incident. `incidents` must be in chronological order.
-fn crash_loops(incidents: &[Incident]) -> Vec<Incident> {
+fn merge_crash_loops(incidents: &[Incident]) -> Vec<Incident> {
     const LOOP_KINDS: [Kind; 6] = [Kind::Restart, Kind::Stop, Kind::Crash, Kind::Shutdown, Kind::Lost, Kind::Back];
     let mut starts: BTreeMap<&[usize], Vec<&Incident>> = BTreeMap::new();
     for start in incidents.iter().filter(|incident| incident.kind == Kind::Restart) {
@@ -339,26 +340,27 @@ fn crash_loops(incidents: &[Incident]) -> Vec<Incident> {
             loops.insert((monitors, when.to), Incident { lines, number: run.len() as u32, ..incident });
         }
     }
-    let is_part = |incident: &Incident| {
+    let is_in_crash_loop = |incident: &Incident| {
         let next = loops.range((&incident.monitors[..], incident.when.from)..).next();
         LOOP_KINDS.contains(&incident.kind)
             && next.is_some_and(|(_, next)| {
                 next.monitors == incident.monitors && incident.when.to >= next.when.from.plus(-MAX_LOOP_GAP_US)
             })
     };
-    incidents.iter().filter(|incident| !is_part(incident)).chain(loops.values()).cloned().collect()
+    incidents.iter().filter(|incident| !is_in_crash_loop(incident)).chain(loops.values()).cloned().collect()
 }
 
 /// Merges the repeated departures of a monitor whose own log is missing.
 fn merge_flapping(merged: &MergedLog, incidents: &mut Vec<Incident>) {
     for mon in (0..merged.mons.len()).filter(|mon| merged.mons[*mon].log.is_none()) {
-        let is_part =
+        let is_loss_or_return =
             |incident: &Incident| incident.monitors == [mon] && matches!(incident.kind, Kind::Lost | Kind::Back);
-        let loss_count = incidents.iter().filter(|incident| is_part(incident) && incident.kind == Kind::Lost).count();
+        let loss_count =
+            incidents.iter().filter(|incident| is_loss_or_return(incident) && incident.kind == Kind::Lost).count();
         if loss_count < 2 {
             continue;
         }
-        let (parts, rest): (Vec<Incident>, Vec<Incident>) = incidents.drain(..).partition(is_part);
+        let (parts, rest): (Vec<Incident>, Vec<Incident>) = incidents.drain(..).partition(is_loss_or_return);
         *incidents = rest;
         let (from, to) = (parts.iter().map(|part| part.when.from).min(), parts.iter().map(|part| part.when.to).max());
         let when = When { from: from.unwrap_or_default(), to: to.unwrap_or_default() };
@@ -369,7 +371,7 @@ fn merge_flapping(merged: &MergedLog, incidents: &mut Vec<Incident>) {
 }
 
 /// Whether the event shows that its monitor is running.
-pub(in crate::input) fn is_alive(event: &MergedEvent) -> bool {
+pub(in crate::input) fn shows_running(event: &MergedEvent) -> bool {
     let indirect_kinds = [
         EventKind::LogGap,
         EventKind::Monmap,

@@ -1,6 +1,6 @@
 //! Detects broken links: pairs of running monitors that cannot reach each other.
 
-use crate::input::logs::analysis::incidents::{Incident, SECOND, is_alive};
+use crate::input::logs::analysis::incidents::{Incident, SECOND, shows_running};
 use crate::input::logs::analysis::merge::MergedLog;
 use crate::input::logs::analysis::victories::round;
 use crate::input::logs::parse::event::EventKind;
@@ -10,7 +10,7 @@ use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
 /// Maximum time between the victories of two monitors that alternate as leader.
 const MAX_LEADER_SWAP_US: i64 = 30 * SECOND;
 /// The longest and shortest time from a link failure to the first lease timeout, on either a peon or the leader.
-const DETECTION_DELAY_US: (i64, i64) = (13_700_000, 6_300_000);
+const DETECTION_RANGE_US: (i64, i64) = (13_700_000, 6_300_000);
 /// Maximum time for a monitor to react to a proposal, including clock skew.
 const MAX_REACTION_US: i64 = 100_000;
 
@@ -21,23 +21,24 @@ pub(in crate::input) fn find(merged: &MergedLog, elections: &[Election]) -> Vec<
         let (previous, election) = (pair[0], pair[1]);
         let endpoints =
             alternating_leaders(merged, previous, election).or_else(|| single_peon_timeout(merged, previous, election));
-        let outsider = || outsider_link(merged, &decided[index.saturating_sub(1)..index + 2]);
+        let find_outsider_link = || outsider_link(merged, &decided[index.saturating_sub(1)..index + 2]);
         let is_storm = endpoints.is_none();
-        let Some(mut endpoints) =
-            endpoints.or_else(outsider).filter(|endpoints| !is_starting(merged, endpoints, previous, election))
+        let Some(mut endpoints) = endpoints
+            .or_else(find_outsider_link)
+            .filter(|endpoints| !is_starting(merged, endpoints, previous, election))
         else {
             continue;
         };
         endpoints.sort_unstable();
         let at = election.won_at.unwrap_or(election.at);
-        let known = incidents.iter_mut().rfind(|link| link.kind == Kind::BrokenLink && link.monitors == endpoints);
-        if let Some(known) = known.filter(|link| link.until.is_none_or(|until| at <= until)) {
-            known.number += 1;
-            known.lines.extend(&election.lines);
+        let existing = incidents.iter_mut().rfind(|link| link.kind == Kind::BrokenLink && link.monitors == endpoints);
+        if let Some(existing) = existing.filter(|link| link.until.is_none_or(|until| at <= until)) {
+            existing.number += 1;
+            existing.lines.extend(&election.lines);
             continue;
         }
         // Find the first affected election. If two leaders alternate, that is the previous one.
-        let first = if is_storm {
+        let first_affected = if is_storm {
             let lacks_endpoint =
                 |it: &&&Election| endpoints.iter().any(|mon| !it.quorum.iter().flatten().any(|member| member == mon));
             let storm = decided[..=index]
@@ -58,14 +59,14 @@ pub(in crate::input) fn find(merged: &MergedLog, elections: &[Election]) -> Vec<
         } else {
             election
         };
-        let detected_at = first_timeout(merged, first).unwrap_or(first.at);
+        let detected_at = first_timeout(merged, first_affected).unwrap_or(first_affected.at);
         let recovery = decided[index + 2..].iter().find(|later| {
             let quorum = later.quorum.as_deref().unwrap_or_default();
             endpoints.iter().all(|mon| quorum.contains(mon))
         });
         // Without a timeout, the link may have worked until the election began.
-        let min_delay = if is_after_timeout(first) { DETECTION_DELAY_US.1 } else { 0 };
-        let when = When { from: detected_at.plus(-DETECTION_DELAY_US.0), to: detected_at.plus(-min_delay) };
+        let min_delay = if is_after_timeout(first_affected) { DETECTION_RANGE_US.1 } else { 0 };
+        let when = When { from: detected_at.plus(-DETECTION_RANGE_US.0), to: detected_at.plus(-min_delay) };
         let until = recovery.map(|later| later.won_at.unwrap_or(later.at));
         let lines = previous.lines.iter().chain(&election.lines).copied().collect();
         let incident = Incident::new(Kind::BrokenLink, endpoints.clone(), when, Sure::Concluded);
@@ -114,14 +115,15 @@ fn alternating_leaders(merged: &MergedLog, previous: &Election, election: &Elect
     let start = merged.events.partition_point(|event| event.at < previous.at.plus(-SECOND));
     let mut previous_events =
         merged.events[start..].iter().take_while(|event| previous.won_at.is_some_and(|won_at| event.at <= won_at));
-    if !are_disconnected || !previous_events.any(|event| event.mon == new_leader && is_alive(event)) {
+    if !are_disconnected || !previous_events.any(|event| event.mon == new_leader && shows_running(event)) {
         return None;
     }
     // The first leader must still be active, without having restarted.
-    let after = merged.events.partition_point(|event| event.at <= at);
-    let after = merged.events[after..].iter().take_while(|event| event.at.since(at) <= MAX_LEADER_SWAP_US);
-    let next =
-        after.filter(|event| event.mon == old_leader).find(|event| is_alive(event) || event.kind == EventKind::Started);
+    let next_index = merged.events.partition_point(|event| event.at <= at);
+    let later_events = merged.events[next_index..].iter().take_while(|event| event.at.since(at) <= MAX_LEADER_SWAP_US);
+    let next = later_events
+        .filter(|event| event.mon == old_leader)
+        .find(|event| shows_running(event) || event.kind == EventKind::Started);
     next.is_some_and(|event| event.kind != EventKind::Started).then(|| vec![old_leader, new_leader])
 }
 
@@ -172,6 +174,6 @@ fn single_peon_timeout(merged: &MergedLog, previous: &Election, election: &Elect
     if !members.contains(&peon) {
         return None;
     }
-    let others = members.iter().filter(|mon| **mon != leader && **mon != peon);
-    others.clone().all(has_log).then(|| vec![leader, peon])
+    let other_peons = members.iter().filter(|mon| **mon != leader && **mon != peon);
+    other_peons.clone().all(has_log).then(|| vec![leader, peon])
 }

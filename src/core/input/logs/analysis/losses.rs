@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::input::logs::analysis::elections::is_call;
-use crate::input::logs::analysis::incidents::{Incident, IncidentIndex, SECOND, is_alive};
+use crate::input::logs::analysis::incidents::{Incident, IncidentIndex, SECOND, shows_running};
 use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
 use crate::input::logs::analysis::victories;
 use crate::input::logs::parse::commands::REMOVAL_COMMANDS;
@@ -40,14 +40,14 @@ pub(in crate::input) fn find(
     merged: &MergedLog,
     elections: &[Election],
     broken_links: &[Incident],
-    end: Instant,
+    logs_end: Instant,
 ) -> Vec<Incident> {
-    let has_details = merged
+    let has_rounds = merged
         .events
         .iter()
         .any(|event| matches!(event.kind, EventKind::Round | EventKind::RoundBumped | EventKind::FirstBoot));
     let events_by_mon = vec![Vec::new(); merged.mons.len()];
-    let mut tracker = Tracker { merged, events_by_mon, has_details, end, incidents: Vec::new() };
+    let mut tracker = AbsenceTracker { merged, events_by_mon, has_rounds, logs_end, incidents: Vec::new() };
     for (index, event) in merged.events.iter().enumerate().filter(|(_, event)| event.mon < merged.mons.len()) {
         tracker.events_by_mon[event.mon].push(index);
     }
@@ -58,7 +58,7 @@ pub(in crate::input) fn find(
         let previous = index.checked_sub(1).map(|previous| decided[previous]);
         for mon in tracker.missing_members(previous, election) {
             if !absences.iter().any(|absence| absence.mon == mon) {
-                absences.push(tracker.absence(mon, previous, election));
+                absences.push(tracker.infer_absence(mon, previous, election));
             }
         }
         if let Some(initial) = previous.filter(|previous| previous.is_initial_quorum()) {
@@ -87,16 +87,16 @@ pub(in crate::input) fn find(
     merge_simultaneous(incidents)
 }
 
-struct Tracker<'a> {
+struct AbsenceTracker<'a> {
     merged: &'a MergedLog,
     events_by_mon: Vec<Vec<usize>>,
     /// Whether the logs include election rounds, rather than only calls and victories.
-    has_details: bool,
-    end: Instant,
+    has_rounds: bool,
+    logs_end: Instant,
     incidents: Vec<Incident>,
 }
 
-impl Tracker<'_> {
+impl AbsenceTracker<'_> {
     /// A monitor's events in a period, both ends included.
     fn events(&self, mon: usize, from: Instant, to: Instant) -> impl DoubleEndedIterator<Item = &MergedEvent> {
         let indices = &self.events_by_mon[mon];
@@ -158,7 +158,7 @@ impl Tracker<'_> {
         Some(Absence { mon: leader, when, detected_at: timeout.at, is_detected: true, lines: vec![timeout.line] })
     }
 
-    fn absence(&self, mon: usize, previous: Option<&Election>, election: &Election) -> Absence {
+    fn infer_absence(&self, mon: usize, previous: Option<&Election>, election: &Election) -> Absence {
         let since = previous.and_then(|before| before.won_at).unwrap_or(Instant(i64::MIN));
         let until = election.won_at.unwrap_or(election.at);
         let events = &self.merged.events;
@@ -199,13 +199,13 @@ impl Tracker<'_> {
         Absence { mon, when, detected_at, is_detected, lines }
     }
 
-    fn push(&mut self, kind: Kind, absence: &Absence, when: When, certainty: Sure, until: Option<Instant>) {
+    fn add_incident(&mut self, kind: Kind, absence: &Absence, when: When, certainty: Sure, until: Option<Instant>) {
         let incident = Incident::new(kind, vec![absence.mon], when, certainty);
         self.incidents.push(Incident { lines: absence.lines.clone(), until, ..incident });
     }
 
     /// The time of the last event in the monitor's own log, up to `before`.
-    fn last_logged(&self, mon: usize, before: Instant) -> Option<Instant> {
+    fn last_logged_at(&self, mon: usize, before: Instant) -> Option<Instant> {
         let is_own = |event: &&MergedEvent| event.provenance == Provenance::Own;
         Some(self.events(mon, Instant(i64::MIN), before).rev().find(is_own)?.at)
     }
@@ -246,7 +246,7 @@ impl Tracker<'_> {
     fn record_returns(&mut self, absences: Vec<Absence>, election: &Election, at: Instant) {
         // If one of the monitors that return together kept running, they were cut off together.
         let kept_running =
-            |absence: &Absence| self.events(absence.mon, absence.when.to, election.at.plus(-SECOND)).any(is_alive);
+            |absence: &Absence| self.events(absence.mon, absence.when.to, election.at.plus(-SECOND)).any(shows_running);
         let was_cut = absences
             .iter()
             .any(|absence| self.find_start(absence.mon, absence.when.from, at).is_none() && kept_running(absence));
@@ -255,13 +255,13 @@ impl Tracker<'_> {
                 continue;
             }
             if let Some(start) = self.find_start(absence.mon, absence.when.from, at).copied() {
-                let last = self.last_logged(absence.mon, start.at.plus(-1)).unwrap_or(absence.when.from);
+                let last_seen_at = self.last_logged_at(absence.mon, start.at.plus(-1)).unwrap_or(absence.when.from);
                 let to = absence.when.to.min(start.at);
-                let when = When { from: absence.when.from.max(last).min(to), to };
-                self.push(Kind::Stop, &absence, when, Sure::Concluded, Some(start.at));
+                let when = When { from: absence.when.from.max(last_seen_at).min(to), to };
+                self.add_incident(Kind::Stop, &absence, when, Sure::Concluded, Some(start.at));
                 continue;
             }
-            let was_active = || self.events(absence.mon, absence.when.to, election.at.plus(-SECOND)).any(is_alive);
+            let was_active = || self.events(absence.mon, absence.when.to, election.at.plus(-SECOND)).any(shows_running);
             let is_isolated = self.is_isolated(&absence);
             if !is_isolated
                 && at.since(absence.detected_at) < MAX_REJOIN_DELAY_US
@@ -269,22 +269,22 @@ impl Tracker<'_> {
             {
                 continue;
             }
-            let first = self
+            let first_activity = self
                 .events(absence.mon, absence.detected_at, at)
-                .find(|event| is_alive(event) && event.provenance == Provenance::Own);
-            let has_log = self.has_details && self.merged.mons[absence.mon].log.is_some();
+                .find(|event| shows_running(event) && event.provenance == Provenance::Own);
+            let has_log = self.has_rounds && self.merged.mons[absence.mon].log.is_some();
             let reconnect_window =
                 When { from: absence.when.to.max(election.at.plus(-MAX_RECONNECT_DELAY_US)), to: at };
-            let (kind, return_window) = match first {
+            let (kind, return_window) = match first_activity {
                 _ if self.merged.has_anonymous_event(absence.when.from.plus(-SECOND), at) => {
                     (Kind::Lost, reconnect_window)
                 }
-                _ if (was_cut || is_isolated) && self.has_details => (Kind::CutOff, reconnect_window),
-                Some(first) if has_log => (Kind::Freeze, When::at(first.at)),
+                _ if (was_cut || is_isolated) && self.has_rounds => (Kind::CutOff, reconnect_window),
+                Some(first_activity) if has_log => (Kind::Freeze, When::at(first_activity.at)),
                 _ => (Kind::Lost, reconnect_window),
             };
-            self.push(kind, &absence, absence.when, Sure::Concluded, Some(return_window.to));
-            self.push(
+            self.add_incident(kind, &absence, absence.when, Sure::Concluded, Some(return_window.to));
+            self.add_incident(
                 Kind::Back,
                 &Absence { lines: election.lines.clone(), ..absence },
                 return_window,
@@ -297,12 +297,12 @@ impl Tracker<'_> {
     /// Records the return of monitors that were already out of quorum when the logs began.
     fn record_initial_returns(&mut self, initial: &Election, election: &Election) {
         let members = |election: &Election| election.quorum.clone().unwrap_or_default();
-        let (before, at) = (members(initial), election.won_at.unwrap_or(election.at));
-        for mon in members(election).into_iter().filter(|mon| !before.contains(mon)) {
+        let (initial_members, at) = (members(initial), election.won_at.unwrap_or(election.at));
+        for mon in members(election).into_iter().filter(|mon| !initial_members.contains(mon)) {
             let is_logged = |event: &MergedEvent| {
                 matches!(event.kind, EventKind::Started | EventKind::QuorumEnter | EventKind::Joined)
             };
-            if !before.is_empty() && !self.events(mon, initial.at, at).any(is_logged) {
+            if !initial_members.is_empty() && !self.events(mon, initial.at, at).any(is_logged) {
                 let when = When { from: initial.at, to: at };
                 let incident = Incident::new(Kind::Back, vec![mon], when, Sure::Concluded);
                 self.incidents.push(Incident { lines: election.lines.clone(), ..incident });
@@ -312,32 +312,32 @@ impl Tracker<'_> {
 
     fn record_unreturned(&mut self, absences: Vec<Absence>) {
         for absence in absences {
-            let was_active = self.events(absence.mon, absence.when.to, self.end).any(is_alive);
+            let was_active = self.events(absence.mon, absence.when.to, self.logs_end).any(shows_running);
             let is_isolated = self.is_isolated(&absence);
-            if !is_isolated && self.end.since(absence.detected_at) < MAX_REJOIN_DELAY_US && was_active
+            if !is_isolated && self.logs_end.since(absence.detected_at) < MAX_REJOIN_DELAY_US && was_active
                 || self.is_explained(&absence, absence.detected_at)
             {
                 continue;
             }
-            let start = self.find_start(absence.mon, absence.when.from, self.end).copied();
-            let is_alive = self.events(absence.mon, absence.detected_at.plus(SECOND), self.end).any(is_alive);
+            let start = self.find_start(absence.mon, absence.when.from, self.logs_end).copied();
+            let is_alive = self.events(absence.mon, absence.detected_at.plus(SECOND), self.logs_end).any(shows_running);
             let log = self.merged.mons[absence.mon].log;
-            let last = self.last_logged(absence.mon, start.map_or(self.end, |start| start.at.plus(-1)));
-            let last = last.max(log.map(|(_, to)| to).filter(|_| start.is_none()));
+            let last_seen_at = self.last_logged_at(absence.mon, start.map_or(self.logs_end, |start| start.at.plus(-1)));
+            let last_seen_at = last_seen_at.max(log.map(|(_, to)| to).filter(|_| start.is_none()));
             let stop_window = When {
-                from: absence.when.from.max(last.unwrap_or(absence.when.from)).min(absence.when.to),
+                from: absence.when.from.max(last_seen_at.unwrap_or(absence.when.from)).min(absence.when.to),
                 to: absence.when.to,
             };
-            let may_have_left = self.merged.has_anonymous_event(absence.when.from.plus(-SECOND), self.end);
+            let may_have_left = self.merged.has_anonymous_event(absence.when.from.plus(-SECOND), self.logs_end);
             match log {
-                _ if start.is_some() => self.push(Kind::Stop, &absence, stop_window, Sure::Concluded, None),
-                _ if (is_alive || is_isolated) && self.has_details && !may_have_left => {
-                    self.push(Kind::CutOff, &absence, absence.when, Sure::Concluded, None)
+                _ if start.is_some() => self.add_incident(Kind::Stop, &absence, stop_window, Sure::Concluded, None),
+                _ if (is_alive || is_isolated) && self.has_rounds && !may_have_left => {
+                    self.add_incident(Kind::CutOff, &absence, absence.when, Sure::Concluded, None)
                 }
                 Some((_, to)) if to <= absence.detected_at => {
-                    self.push(Kind::Stop, &absence, stop_window, Sure::Concluded, None)
+                    self.add_incident(Kind::Stop, &absence, stop_window, Sure::Concluded, None)
                 }
-                _ => self.push(Kind::Lost, &absence, absence.when, Sure::Concluded, None),
+                _ => self.add_incident(Kind::Lost, &absence, absence.when, Sure::Concluded, None),
             }
         }
     }
@@ -346,7 +346,7 @@ impl Tracker<'_> {
     fn record_implied_stops(&mut self, elections: &[Election]) {
         let stops = self.incidents.iter().filter(|incident| incident.kind == Kind::Stop);
         let stops = stops.flat_map(|stop| stop.monitors.iter().map(|mon| (*mon, stop.until)));
-        let known: BTreeSet<(usize, Option<Instant>)> = stops.collect();
+        let known_stops: BTreeSet<(usize, Option<Instant>)> = stops.collect();
         let end_of = |election: &Election| election.won_at.unwrap_or(election.at);
         for mon in 0..self.merged.mons.len() {
             let starts =
@@ -356,7 +356,7 @@ impl Tracker<'_> {
             for (start, line) in starts {
                 let previous_start = std::mem::replace(&mut since, start.plus(1));
                 let is_logged = |event: &MergedEvent| event.kind.ends_process();
-                if known.contains(&(mon, Some(start))) || self.events(mon, previous_start, start).any(is_logged) {
+                if known_stops.contains(&(mon, Some(start))) || self.events(mon, previous_start, start).any(is_logged) {
                     continue;
                 }
                 let earlier = elections[..elections.partition_point(|election| end_of(election) < start)].iter().rev();
@@ -364,7 +364,7 @@ impl Tracker<'_> {
                     earlier.take_while(|election| end_of(election) >= previous_start && !election.is_initial_quorum());
                 let was_member =
                     |election: &&Election| election.quorum.as_ref().is_some_and(|quorum| quorum.contains(&mon));
-                let logged = self.last_logged(mon, start.plus(-1)).filter(|last| *last >= previous_start);
+                let logged = self.last_logged_at(mon, start.plus(-1)).filter(|last| *last >= previous_start);
                 let log_start = self.merged.mons[mon].log.map_or(start, |(from, _)| from);
                 // A line with a rank shows that the monitor ran before its first logged start. Lines without one may
                 // come from `--mkfs`, and lines between starts from a failed attempt. Ignore the last second, because
@@ -372,14 +372,14 @@ impl Tracker<'_> {
                 let ranked_at = self.merged.mons[mon]
                     .ranked_at
                     .filter(|at| previous_start == Instant(i64::MIN) && (log_start..start.plus(-SECOND)).contains(at));
-                let Some(member_at) = earlier.find(was_member).map(end_of).or(ranked_at) else { continue };
-                let from = logged.map_or(member_at, |logged| logged.max(member_at));
+                let Some(last_member_at) = earlier.find(was_member).map(end_of).or(ranked_at) else { continue };
+                let from = logged.map_or(last_member_at, |logged| logged.max(last_member_at));
                 // A monitor that was still running when the leases stopped would have logged a timeout or a call too.
-                let silence = self.merged.between(from.plus(LEASE_INTERVAL_US), start);
-                let timeout = silence.iter().find(|event| event.kind == EventKind::LeaseTimeout);
+                let gap_events = self.merged.between(from.plus(LEASE_INTERVAL_US), start);
+                let timeout = gap_events.iter().find(|event| event.kind == EventKind::LeaseTimeout);
                 let to = timeout
                     .map(|event| event.at.plus(LEASE_INTERVAL_US))
-                    .filter(|to| *to < start && !silence.iter().any(|event| is_call(event) && event.at <= *to));
+                    .filter(|to| *to < start && !gap_events.iter().any(|event| is_call(event) && event.at <= *to));
                 let when = When { from, to: to.unwrap_or(start) };
                 let incident = Incident::new(Kind::Stop, vec![mon], when, Sure::Concluded);
                 self.incidents.push(Incident { lines: vec![line], until: Some(start), ..incident });

@@ -4,14 +4,14 @@ use std::collections::BTreeMap;
 
 use crate::input::logs::parse::event::{Event, EventKind, MonitorRef, Precision, Provenance};
 use crate::input::logs::parse::instant::Instant;
-use crate::input::logs::parse::names::Names;
+use crate::input::logs::parse::names::NameInterner;
 use crate::scenario::addr_key;
 
 /// The largest difference between the timestamps of two lines about the same event.
 const DUPLICATE_TOLERANCE_US: i64 = 60_000;
 /// Maximum difference between the journal's and the daemon's timestamp for one line. The journal's can be later, or
 /// earlier if truncated to seconds.
-const RELAY_TOLERANCE_US: i64 = 1_100_000;
+const JOURNAL_TOLERANCE_US: i64 = 1_100_000;
 /// The longest time that an entry takes to reach the cluster log.
 const MAX_CLUSTER_LOG_DELAY_US: i64 = 60_000_000;
 /// Maximum delay between a victory and the new leader logging the monmap.
@@ -35,7 +35,7 @@ pub(in crate::input) struct MergedEvent {
     pub(in crate::input) is_writing: bool,
     pub(in crate::input) number: u32,
     /// An index into [`MergedLog::lists`].
-    pub(in crate::input) list: usize,
+    pub(in crate::input) list_index: usize,
     pub(in crate::input) line: u32,
 }
 
@@ -68,19 +68,19 @@ pub(in crate::input) struct MergedLog {
     pub(in crate::input) events: Vec<MergedEvent>,
     pub(in crate::input) lists: Vec<Vec<usize>>,
     /// The sorted times of process starts, exits and `quorum exit` commands whose monitor is unknown.
-    anonymous_events: Vec<Instant>,
+    anonymous_event_times: Vec<Instant>,
 }
 
 impl MergedLog {
     pub(in crate::input) fn has_anonymous_event(&self, from: Instant, to: Instant) -> bool {
-        let next = self.anonymous_events.partition_point(|at| *at < from);
-        self.anonymous_events.get(next).is_some_and(|at| *at <= to)
+        let next = self.anonymous_event_times.partition_point(|at| *at < from);
+        self.anonymous_event_times.get(next).is_some_and(|at| *at <= to)
     }
 
     /// The events in a period, both ends included.
     pub(super) fn between(&self, from: Instant, to: Instant) -> &[MergedEvent] {
-        let until = &self.events[..self.events.partition_point(|event| event.at <= to)];
-        &until[until.partition_point(|event| event.at < from)..]
+        let events_until_end = &self.events[..self.events.partition_point(|event| event.at <= to)];
+        &events_until_end[events_until_end.partition_point(|event| event.at < from)..]
     }
 
     /// The monmap that the leader logs right after a victory.
@@ -92,20 +92,20 @@ impl MergedLog {
     }
 
     pub(in crate::input) fn list(&self, event: &MergedEvent) -> &[usize] {
-        &self.lists[event.list]
+        &self.lists[event.list_index]
     }
 }
 
 /// Resolves names and ranks to monitors as the events are replayed in order.
-struct Roster<'a> {
-    names: &'a Names,
+struct MonitorResolver<'a> {
+    names: &'a NameInterner,
     mons: Vec<Mon>,
     indexes: BTreeMap<MonitorRef, usize>,
     /// The current holder of each rank.
     ranks: BTreeMap<u8, MonitorRef>,
 }
 
-impl Roster<'_> {
+impl MonitorResolver<'_> {
     fn resolve(&mut self, mon_ref: MonitorRef) -> Option<usize> {
         let mon_ref = match mon_ref {
             MonitorRef::Rank(rank) => self.ranks.get(&rank).copied().unwrap_or(mon_ref),
@@ -133,13 +133,13 @@ impl Roster<'_> {
 
     /// Adds the monitors that no line names, but that the highest rank or a health check's count implies.
     fn add_unnamed(&mut self, events: &[Event]) {
-        let highest = self.mons.iter().filter_map(|mon| mon.rank).max().map_or(0, |rank| u32::from(rank) + 1);
+        let rank_count = self.mons.iter().filter_map(|mon| mon.rank).max().map_or(0, |rank| u32::from(rank) + 1);
         let health_checks =
             events.iter().filter(|event| matches!(event.kind, EventKind::MonDownCleared | EventKind::MonDown));
-        let member_count = health_checks.map(|event| event.number).max().unwrap_or_default().max(highest);
+        let member_count = health_checks.map(|event| event.number).max().unwrap_or_default().max(rank_count);
         for rank in 0..MAX_RANKS {
-            let members = self.mons.iter().filter(|mon| mon.is_member()).count();
-            if members < member_count as usize && !self.ranks.contains_key(&rank) {
+            let known_count = self.mons.iter().filter(|mon| mon.is_member()).count();
+            if known_count < member_count as usize && !self.ranks.contains_key(&rank) {
                 self.resolve(MonitorRef::Rank(rank));
             }
         }
@@ -148,7 +148,7 @@ impl Roster<'_> {
 
 pub(in crate::input) fn merge(
     mut events: Vec<Event>,
-    names: &Names,
+    names: &NameInterner,
     logs: &[(MonitorRef, (Instant, Instant))],
 ) -> MergedLog {
     events.sort_by_key(|event| event.at);
@@ -159,27 +159,27 @@ pub(in crate::input) fn merge(
         }
     }
     guess_ranks(&events, names, &mut ranks);
-    let mut roster = Roster { names, mons: Vec::new(), indexes: BTreeMap::new(), ranks };
-    for mon_ref in roster.ranks.clone().into_values() {
-        roster.resolve(mon_ref);
+    let mut resolver = MonitorResolver { names, mons: Vec::new(), indexes: BTreeMap::new(), ranks };
+    for mon_ref in resolver.ranks.clone().into_values() {
+        resolver.resolve(mon_ref);
     }
     let mut merged =
         MergedLog { lists: vec![Vec::new()], events: Vec::with_capacity(events.len()), ..MergedLog::default() };
     let mut list_indexes: BTreeMap<Vec<usize>, usize> = BTreeMap::new();
     for event in &events {
         if let (EventKind::RankAssigned, MonitorRef::Rank(rank)) = (event.kind, event.peer) {
-            roster.ranks.insert(rank, event.mon);
-            if let Some(mon) = roster.resolve(event.mon) {
-                roster.mons[mon].rank = Some(rank);
-                roster.mons[mon].first_rank.get_or_insert(rank);
-                roster.mons[mon].ranked_at.get_or_insert(event.at);
+            resolver.ranks.insert(rank, event.mon);
+            if let Some(mon) = resolver.resolve(event.mon) {
+                resolver.mons[mon].rank = Some(rank);
+                resolver.mons[mon].first_rank.get_or_insert(rank);
+                resolver.mons[mon].ranked_at.get_or_insert(event.at);
             }
             continue;
         }
         if event.mon == MonitorRef::Unknown
             && (event.kind.ends_process() || matches!(event.kind, EventKind::Started | EventKind::QuorumExit))
         {
-            merged.anonymous_events.push(event.at);
+            merged.anonymous_event_times.push(event.at);
         }
         let is_cluster_wide = matches!(
             event.kind,
@@ -190,12 +190,12 @@ pub(in crate::input) fn merge(
                 | EventKind::MonDown
                 | EventKind::WriteBurst
         );
-        let Some(mon) = roster.resolve(event.mon).or(is_cluster_wide.then_some(usize::MAX)) else { continue };
+        let Some(mon) = resolver.resolve(event.mon).or(is_cluster_wide.then_some(usize::MAX)) else { continue };
         let list: Vec<usize> = match event.kind {
             EventKind::WriteBurst => Vec::new(),
-            _ => names.members(event.list).iter().filter_map(|mon_ref| roster.resolve(*mon_ref)).collect(),
+            _ => names.members(event.list).iter().filter_map(|mon_ref| resolver.resolve(*mon_ref)).collect(),
         };
-        let list = if list.is_empty() {
+        let list_index = if list.is_empty() {
             0
         } else {
             *list_indexes.entry(list).or_insert_with_key(|list| {
@@ -207,29 +207,29 @@ pub(in crate::input) fn merge(
             at: event.at,
             kind: event.kind,
             mon,
-            peer: roster.resolve(event.peer),
+            peer: resolver.resolve(event.peer),
             provenance: event.provenance,
             precision: event.precision,
             is_writing: event.is_writing,
             number: event.number,
-            list,
+            list_index,
             line: event.line,
         });
     }
     for (mon_ref, (from, to)) in logs {
-        if let Some(mon) = roster.resolve(*mon_ref) {
-            let log = roster.mons[mon].log.get_or_insert((*from, *to));
+        if let Some(mon) = resolver.resolve(*mon_ref) {
+            let log = resolver.mons[mon].log.get_or_insert((*from, *to));
             *log = (log.0.min(*from), log.1.max(*to));
         }
     }
-    roster.add_unnamed(&events);
-    for (rank, mon_ref) in roster.ranks.clone() {
-        if let Some(mon) = roster.resolve(mon_ref) {
-            roster.mons[mon].rank.get_or_insert(rank);
+    resolver.add_unnamed(&events);
+    for (rank, mon_ref) in resolver.ranks.clone() {
+        if let Some(mon) = resolver.resolve(mon_ref) {
+            resolver.mons[mon].rank.get_or_insert(rank);
         }
     }
     drop(events);
-    merged.mons = roster.mons;
+    merged.mons = resolver.mons;
     remove_duplicates(&mut merged.events);
     backdate_late_calls(&mut merged);
     merged
@@ -247,15 +247,15 @@ fn match_remaining_rank(list: &[MonitorRef], names: &[MonitorRef], ranks: &mut B
 }
 
 /// Infers ranks by matching a quorum's ranks with the monitors found by probing, and from monmaps.
-fn guess_ranks(events: &[Event], names: &Names, ranks: &mut BTreeMap<u8, MonitorRef>) {
-    let (mut outside, mut skewed): (&[MonitorRef], MonitorRef) = (&[], MonitorRef::Unknown);
+fn guess_ranks(events: &[Event], names: &NameInterner, ranks: &mut BTreeMap<u8, MonitorRef>) {
+    let (mut outside, mut skewed_mon): (&[MonitorRef], MonitorRef) = (&[], MonitorRef::Unknown);
     for event in events {
         let list = names.members(event.list);
         match event.kind {
             EventKind::OutsideQuorum => outside = list,
             // The measurement names a rank, and the health check that follows names the monitor.
-            EventKind::ClockSkew if list.is_empty() => skewed = event.peer,
-            EventKind::ClockSkew if list.len() == 1 => match_remaining_rank(&[skewed], list, ranks),
+            EventKind::ClockSkew if list.is_empty() => skewed_mon = event.peer,
+            EventKind::ClockSkew if list.len() == 1 => match_remaining_rank(&[skewed_mon], list, ranks),
             EventKind::NewLeader | EventKind::WinElection if list.len() == outside.len() => {
                 match_remaining_rank(list, outside, ranks)
             }
@@ -282,7 +282,7 @@ fn guess_ranks(events: &[Event], names: &Names, ranks: &mut BTreeMap<u8, Monitor
 fn remove_duplicates(events: &mut Vec<MergedEvent>) {
     let is_same = |a: &MergedEvent, b: &MergedEvent| {
         // Comparing list indexes is enough, because names and ranks are already resolved to the same monitors.
-        (a.kind, a.mon, a.list) == (b.kind, b.mon, b.list)
+        (a.kind, a.mon, a.list_index) == (b.kind, b.mon, b.list_index)
             && (a.kind != EventKind::Command || (a.number, a.peer) == (b.number, b.peer))
     };
     let mut is_duplicate = vec![false; events.len()];
@@ -298,12 +298,12 @@ fn remove_duplicates(events: &mut Vec<MergedEvent>) {
         });
         if event.provenance == Provenance::Own && event.precision != Precision::Daemon {
             // The same line in the journal and in the log file.
-            let is_near = |other: &&MergedEvent| other.at.since(event.at).abs() <= RELAY_TOLERANCE_US;
+            let is_near = |other: &&MergedEvent| other.at.since(event.at).abs() <= JOURNAL_TOLERANCE_US;
             let before = events[..index].iter().rev().take(MAX_NEIGHBORS).take_while(is_near);
             is_duplicate[index] |=
                 before.chain(events[index + 1..].iter().take(MAX_NEIGHBORS).take_while(is_near)).any(|other| {
-                    let is_better = other.provenance == Provenance::Own && other.precision < event.precision;
-                    is_better && is_same(event, other) && event.number == other.number
+                    let is_more_precise = other.provenance == Provenance::Own && other.precision < event.precision;
+                    is_more_precise && is_same(event, other) && event.number == other.number
                 });
         }
         if event.provenance == Provenance::Own && event.kind != EventKind::Command {
@@ -311,7 +311,8 @@ fn remove_duplicates(events: &mut Vec<MergedEvent>) {
         }
         let max_lag =
             if event.provenance == Provenance::Late { MAX_CLUSTER_LOG_DELAY_US } else { DUPLICATE_TOLERANCE_US };
-        let max_lead = if event.precision == Precision::Seconds { RELAY_TOLERANCE_US } else { DUPLICATE_TOLERANCE_US };
+        let max_lead =
+            if event.precision == Precision::Seconds { JOURNAL_TOLERANCE_US } else { DUPLICATE_TOLERANCE_US };
         let is_recent = |(_, other): &(usize, &MergedEvent)| event.at.since(other.at) <= max_lag;
         let is_own = |(_, other): (usize, &MergedEvent)| other.provenance == Provenance::Own && is_same(event, other);
         let mut later = events[index + 1..]
@@ -334,7 +335,7 @@ fn backdate_late_calls(merged: &mut MergedLog) {
     // The last two victories in the winners' own logs, and the first call of the latest election.
     let (mut victory, mut previous): (Option<MergedEvent>, Option<MergedEvent>) = (None, None);
     let (mut first_call, mut next_first_call) = (None, None);
-    let mut moved = false;
+    let mut needs_sort = false;
     for index in 0..merged.events.len() {
         let event = merged.events[index];
         match (event.kind, event.provenance) {
@@ -350,12 +351,12 @@ fn backdate_late_calls(merged: &mut MergedLog) {
                 };
                 let was_out = previous.is_some_and(|previous| !merged.list(&previous).contains(&event.mon));
                 merged.events[index].at = first_call.filter(|_| was_out).unwrap_or(victory.at);
-                moved = true;
+                needs_sort = true;
             }
             _ => {}
         }
     }
-    if moved {
+    if needs_sort {
         merged.events.sort_by_key(|event| (event.at, event.provenance != Provenance::Late));
     }
 }

@@ -19,7 +19,7 @@ pub(in crate::input) fn find(elections: &[Election], incidents: &[Incident], sta
     let mut outages: Vec<Outage> = Vec::new();
     let (mut previous_end, mut leader) = (Instant(i64::MIN), None);
     for election in elections.iter().filter(|election| !election.called_by.is_empty()) {
-        let failure = match election.reason {
+        let failed_at = match election.reason {
             // The previous leader never finished recovery.
             Reason::CollectTimeout if previous_end > Instant(i64::MIN) => Some(previous_end),
             Reason::CollectTimeout | Reason::AcceptTimeout => Some(election.at.plus(-ACCEPT_TIMEOUT_US)),
@@ -27,24 +27,23 @@ pub(in crate::input) fn find(elections: &[Election], incidents: &[Incident], sta
                 .ending_between(election.at.plus(-MAX_DETECTION_DELAY_US), election.at)
                 .first()
                 .map(|loss| loss.when.to),
-            Reason::Restart => {
-                leader_exit(&exits, election, leader).or_else(|| majority_exit(&exits, election, previous_end))
-            }
+            Reason::Restart => leader_exit_time(&exits, election, leader)
+                .or_else(|| majority_exit_time(&exits, election, previous_end)),
             _ => None,
         };
         // Use a stall only if it was cluster-wide or the winner's. Otherwise the monitor may just have been cut off
         // from a quorum whose logs are missing.
         let stall = stalls::ended_by(stalls, election);
         let stall = stall.filter(|stall| stall.is_cluster_wide || election.won_by == Some(stall.monitor));
-        let from = failure.into_iter().chain(stall.map(Stall::outage_start)).min();
+        let from = failed_at.into_iter().chain(stall.map(Stall::outage_start)).min();
         let from = from.unwrap_or(election.at).max(previous_end).min(election.at);
         leader = election.won_by;
         // A peon does not log the victory, which is then only known to follow the last call.
-        let is_open = election.rounds > 1 && !election.is_decided();
-        let to = election.won_at.or((!is_open).then_some(election.tried_at));
+        let is_unfinished = election.rounds > 1 && !election.is_decided();
+        let to = election.won_at.or((!is_unfinished).then_some(election.tried_at));
         previous_end = to.unwrap_or(election.tried_at);
         // Calls alone do not show how long the election took.
-        if !is_open && election.won_at.is_none() && election.tried_at.since(from) < SECOND {
+        if !is_unfinished && election.won_at.is_none() && election.tried_at.since(from) < SECOND {
             continue;
         }
         match outages.last_mut().filter(|last| last.to.is_none_or(|to| to >= from)) {
@@ -61,7 +60,7 @@ pub(in crate::input) fn find(elections: &[Election], incidents: &[Incident], sta
 }
 
 /// When the leader exited, if it restarted before its peons could replace it.
-fn leader_exit(exits: &IncidentIndex<'_>, election: &Election, leader: Option<usize>) -> Option<Instant> {
+fn leader_exit_time(exits: &IncidentIndex<'_>, election: &Election, leader: Option<usize>) -> Option<Instant> {
     let leader = leader.or(election.won_by).filter(|leader| election.called_by.contains(leader))?;
     let recent = exits.ending_between(election.at.plus(-LEASE_TIMEOUT_US), election.at);
     Some(recent.iter().rfind(|exit| exit.monitors == [leader])?.when.to)
@@ -69,7 +68,7 @@ fn leader_exit(exits: &IncidentIndex<'_>, election: &Election, leader: Option<us
 
 /// Returns when the last member of the new quorum exited, if all of them did. From then on, the remaining monitors were
 /// too few for a quorum.
-fn majority_exit(exits: &IncidentIndex<'_>, election: &Election, since: Instant) -> Option<Instant> {
+fn majority_exit_time(exits: &IncidentIndex<'_>, election: &Election, since: Instant) -> Option<Instant> {
     let exits = exits.ending_between(since, election.at);
     election.quorum.as_ref()?.iter().try_fold(since, |latest, member| {
         Some(latest.max(exits.iter().rfind(|exit| exit.monitors.contains(member))?.when.to))

@@ -8,7 +8,7 @@ use crate::input::logs::run::{Kind, Sure, When};
 /// Minimum time spent seeking a quorum that is reported. Less is normal for a monitor that has just started.
 const MIN_SEARCH_US: i64 = 20 * SECOND;
 
-pub(in crate::input) fn find(merged: &MergedLog, known: &[Incident]) -> Vec<Incident> {
+pub(in crate::input) fn find(merged: &MergedLog, known_incidents: &[Incident]) -> Vec<Incident> {
     let mut incidents: Vec<Incident> = Vec::new();
     for mon in 0..merged.mons.len() {
         let own_events = merged
@@ -25,7 +25,7 @@ pub(in crate::input) fn find(merged: &MergedLog, known: &[Incident]) -> Vec<Inci
                     && other.when.from <= when.to
                     && other.until.is_none_or(|until| until >= when.from)
             };
-            if when.to.since(when.from) >= MIN_SEARCH_US && !known.iter().any(explains) {
+            if when.to.since(when.from) >= MIN_SEARCH_US && !known_incidents.iter().any(explains) {
                 let lines = run.iter().map(|event| event.line).collect();
                 incidents.push(Incident { lines, ..Incident::new(Kind::Outside, vec![mon], when, Sure::InLog) });
             }

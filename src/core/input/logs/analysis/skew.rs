@@ -33,7 +33,7 @@ pub(in crate::input) fn find(merged: &MergedLog) -> Vec<Incident> {
 
 fn find_in_period(merged: &MergedLog, warnings: &[&MergedEvent]) -> Vec<Incident> {
     let when = When { from: warnings[0].at, to: warnings[warnings.len() - 1].at };
-    let incident = |monitors: Vec<usize>, skew| {
+    let new_incident = |monitors: Vec<usize>, skew| {
         let mentions =
             |event: &MergedEvent, mon| event.mon == mon || event.peer == Some(mon) || merged.list(event).contains(&mon);
         let relevant = warnings.iter().filter(|event| monitors.iter().any(|mon| mentions(event, *mon)));
@@ -41,9 +41,9 @@ fn find_in_period(merged: &MergedLog, warnings: &[&MergedEvent]) -> Vec<Incident
         Incident { lines, skew, ..Incident::new(Kind::ClockSkew, monitors, when, Sure::InLog) }
     };
     let mut incidents: Vec<Incident> = Vec::new();
-    let mut explained: BTreeSet<usize> = BTreeSet::new();
+    let mut handled_mons: BTreeSet<usize> = BTreeSet::new();
     let member_count = merged.mons.iter().filter(|mon| mon.is_member()).count();
-    for (reporter, peers) in measurements(warnings) {
+    for (reporter, peers) in median_skews(warnings) {
         let reference = Some(reporter).filter(|mon| *mon < merged.mons.len());
         let skews: Vec<(usize, Skew)> = peers.into_iter().map(|(mon, it)| (mon, Skew { reference, ..it })).collect();
         let first = skews[0].1;
@@ -51,25 +51,25 @@ fn find_in_period(merged: &MergedLog, warnings: &[&MergedEvent]) -> Vec<Incident
         // Ceph always attributes skew to the peons. If they all have the same offset, the reporter's clock is the wrong
         // one.
         let is_outlier = skews.len() >= 2 && skews.len() + 1 >= member_count && skews.iter().all(agrees);
-        if is_outlier && reference.is_some() && explained.insert(reporter) {
+        if is_outlier && reference.is_some() && handled_mons.insert(reporter) {
             let micros = if first.has_direction { -first.micros } else { first.micros };
-            incidents.push(incident(vec![reporter], Some(Skew { micros, reference: None, ..first })));
-            explained.extend(skews.iter().map(|(mon, _)| mon));
+            incidents.push(new_incident(vec![reporter], Some(Skew { micros, reference: None, ..first })));
+            handled_mons.extend(skews.iter().map(|(mon, _)| mon));
         }
-        let unexplained = skews.into_iter().filter(|(mon, _)| explained.insert(*mon));
-        incidents.extend(unexplained.map(|(mon, skew)| incident(vec![mon], Some(skew))));
+        let unexplained = skews.into_iter().filter(|(mon, _)| handled_mons.insert(*mon));
+        incidents.extend(unexplained.map(|(mon, skew)| new_incident(vec![mon], Some(skew))));
     }
-    let named = warnings.iter().flat_map(|event| merged.list(event).iter().copied().chain(event.peer));
-    let others: Vec<usize> = named.filter(|mon| explained.insert(*mon)).collect();
-    if !others.is_empty() {
-        incidents.push(incident(others, None));
+    let mentioned_mons = warnings.iter().flat_map(|event| merged.list(event).iter().copied().chain(event.peer));
+    let unmeasured_mons: Vec<usize> = mentioned_mons.filter(|mon| handled_mons.insert(*mon)).collect();
+    if !unmeasured_mons.is_empty() {
+        incidents.push(new_incident(unmeasured_mons, None));
     }
     incidents
 }
 
 /// For each monitor that reported skew, the median for each of its peers.
-fn measurements(warnings: &[&MergedEvent]) -> BTreeMap<usize, BTreeMap<usize, Skew>> {
-    let pairs = |kind: EventKind| {
+fn median_skews(warnings: &[&MergedEvent]) -> BTreeMap<usize, BTreeMap<usize, Skew>> {
+    let skews_ms_by_pair = |kind: EventKind| {
         let mut amounts: BTreeMap<(usize, usize), Vec<u32>> = BTreeMap::new();
         for event in warnings.iter().filter(|event| event.kind == kind && event.number > 0) {
             if let Some(peer) = event.peer {
@@ -79,13 +79,15 @@ fn measurements(warnings: &[&MergedEvent]) -> BTreeMap<usize, BTreeMap<usize, Sk
         amounts
     };
     // The leader's check gives only the skew's magnitude. A message dated in the future shows which clock is ahead.
-    let (checks, futures) = (pairs(EventKind::ClockSkew), pairs(EventKind::FutureMessage));
+    let (checks, future_messages) =
+        (skews_ms_by_pair(EventKind::ClockSkew), skews_ms_by_pair(EventKind::FutureMessage));
     let mut skews: BTreeMap<usize, BTreeMap<usize, Skew>> = BTreeMap::new();
-    for ((reporter, peer), mut millis) in if checks.is_empty() { futures.clone() } else { checks } {
+    for ((reporter, peer), mut millis) in if checks.is_empty() { future_messages.clone() } else { checks } {
         millis.sort_unstable();
-        let size = i64::from(millis[millis.len() / 2]) * 1_000;
-        let [is_ahead, is_behind] = [(reporter, peer), (peer, reporter)].map(|pair| futures.contains_key(&pair));
-        let micros = if is_behind && !is_ahead { -size } else { size };
+        let magnitude_us = i64::from(millis[millis.len() / 2]) * 1_000;
+        let [is_ahead, is_behind] =
+            [(reporter, peer), (peer, reporter)].map(|pair| future_messages.contains_key(&pair));
+        let micros = if is_behind && !is_ahead { -magnitude_us } else { magnitude_us };
         let skew = Skew { micros, has_direction: is_ahead != is_behind, reference: None };
         skews.entry(reporter).or_default().insert(peer, skew);
     }
@@ -96,7 +98,7 @@ fn measurements(warnings: &[&MergedEvent]) -> BTreeMap<usize, BTreeMap<usize, Sk
 /// offset in microseconds by monitor.
 pub(in crate::input) fn compensate(merged: &mut MergedLog) -> BTreeMap<usize, i64> {
     let mut offsets = BTreeMap::new();
-    let mut moves: BTreeMap<usize, i64> = BTreeMap::new();
+    let mut skew_us_by_event: BTreeMap<usize, i64> = BTreeMap::new();
     for incident in find(merged) {
         let Some(skew) = incident.skew.filter(|skew| skew.has_direction) else { continue };
         let monitor = incident.monitors[0];
@@ -112,19 +114,20 @@ pub(in crate::input) fn compensate(merged: &mut MergedLog) -> BTreeMap<usize, i6
         // A clock is often set during a reboot, so do not shift the previous process's events.
         let start = own_indexes.clone().map(|index| &events[index]).find(|event| event.kind == EventKind::Started);
         let start = start.filter(|start| start.at <= from.plus(ELECTION_BEFORE_CHECK_US));
-        let is_previous = |event: &MergedEvent| {
+        let is_before_restart = |event: &MergedEvent| {
             start.is_some_and(|start| event.provenance == Provenance::Own && event.line < start.line)
         };
-        moves.extend(own_indexes.filter(|index| !is_previous(&events[*index])).map(|index| (index, skew.micros)));
+        skew_us_by_event
+            .extend(own_indexes.filter(|index| !is_before_restart(&events[*index])).map(|index| (index, skew.micros)));
         if let Some((_, end)) = merged.mons[monitor].log.as_mut().filter(|log| log.1 <= to.plus(MINUTE)) {
             *end = end.plus(-skew.micros);
         }
         offsets.insert(monitor, skew.micros);
     }
-    for (index, micros) in &moves {
+    for (index, micros) in &skew_us_by_event {
         merged.events[*index].at = merged.events[*index].at.plus(-micros);
     }
-    if !moves.is_empty() {
+    if !skew_us_by_event.is_empty() {
         merged.events.sort_by_key(|event| event.at);
     }
     offsets

@@ -56,8 +56,9 @@ pub(in crate::input) fn find(merged: &MergedLog, elections: &[Election]) -> Vec<
         } else if (shows_quorum || is_call(event))
             && let Some(stall) = ongoing.take().filter(|stall| event.at.since(stall.from) >= MIN_STALL_US)
         {
-            let next = elections.get(elections.partition_point(|election| election.at <= stall.from));
-            let is_cluster_wide = next.is_some_and(|next| rules_out_other_quorum(merged, next, stall.monitor));
+            let next_election = elections.get(elections.partition_point(|election| election.at <= stall.from));
+            let is_cluster_wide =
+                next_election.is_some_and(|next_election| rules_out_other_quorum(merged, next_election, stall.monitor));
             stalls.push(Stall { until: Some(event.at), is_cluster_wide, ..stall });
         }
     }
@@ -75,11 +76,12 @@ pub(super) fn ended_by<'a>(stalls: &'a [Stall], election: &Election) -> Option<&
 /// have raised the epoch of a majority, so it is ruled out if half of the monitors enter with an older epoch.
 pub(super) fn rules_out_other_quorum(merged: &MergedLog, election: &Election, monitor: usize) -> bool {
     let Some(won_at) = election.won_at else { return false };
-    let mut epochs: BTreeMap<usize, u32> = BTreeMap::new();
+    let mut first_epoch_by_mon: BTreeMap<usize, u32> = BTreeMap::new();
     for event in merged.between(election.at, won_at).iter().filter(|event| round(event).is_some()) {
-        epochs.entry(event.mon).or_insert(event.number);
+        first_epoch_by_mon.entry(event.mon).or_insert(event.number);
     }
     // Halve the epochs, so that a quorum's even epoch equals the odd epoch of the election that follows it.
-    let Some(own_half_epoch) = epochs.get(&monitor).map(|epoch| epoch / 2) else { return false };
-    2 * epochs.values().filter(|epoch| *epoch / 2 <= own_half_epoch).count() >= members(merged, won_at).len()
+    let Some(own_half_epoch) = first_epoch_by_mon.get(&monitor).map(|epoch| epoch / 2) else { return false };
+    2 * first_epoch_by_mon.values().filter(|epoch| *epoch / 2 <= own_half_epoch).count()
+        >= members(merged, won_at).len()
 }

@@ -18,19 +18,19 @@ pub(in crate::input) fn find(
     stalls: &[Stall],
     period: When,
 ) -> Vec<Vec<Stretch>> {
-    let mut joined: Vec<Vec<usize>> = vec![Vec::new(); merged.mons.len()];
+    let mut elections_by_mon: Vec<Vec<usize>> = vec![Vec::new(); merged.mons.len()];
     for (index, election) in elections.iter().enumerate() {
         for mon in participants(&merged, election).into_iter().filter(|mon| *mon < merged.mons.len()) {
-            joined[mon].push(index);
+            elections_by_mon[mon].push(index);
         }
     }
     drop(merged.events);
-    let states = |(mon, (monitor, joined)): (usize, (&Mon, Vec<usize>))| {
+    let states_of = |(mon, (monitor, election_indexes)): (usize, (&Mon, Vec<usize>))| {
         let certainty = if monitor.log.is_some() { Sure::InLog } else { Sure::Concluded };
-        let roles = roles(mon, certainty, elections, &joined, stalls, period);
+        let roles = infer_roles(mon, certainty, elections, &election_indexes, stalls, period);
         overlay_downtimes(roles, &downtimes(mon, incidents, period.to))
     };
-    merged.mons.iter().zip(joined).enumerate().map(states).collect()
+    merged.mons.iter().zip(elections_by_mon).enumerate().map(states_of).collect()
 }
 
 /// The monitors that called an election, voted in it, or are in its quorum.
@@ -42,11 +42,12 @@ fn participants(merged: &MergedLog, election: &Election) -> Vec<usize> {
     let start = merged.events.partition_point(|event| event.at < election.at);
     let election_events = merged.events[start..].iter().take_while(|event| event.at <= end);
     let events = election_events.filter(|event| {
-        matches!(event.kind, EventKind::ElectionCall | EventKind::Round | EventKind::Deferred | EventKind::Acked)
+        matches!(event.kind, EventKind::ElectionCall | EventKind::Round | EventKind::Deferred | EventKind::AckReceived)
     });
-    let joined =
-        events.flat_map(|event| [Some(event.mon), event.peer.filter(|_| event.kind == EventKind::Acked)]).flatten();
-    let mut electing: Vec<usize> = joined.chain(election.called_by.iter().copied()).collect();
+    let active_mons = events
+        .flat_map(|event| [Some(event.mon), event.peer.filter(|_| event.kind == EventKind::AckReceived)])
+        .flatten();
+    let mut electing: Vec<usize> = active_mons.chain(election.called_by.iter().copied()).collect();
     electing.extend(election.quorum.iter().flatten());
     electing.sort_unstable();
     electing.dedup();
@@ -66,23 +67,23 @@ fn downtimes(mon: usize, incidents: &[Incident], to: Instant) -> Vec<(Instant, I
         }
     }
     changes.sort_unstable();
-    let (mut down, mut since) = (Vec::new(), None);
+    let (mut periods, mut down_since) = (Vec::new(), None);
     for (at, is_running) in changes {
-        match since {
+        match down_since {
             Some(from) if is_running => {
-                down.push((from, at));
-                since = None;
+                periods.push((from, at));
+                down_since = None;
             }
-            None if !is_running => since = Some(at),
+            None if !is_running => down_since = Some(at),
             _ => {}
         }
     }
-    down.extend(since.map(|since| (since, to)));
-    down
+    periods.extend(down_since.map(|since| (since, to)));
+    periods
 }
 
 /// Replaces the states that the elections imply by `Down` during each downtime.
-fn overlay_downtimes(states: Vec<Stretch>, down: &[(Instant, Instant)]) -> Vec<Stretch> {
+fn overlay_downtimes(states: Vec<Stretch>, down_periods: &[(Instant, Instant)]) -> Vec<Stretch> {
     let mut result: Vec<Stretch> = Vec::new();
     let mut push = |stretch: Stretch| {
         if stretch.to <= stretch.from {
@@ -93,10 +94,12 @@ fn overlay_downtimes(states: Vec<Stretch>, down: &[(Instant, Instant)]) -> Vec<S
             None => result.push(stretch),
         }
     };
-    let mut next = 0;
+    let mut downtime_index = 0;
     for mut state in states {
         let mut from = state.from;
-        while let Some((since, until)) = down.get(next).copied().filter(|(since, _)| *since < state.to) {
+        while let Some((since, until)) =
+            down_periods.get(downtime_index).copied().filter(|(since, _)| *since < state.to)
+        {
             push(Stretch { from, to: since.max(from), ..state });
             let (begin, end) = (since.max(from), until.clamp(from, state.to));
             push(Stretch { from: begin, to: end, state: State::Down, is: Sure::Concluded });
@@ -108,7 +111,7 @@ fn overlay_downtimes(states: Vec<Stretch>, down: &[(Instant, Instant)]) -> Vec<S
             if state.from < until && matches!(state.state, State::Leader | State::Peon) {
                 (state.state, state.is) = (State::Unknown, Sure::Unknown);
             }
-            next += 1;
+            downtime_index += 1;
         }
         push(Stretch { from, ..state });
     }
@@ -117,17 +120,17 @@ fn overlay_downtimes(states: Vec<Stretch>, down: &[(Instant, Instant)]) -> Vec<S
 
 /// Returns the states that the elections imply. `election_indexes` lists the elections that the monitor took part in.
 /// `certainty` applies to a state that only the monitor's own log can confirm.
-fn roles(
+fn infer_roles(
     mon: usize,
     certainty: Sure,
     elections: &[Election],
-    joined: &[usize],
+    election_indexes: &[usize],
     stalls: &[Stall],
     period: When,
 ) -> Vec<Stretch> {
     let mut states: Vec<Stretch> = Vec::new();
     let (mut current, mut since) = (UNKNOWN, period.from);
-    let mut change = |next: (State, Sure), at: Instant| {
+    let mut enter_state = |next: (State, Sure), at: Instant| {
         if next != current && at > since {
             states.push(Stretch { from: since, to: at, state: current.0, is: current.1 });
             since = at;
@@ -137,12 +140,12 @@ fn roles(
     let stall_state = |stall: &Stall| if stall.monitor == mon { (State::Outside, Sure::Concluded) } else { UNKNOWN };
     for (index, election) in elections.iter().enumerate() {
         if let Some(stall) = stalls::ended_by(stalls, election).filter(|it| it.is_cluster_wide || it.monitor == mon) {
-            change(stall_state(stall), stall.from);
+            enter_state(stall_state(stall), stall.from);
         }
         let quorum = election.quorum.as_deref().unwrap_or_default();
-        let takes_part = joined.binary_search(&index).is_ok();
+        let takes_part = election_indexes.binary_search(&index).is_ok();
         if takes_part {
-            change((State::Electing, certainty), election.at);
+            enter_state((State::Electing, certainty), election.at);
         }
         let initial_at = election.is_initial_quorum().then_some(election.at);
         let Some(won_at) = election.won_at.or(initial_at) else { continue };
@@ -155,10 +158,10 @@ fn roles(
             _ if takes_part && !quorum.is_empty() => (State::Outside, certainty),
             _ => UNKNOWN,
         };
-        change(role, won_at);
+        enter_state(role, won_at);
     }
     if let Some(stall) = stalls.last().filter(|stall| stall.until.is_none()) {
-        change(stall_state(stall), stall.from.min(period.to));
+        enter_state(stall_state(stall), stall.from.min(period.to));
     }
     states.extend((period.to > since).then_some(Stretch {
         from: since,

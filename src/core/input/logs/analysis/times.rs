@@ -14,14 +14,14 @@ const MAX_ZONE_DIFFERENCE_US: i64 = 52 * ZONE_STEP_US;
 const ROUND_TOLERANCE_US: i64 = 30 * SECOND;
 
 /// The first timestamps of events that can be matched across logs: election rounds by epoch, and starts by process ID.
-type Landmarks = BTreeMap<(EventKind, u32), Instant>;
+type AnchorTimes = BTreeMap<(EventKind, u32), Instant>;
 
 /// Maps provisional times to final ones.
 #[derive(Debug, Default)]
 pub(in crate::input) struct TimeCorrections {
     pub timebase: Timebase,
     /// The monitor that wrote each file; `None` if several did.
-    owners: BTreeMap<usize, Option<MonitorRef>>,
+    writer_by_file: BTreeMap<usize, Option<MonitorRef>>,
     /// How far the local times of a monitor's host are ahead of the other logs.
     pub zone_offsets: BTreeMap<MonitorRef, i64>,
     /// Whether an election was logged without fractions of a second.
@@ -33,7 +33,8 @@ impl TimeCorrections {
     pub fn apply(store: &mut EventStore) -> (Self, Vec<(MonitorRef, Instant, Instant)>) {
         let mut times = Self { timebase: std::mem::take(&mut store.timebase), ..Self::default() };
         for (segment, mon_ref) in store.coverage.keys().filter(|(_, mon_ref)| matches!(mon_ref, MonitorRef::Name(_))) {
-            let owner = times.owners.entry(times.timebase.segments[*segment as usize].file).or_insert(Some(*mon_ref));
+            let owner =
+                times.writer_by_file.entry(times.timebase.segments[*segment as usize].file).or_insert(Some(*mon_ref));
             *owner = owner.filter(|owner| owner == mon_ref);
         }
         times.zone_offsets = times.find_zone_offsets(&store.events);
@@ -76,17 +77,17 @@ impl TimeCorrections {
     /// Returns the monitor whose local time zone applies to `time`, or `None` if the timestamp includes a zone.
     fn local_host(&self, time: LineTime, writer: MonitorRef) -> Option<MonitorRef> {
         let segment = self.timebase.segments.get(time.segment as usize).filter(|segment| segment.lacks_zone)?;
-        Some(self.owners.get(&segment.file).copied().flatten().unwrap_or(writer))
+        Some(self.writer_by_file.get(&segment.file).copied().flatten().unwrap_or(writer))
     }
 
     /// Infers each host's time zone offset from when it logged the same election rounds. Only multiples of 30 minutes
     /// are recognized, never clock skew.
     fn find_zone_offsets(&self, events: &[Event]) -> BTreeMap<MonitorRef, i64> {
         // Keyed by host. All timestamps that include a zone share the key `None`.
-        let mut rounds: BTreeMap<Option<MonitorRef>, Landmarks> = BTreeMap::new();
+        let mut rounds: BTreeMap<Option<MonitorRef>, AnchorTimes> = BTreeMap::new();
         // Keyed by monitor, and by whether the timestamp lacks a zone.
-        let mut by_monitor: BTreeMap<(MonitorRef, bool), Landmarks> = BTreeMap::new();
-        let mut started: BTreeSet<MonitorRef> = BTreeSet::new();
+        let mut by_monitor: BTreeMap<(MonitorRef, bool), AnchorTimes> = BTreeMap::new();
+        let mut just_started: BTreeSet<MonitorRef> = BTreeSet::new();
         for event in events {
             let round = round_epoch(event.kind, event.number);
             if round.is_none() && event.kind != EventKind::Started {
@@ -95,17 +96,17 @@ impl TimeCorrections {
             let (host, at) = (self.local_host(event.time(), event.mon), self.timebase.corrected(event.time()));
             by_monitor.entry((event.mon, host.is_some())).or_default().entry((event.kind, event.number)).or_insert(at);
             match round {
-                None => _ = started.insert(event.mon),
+                None => _ = just_started.insert(event.mon),
                 // Skip the first round after a start, which uses the outdated epoch from before the stop.
-                Some(_) if started.remove(&event.mon) => {}
+                Some(_) if just_started.remove(&event.mon) => {}
                 Some(round) => _ = rounds.entry(host).or_default().entry((EventKind::Round, round)).or_insert(at),
             }
         }
         // Use timestamps with a zone as the reference, or else the zone that most hosts share.
         let agreement_count =
-            |landmarks| rounds.values().filter(|other| zone_difference(landmarks, other) == Some(0)).count();
+            |anchors| rounds.values().filter(|other| zone_difference(anchors, other) == Some(0)).count();
         let reference =
-            rounds.get(&None).or_else(|| rounds.values().rev().max_by_key(|landmarks| agreement_count(landmarks)));
+            rounds.get(&None).or_else(|| rounds.values().rev().max_by_key(|anchors| agreement_count(anchors)));
         let offset = |host: MonitorRef| {
             // The same lines in a journal and in the log file are the best evidence.
             let zoned =
@@ -126,26 +127,27 @@ const fn writer(event: &Event) -> MonitorRef {
 
 /// Returns the time zone offset between two logs, from the events that both contain. One simultaneous event proves an
 /// offset of zero.
-fn zone_difference(landmarks: &Landmarks, other: &Landmarks) -> Option<i64> {
+fn zone_difference(anchors: &AnchorTimes, other: &AnchorTimes) -> Option<i64> {
     let mut differences: Vec<i64> =
-        landmarks.iter().filter_map(|(round, at)| Some(at.since(*other.get(round)?))).collect();
+        anchors.iter().filter_map(|(round, at)| Some(at.since(*other.get(round)?))).collect();
     if differences.iter().any(|difference| difference.abs() <= ROUND_TOLERANCE_US) {
         return Some(0);
     }
     differences.sort_unstable();
-    let zone = (differences.get(differences.len() / 2)? + ZONE_STEP_US / 2).div_euclid(ZONE_STEP_US) * ZONE_STEP_US;
+    let offset_us =
+        (differences.get(differences.len() / 2)? + ZONE_STEP_US / 2).div_euclid(ZONE_STEP_US) * ZONE_STEP_US;
     // A monitor that was cut off reaches a round late, so require only one event to match.
-    let has_match = differences.iter().any(|difference| (difference - zone).abs() <= ROUND_TOLERANCE_US);
-    (has_match && zone.abs() <= MAX_ZONE_DIFFERENCE_US).then_some(zone)
+    let has_match = differences.iter().any(|difference| (difference - offset_us).abs() <= ROUND_TOLERANCE_US);
+    (has_match && offset_us.abs() <= MAX_ZONE_DIFFERENCE_US).then_some(offset_us)
 }
 
 /// Adds a microsecond to events that follow a victory with the same timestamp, so that sorting keeps the line order.
 fn order_simultaneous(events: &mut [Event]) {
     for group in events.chunk_by_mut(|event, next| (event.at, event.segment) == (next.at, next.segment)) {
-        let mut victories = 0;
+        let mut victory_count = 0;
         for event in group {
-            event.at = event.at.plus(victories);
-            victories += i64::from(event.kind == EventKind::NewLeader);
+            event.at = event.at.plus(victory_count);
+            victory_count += i64::from(event.kind == EventKind::NewLeader);
         }
     }
 }

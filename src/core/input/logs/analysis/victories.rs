@@ -42,14 +42,16 @@ pub(in crate::input) const fn round_epoch(kind: EventKind, epoch: u32) -> Option
 
 pub(in crate::input) fn find(merged: &MergedLog) -> Vec<Victory> {
     let mut victories: Vec<Victory> = Vec::new();
-    let mut rounds: BTreeMap<usize, u32> = BTreeMap::new();
+    let mut round_by_mon: BTreeMap<usize, u32> = BTreeMap::new();
     for event in &merged.events {
         if let Some(epoch) = round(event) {
-            rounds.insert(event.mon, epoch);
+            round_by_mon.insert(event.mon, epoch);
         }
         match event.kind {
-            EventKind::NewLeader | EventKind::WinElection => record_win(merged, event, &mut rounds, &mut victories),
-            EventKind::LoseElection | EventKind::Victory => record_peon_report(merged, event, &mut victories),
+            EventKind::NewLeader | EventKind::WinElection => {
+                record_win(merged, event, &mut round_by_mon, &mut victories)
+            }
+            EventKind::LoseElection | EventKind::VictoryReceived => record_peon_report(merged, event, &mut victories),
             _ => {}
         }
     }
@@ -66,25 +68,25 @@ pub(in crate::input) fn find(merged: &MergedLog) -> Vec<Victory> {
 fn record_win(
     merged: &MergedLog,
     event: &MergedEvent,
-    rounds: &mut BTreeMap<usize, u32>,
+    round_by_mon: &mut BTreeMap<usize, u32>,
     victories: &mut Vec<Victory>,
 ) {
     let quorum = merged.list(event).to_vec();
     let logged_epoch = (event.kind == EventKind::WinElection).then_some(event.number);
     // The winner starts a round before each victory. Without a new round, this line repeats the previous victory.
-    let round = rounds.remove(&event.mon);
+    let round = round_by_mon.remove(&event.mon);
     // A standalone monitor needs no votes, so its epoch rises by only one per election.
     let increment = u32::from(merged.mons.len() > 1 || round == Some(1));
     let epoch = logged_epoch.or(round.map(|round| round.saturating_add(increment)));
     let recent = victories.iter_mut().rev().take_while(|victory| event.at.since(victory.at) < MAX_VICTORY_SPREAD_US);
     let mut recent = recent.filter(|victory| victory.winner == Some(event.mon));
-    let is_same = |victory: &&mut Victory| {
+    let is_same_victory = |victory: &&mut Victory| {
         // Peons may log the victory before the winner does.
         let is_peon_report =
             !victory.is_announced && epoch.is_none_or(|epoch| victory.epoch.is_none_or(|known| known == epoch));
         is_peon_report || victory.quorum == quorum && round.is_none()
     };
-    if let Some(victory) = recent.find(is_same) {
+    if let Some(victory) = recent.find(is_same_victory) {
         victory.epoch = logged_epoch.or(victory.epoch).or(epoch);
         if !victory.is_announced {
             (victory.at, victory.line) = (event.at, Some(event.line));
@@ -133,19 +135,19 @@ fn record_peon_report(merged: &MergedLog, event: &MergedEvent, victories: &mut V
 
 /// Infers victories from epochs: a new even epoch between two rounds of a monitor means that an election was won.
 fn infer_from_epochs(merged: &MergedLog, victories: &[Victory]) -> Vec<Victory> {
-    let mut epochs: BTreeSet<u32> = victories.iter().filter_map(|victory| victory.epoch).collect();
+    let mut known_epochs: BTreeSet<u32> = victories.iter().filter_map(|victory| victory.epoch).collect();
     let mut last_calls: BTreeMap<usize, (Instant, u32)> = BTreeMap::new();
     let mut inferred = Vec::new();
     for event in &merged.events {
         let Some(epoch) = round(event) else { continue };
         let previous = last_calls.insert(event.mon, (event.at, epoch));
-        let Some((since, earlier)) = previous else { continue };
-        let is_settled = event.kind == EventKind::Round && event.number.is_multiple_of(2) && event.number > earlier;
-        let first = victories.partition_point(|victory| victory.at <= since);
-        let is_known = victories.get(first).is_some_and(|victory| victory.at <= event.at);
-        if is_settled && !is_known && epochs.insert(event.number) {
+        let Some((last_call_at, last_epoch)) = previous else { continue };
+        let is_settled = event.kind == EventKind::Round && event.number.is_multiple_of(2) && event.number > last_epoch;
+        let next_index = victories.partition_point(|victory| victory.at <= last_call_at);
+        let is_known = victories.get(next_index).is_some_and(|victory| victory.at <= event.at);
+        if is_settled && !is_known && known_epochs.insert(event.number) {
             inferred.push(Victory {
-                at: since.plus(1),
+                at: last_call_at.plus(1),
                 is_timed: false,
                 winner: None,
                 quorum: Vec::new(),
@@ -161,8 +163,8 @@ fn infer_from_epochs(merged: &MergedLog, victories: &[Victory]) -> Vec<Victory> 
 /// Infers victories from monitors that are in a quorum after their call, even if no line names the winner.
 fn infer_from_states(merged: &MergedLog, victories: &[Victory]) -> Vec<Victory> {
     let mut last_calls: BTreeMap<usize, (Instant, Option<u32>)> = BTreeMap::new();
-    let mut epochs: BTreeSet<u32> = victories.iter().filter_map(|victory| victory.epoch).collect();
-    let mut times: BTreeSet<Instant> = victories.iter().map(|victory| victory.at).collect();
+    let mut known_epochs: BTreeSet<u32> = victories.iter().filter_map(|victory| victory.epoch).collect();
+    let mut victory_times: BTreeSet<Instant> = victories.iter().map(|victory| victory.at).collect();
     let mut inferred: Vec<Victory> = Vec::new();
     for event in &merged.events {
         if is_call(event) {
@@ -173,12 +175,12 @@ fn infer_from_states(merged: &MergedLog, victories: &[Victory]) -> Vec<Victory> 
         }
         let Some((since, round)) = last_calls.remove(&event.mon) else { continue };
         let epoch = round.map(|round| round.saturating_add(round % 2));
-        let is_known = epoch.is_some_and(|epoch| epochs.contains(&epoch))
-            || times.range(since..=event.at.plus(MAX_VICTORY_SPREAD_US)).next().is_some();
+        let is_known = epoch.is_some_and(|epoch| known_epochs.contains(&epoch))
+            || victory_times.range(since..=event.at.plus(MAX_VICTORY_SPREAD_US)).next().is_some();
         if !is_known {
             let (at, quorum) = (since.plus(1), Vec::new());
-            epochs.extend(epoch);
-            times.insert(at);
+            known_epochs.extend(epoch);
+            victory_times.insert(at);
             inferred.push(Victory {
                 at,
                 is_timed: false,
@@ -205,9 +207,9 @@ fn infer_from_commits(merged: &MergedLog, victories: &[Victory]) -> Vec<Victory>
         let (earlier, later) = victories.split_at(victories.partition_point(|victory| victory.at < call.at));
         let is_outsider = earlier.last().is_some_and(|last| last.is_announced && !last.quorum.contains(&call.mon));
         // Ignore a commit soon after the call: the old leader may commit once more before the proposal reaches it.
-        let is_decided =
+        let is_commit_explained =
             event.at.since(call.at) < MAX_HEALTH_DELAY_US / 4 || later.first().is_some_and(|next| next.at <= event.at);
-        if !is_outsider && !is_decided {
+        if !is_outsider && !is_commit_explained {
             let (at, winner, quorum) = (call.at.plus(1), Some(event.mon), Vec::new());
             inferred.push(Victory {
                 at,
@@ -231,7 +233,7 @@ fn infer_from_call_gaps(merged: &MergedLog, victories: &[Victory]) -> Vec<Victor
     if !victories.is_empty() || calls.iter().any(|event| round(event).is_some()) {
         return Vec::new();
     }
-    let is_pause = |pair: &&[&MergedEvent]| pair[1].at.since(pair[0].at) > MAX_HEALTH_DELAY_US;
+    let is_long_gap = |pair: &&[&MergedEvent]| pair[1].at.since(pair[0].at) > MAX_HEALTH_DELAY_US;
     let victory = |pair: &[&MergedEvent]| Victory {
         at: pair[0].at.plus(1),
         is_timed: false,
@@ -241,7 +243,7 @@ fn infer_from_call_gaps(merged: &MergedLog, victories: &[Victory]) -> Vec<Victor
         is_announced: false,
         line: None,
     };
-    calls.windows(2).filter(is_pause).map(victory).collect()
+    calls.windows(2).filter(is_long_gap).map(victory).collect()
 }
 
 /// Returns the monmap's members at a victory, from the monmap or health check that is logged right after it.
@@ -265,8 +267,8 @@ fn fill_epochs(merged: &MergedLog, victories: &mut [Victory]) {
             continue;
         }
         let (from, to) = (victories[index].at, victories.get(index + 1).map(|next| next.at));
-        let first = merged.events.partition_point(|event| event.at <= from);
-        let following = merged.events[first..].iter().take_while(|event| to.is_none_or(|to| event.at < to));
+        let next_index = merged.events.partition_point(|event| event.at <= from);
+        let following = merged.events[next_index..].iter().take_while(|event| to.is_none_or(|to| event.at < to));
         let has_even_epoch =
             |event: &&MergedEvent| event.kind == EventKind::Round && event.number.is_multiple_of(2) && event.number > 0;
         let members = &victories[index].quorum;
@@ -276,43 +278,44 @@ fn fill_epochs(merged: &MergedLog, victories: &mut [Victory]) {
             // Fall back on the last round that a member started, in case the winner's own log is missing.
             let since = index.checked_sub(1).map(|previous| victories[previous].at);
             let earlier =
-                merged.events[..first].iter().rev().take_while(|event| since.is_none_or(|since| event.at > since));
-            let rounds = earlier.filter(|event| members.contains(&event.mon)).filter_map(round);
-            rounds.max().map(|round| round.saturating_add(1))
+                merged.events[..next_index].iter().rev().take_while(|event| since.is_none_or(|since| event.at > since));
+            let member_rounds = earlier.filter(|event| members.contains(&event.mon)).filter_map(round);
+            member_rounds.max().map(|round| round.saturating_add(1))
         });
     }
 }
 
 /// Infers the leader and quorum from before the first logged victory.
 pub(in crate::input) fn initial_quorum(merged: &MergedLog, victories: &[Victory]) -> Option<Victory> {
-    let first = victories.first()?;
+    let first_victory = victories.first()?;
     let events = &merged.events;
-    let (earlier, later) = events.split_at(events.partition_point(|event| event.at <= first.at));
-    let following = later.iter().take_while(|event| event.at.since(first.at) <= MAX_HEALTH_DELAY_US);
+    let (earlier, later) = events.split_at(events.partition_point(|event| event.at <= first_victory.at));
+    let following = later.iter().take_while(|event| event.at.since(first_victory.at) <= MAX_HEALTH_DELAY_US);
     let health =
         following.take(1_000).find(|event| matches!(event.kind, EventKind::MonDownCleared | EventKind::MonDown));
-    let leader =
+    let leader_timeout =
         earlier.iter().find(|event| matches!(event.kind, EventKind::LeaseAckTimeout | EventKind::AcceptTimeout));
     let peons: Vec<usize> =
         earlier.iter().filter(|event| event.kind == EventKind::LeaseTimeout).map(|event| event.mon).collect();
-    let mut candidates = members(merged, first.at);
+    let mut candidates = members(merged, first_victory.at);
     candidates.retain(|mon| !earlier.iter().any(|event| event.kind == EventKind::Joined && event.mon == *mon));
     candidates.sort_by_key(|mon| merged.mons[*mon].rank.unwrap_or(u8::MAX));
     // With the classic strategy the lowest rank leads, so any lower rank was already out of quorum.
-    if let Some(leader) = leader.and_then(|event| merged.mons.get(event.mon)) {
+    if let Some(leader) = leader_timeout.and_then(|event| merged.mons.get(event.mon)) {
         candidates.retain(|mon| merged.mons[*mon].rank.is_none_or(|rank| Some(rank) >= leader.rank));
     }
     let quorum = match health {
         Some(event) if event.kind == EventKind::MonDownCleared => merged.list(event).to_vec(),
-        _ if health.is_some() || leader.is_some() || !peons.is_empty() => candidates,
+        _ if health.is_some() || leader_timeout.is_some() || !peons.is_empty() => candidates,
         _ => return None,
     };
-    let mut others = quorum.iter().copied().filter(|mon| !peons.contains(mon));
+    let mut possible_leaders = quorum.iter().copied().filter(|mon| !peons.contains(mon));
     // Leases also stop while a leader waits for a lost peon to accept a write.
     let is_waiting = earlier.iter().all(|event| event.kind != EventKind::LeaseTimeout || event.is_writing)
-        && others.clone().next() == first.winner;
-    let lost_leader = others.clone().find(|mon| !peons.is_empty() && !is_waiting && !first.quorum.contains(mon));
-    let winner = leader.map(|event| event.mon).or(lost_leader).or_else(|| others.next());
+        && possible_leaders.clone().next() == first_victory.winner;
+    let lost_leader =
+        possible_leaders.clone().find(|mon| !peons.is_empty() && !is_waiting && !first_victory.quorum.contains(mon));
+    let winner = leader_timeout.map(|event| event.mon).or(lost_leader).or_else(|| possible_leaders.next());
     let at = events.first()?.at.plus(-1);
     Some(Victory { at, is_timed: false, winner, quorum, epoch: None, is_announced: false, line: None })
 }

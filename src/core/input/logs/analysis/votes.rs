@@ -17,7 +17,7 @@ pub(in crate::input) fn find(merged: &MergedLog) -> Vec<Vote> {
     let vote = |event: &super::merge::MergedEvent| {
         let (from, to) = match event.kind {
             EventKind::Deferred => (event.mon, event.peer?),
-            EventKind::Acked => (event.peer?, event.mon),
+            EventKind::AckReceived => (event.peer?, event.mon),
             _ => return None,
         };
         Some(Vote { at: event.at, from, to })

@@ -38,7 +38,7 @@ struct Block {
 }
 
 #[derive(Default)]
-pub(super) struct Blocks {
+pub(super) struct BlockTracker {
     current: Block,
     /// The container name that prefixes the current block's lines, or empty. Other containers' blocks are in
     /// `suspended`.
@@ -49,9 +49,9 @@ pub(super) struct Blocks {
     /// Whether a command used an admin socket, which shows that the shell session is on a monitor's host.
     is_on_monitor_host: bool,
     /// How often an earlier writer reappeared while time advanced, as in merged logs.
-    interleavings: u64,
+    interleave_count: u64,
     /// How often the writer changed while time went backward, as in concatenated logs.
-    rewinds: u64,
+    rewind_count: u64,
     /// Observations from blocks that have no single monitor.
     unattributed: Tally,
     pub attributed: Tally,
@@ -69,7 +69,7 @@ impl Block {
     }
 }
 
-impl Blocks {
+impl BlockTracker {
     pub const fn source(&self) -> Source {
         self.current.source
     }
@@ -91,13 +91,13 @@ impl Blocks {
     }
 
     /// Returns the monitor most recently named as a line's writer, unless a process has started since.
-    pub fn last_named(&self) -> Option<&str> {
+    pub fn last_named_writer(&self) -> Option<&str> {
         self.current.writer.as_deref()
     }
 
     /// The monitor that an unnamed line probably belongs to, judging by the lines before it.
     pub fn writer(&self) -> Option<&str> {
-        self.last_named().or(self.current.subject.as_deref()).filter(|_| !self.is_interleaved())
+        self.last_named_writer().or(self.current.subject.as_deref()).filter(|_| !self.is_interleaved())
     }
 
     pub fn has_named_writer(&self) -> bool {
@@ -106,7 +106,7 @@ impl Blocks {
 
     /// Whether several monitors' logs were merged by time, so that the lines around a line do not show who wrote it.
     pub const fn is_interleaved(&self) -> bool {
-        self.interleavings > 2 * self.rewinds
+        self.interleave_count > 2 * self.rewind_count
     }
 
     pub fn begin(&mut self, origin: Origin<'_>) {
@@ -118,10 +118,10 @@ impl Blocks {
         let is_local = self.is_on_monitor_host && block.source == Source::Monitor && block.writers.is_empty();
         for mut observation in block.ambiguous.drain() {
             if block.source == Source::Monitor {
-                observation = assign(observation, UNNAMED);
+                observation = with_writer(observation, UNNAMED);
             }
-            match sole_name(if is_local && is_reply(&observation) { &self.writers } else { &block.writers }) {
-                Some(name) => self.attributed.add(assign(observation, name)),
+            match sole_name(if is_local && is_command_reply(&observation) { &self.writers } else { &block.writers }) {
+                Some(name) => self.attributed.add(with_writer(observation, name)),
                 None if self.tag.is_empty() => self.unattributed.add(observation),
                 // A tagged container runs a different monitor from the rest of the file.
                 None if observation.is_about(UNNAMED) => self.attributed.add(observation),
@@ -140,7 +140,7 @@ impl Blocks {
             self.begin(Origin::default());
         }
         (self.current, self.tag) = (next, tag.to_owned());
-        self.last_writer = self.last_named().unwrap_or_default().to_owned();
+        self.last_writer = self.last_named_writer().unwrap_or_default().to_owned();
     }
 
     /// Records the start of a process, whose lines are anonymous until it logs its name.
@@ -159,12 +159,12 @@ impl Blocks {
     pub fn set_writer(&mut self, name: &str, is_in_quorum: bool, is_rewind: Option<bool>) {
         let block = &mut self.current;
         if let Some(is_rewind) = is_rewind.filter(|_| self.last_writer != name) {
-            self.rewinds += u64::from(is_rewind && !self.last_writer.is_empty());
-            self.interleavings +=
+            self.rewind_count += u64::from(is_rewind && !self.last_writer.is_empty());
+            self.interleave_count +=
                 u64::from(!is_rewind && block.writers.contains(name) && block.writers.contains(&self.last_writer));
             name.clone_into(&mut self.last_writer);
         }
-        let is_same = if mem::take(&mut block.is_starting) {
+        let is_same_writer = if mem::take(&mut block.is_starting) {
             // A process that has just started is not in a quorum.
             !is_in_quorum
         } else {
@@ -174,7 +174,7 @@ impl Blocks {
             block.writer = Some(name.to_owned());
             block.writers.extend((block.writers.len() < MAX_WRITERS).then(|| name.to_owned()));
         }
-        self.resolve_pending(is_same);
+        self.resolve_pending(is_same_writer);
     }
 
     /// Attributes the pending observations to the current writer if `is_same_writer`, or else marks them as ambiguous.
@@ -186,7 +186,7 @@ impl Blocks {
         let writer = self.current.writer.as_deref().filter(|_| is_same_writer && !self.is_interleaved());
         for observation in self.current.pending.drain() {
             match writer {
-                Some(name) => self.attributed.add(assign(observation, name)),
+                Some(name) => self.attributed.add(with_writer(observation, name)),
                 None => self.current.ambiguous.add(observation),
             }
         }
@@ -212,8 +212,8 @@ impl Blocks {
 
     /// Adds an observation whose first monitor is [`UNNAMED`] or [`ANY_DAEMON`].
     pub fn defer(&mut self, observation: Observation) {
-        match self.current.subject.as_deref().filter(|_| is_reply(&observation)) {
-            Some(subject) => self.attributed.add(assign(observation, subject)),
+        match self.current.subject.as_deref().filter(|_| is_command_reply(&observation)) {
+            Some(subject) => self.attributed.add(with_writer(observation, subject)),
             None => self.current.pending.add(observation),
         }
     }
@@ -229,8 +229,8 @@ impl Blocks {
         let owner = if self.writers.is_empty() { named_by_file } else { sole_name(&self.writers) };
         for observation in self.unattributed.drain() {
             // Do not attribute a command's reply to the log's writer: the command may have queried another monitor.
-            match owner.filter(|_| self.writers.is_empty() || !is_reply(&observation)) {
-                Some(name) => self.attributed.add(assign(observation, name)),
+            match owner.filter(|_| self.writers.is_empty() || !is_command_reply(&observation)) {
+                Some(name) => self.attributed.add(with_writer(observation, name)),
                 None if observation.is_about(UNNAMED) => self.attributed.add(observation),
                 None => {}
             }
@@ -244,7 +244,7 @@ fn sole_name(names: &BTreeSet<String>) -> Option<&str> {
 }
 
 /// Whether the observation is the reply to a command, and so concerns the monitor that the command named.
-fn is_reply(observation: &Observation) -> bool {
+fn is_command_reply(observation: &Observation) -> bool {
     use Message::{ContainerFailed, Exited, RestartLoop, SocketMissing, SocketRefused};
     observation.period.is_none()
         && matches!(
@@ -255,7 +255,7 @@ fn is_reply(observation: &Observation) -> bool {
         )
 }
 
-fn assign(mut observation: Observation, writer: &str) -> Observation {
+fn with_writer(mut observation: Observation, writer: &str) -> Observation {
     if let Some(first) = observation.monitors.first_mut() {
         writer.clone_into(first);
     }

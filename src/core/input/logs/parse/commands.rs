@@ -31,15 +31,15 @@ pub(in crate::input) enum Command<'a> {
 }
 
 pub(in crate::input) fn parse(text: &[u8]) -> Option<Command<'_>> {
-    let prefix = argument(text, b"prefix")?;
+    let prefix = find_argument(text, b"prefix")?;
     if let Some(index) = MONMAP_COMMANDS.iter().position(|command| command.as_bytes() == prefix) {
-        return Some(Command::Monmap(index, argument(text, b"name").unwrap_or_default()));
+        return Some(Command::Monmap(index, find_argument(text, b"name").unwrap_or_default()));
     }
-    let last = prefix.rsplit(|byte| *byte == b' ').next()?;
-    [&b"set"[..], b"put", b"rm", b"create", b"add"].contains(&last).then_some(Command::Write(prefix))
+    let verb = prefix.rsplit(|byte| *byte == b' ').next()?;
+    [&b"set"[..], b"put", b"rm", b"create", b"add"].contains(&verb).then_some(Command::Write(prefix))
 }
 
-fn argument<'a>(text: &'a [u8], name: &[u8]) -> Option<&'a [u8]> {
+fn find_argument<'a>(text: &'a [u8], name: &[u8]) -> Option<&'a [u8]> {
     let offset = memchr::memmem::find(text, name)? + name.len();
     let value = text[offset..].strip_prefix(b"\"").unwrap_or(&text[offset..]);
     let value = value.strip_prefix(b":").or_else(|| value.strip_prefix(b"="))?.trim_ascii_start();

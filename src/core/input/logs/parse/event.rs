@@ -47,14 +47,14 @@ pub(in crate::input) enum EventKind {
     ElectionCall,
     Round,
     RoundBumped,
-    Proposed,
+    ProposalReceived,
     OldProposal,
     Deferred,
-    Acked,
+    AckReceived,
     NewLeader,
     WinElection,
     LoseElection,
-    Victory,
+    VictoryReceived,
 
     /// The monitor has the rank in `peer` from now on.
     RankAssigned,

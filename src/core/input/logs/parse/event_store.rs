@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::event::{Event, EventKind, MonitorRef};
 use super::instant::{HOUR, Instant};
 use super::line_store::LineStore;
-use super::names::Names;
+use super::names::NameInterner;
 use super::timebase::{LineTime, Timebase};
 use crate::input::logs::reader::Window;
 
@@ -18,7 +18,7 @@ const MAX_ZONE_CORRECTION_US: i64 = 27 * HOUR;
 pub(in crate::input) struct EventStore {
     /// The events in the order read, with provisional times. Each has its line in `lines`.
     pub events: Vec<Event>,
-    pub names: Names,
+    pub names: NameInterner,
     pub lines: LineStore,
     pub timebase: Timebase,
     /// The period that each monitor's own log covers in each segment.
@@ -73,10 +73,10 @@ impl EventStore {
         if !keeps_ranks {
             times = self.events.iter().map(|event| event.at).collect();
         }
-        let fifth = times.len() / 5;
-        let until = *times.select_nth_unstable(fifth).1;
-        self.dropped_until = self.dropped_until.max(Some(until));
-        let is_kept = |event: &Event| event.at > until || keeps_ranks && event.kind == EventKind::RankAssigned;
+        let cutoff_index = times.len() / 5;
+        let cutoff = *times.select_nth_unstable(cutoff_index).1;
+        self.dropped_until = self.dropped_until.max(Some(cutoff));
+        let is_kept = |event: &Event| event.at > cutoff || keeps_ranks && event.kind == EventKind::RankAssigned;
         for index in indices {
             *index = self.events.iter().take(*index).filter(|event| is_kept(event)).count();
         }

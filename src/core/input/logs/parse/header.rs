@@ -13,7 +13,7 @@ pub(super) struct Entry<'a> {
     pub preamble: &'a [u8],
     pub timestamp: LogTimestamp,
     /// The timestamp of the tool that relayed the line: `Jan 18 03:42:09 hv4 bash[90411]: debug 2022-01-18T02:42:09…`
-    pub outer: Option<LogTimestamp>,
+    pub relay_timestamp: Option<LogTimestamp>,
     /// Whether the line has a thread ID, as in the log that a Ceph program writes itself.
     pub is_native: bool,
     pub level: Option<i8>,
@@ -46,7 +46,7 @@ impl Entry<'_> {
     }
 
     /// Whether `grep` selected the line, so that its neighbors are missing.
-    pub fn is_excerpt(&self) -> bool {
+    pub fn is_grep_output(&self) -> bool {
         self.preamble.ends_with(b":") && !self.preamble.contains(&b' ')
     }
 
@@ -141,7 +141,7 @@ pub(super) fn parse(line: &[u8]) -> Option<Entry<'_>> {
     {
         return Some(Entry {
             timestamp,
-            outer: None,
+            relay_timestamp: None,
             body: parse_native(message),
             preamble: b"",
             is_native: true,
@@ -156,13 +156,13 @@ pub(super) fn parse(line: &[u8]) -> Option<Entry<'_>> {
         return None;
     }
     let (start, mut timestamp) = next_timestamp(line)?;
-    let (first, mut outer) = (timestamp, None);
+    let (first_timestamp, mut relay_timestamp) = (timestamp, None);
     let mut rest = &line[start + timestamp.length..];
     while let Some((offset, inner)) = next_timestamp(rest)
         && RELAY_SEPARATORS.iter().any(|separator| rest[..offset].ends_with(separator))
         && !is_journal_prefix(rest[offset + inner.length..].trim_ascii_start())
     {
-        (timestamp, outer) = (inner, Some(first));
+        (timestamp, relay_timestamp) = (inner, Some(first_timestamp));
         rest = &rest[offset + inner.length..];
     }
     let rest = rest.trim_ascii_start();
@@ -175,13 +175,13 @@ pub(super) fn parse(line: &[u8]) -> Option<Entry<'_>> {
     } else {
         parse_journal(rest)
     };
-    Some(Entry { timestamp, outer, body, preamble: &line[..start], is_native, level, message })
+    Some(Entry { timestamp, relay_timestamp, body, preamble: &line[..start], is_native, level, message })
 }
 
 /// The offset of the next record, in a line into which several ran together because line breaks were lost.
 ///
 /// `entry` is the first record, and `message_start` the offset of its message.
-pub(super) fn next_record(line: &[u8], entry: &Entry<'_>, message_start: usize) -> Option<usize> {
+pub(super) fn next_record_offset(line: &[u8], entry: &Entry<'_>, message_start: usize) -> Option<usize> {
     const MAX_DEBUG_LINE_BYTES: usize = 1_000;
     // Do not search debug lines of normal length: they make up most of a log, and some quote cluster log records.
     let is_debug = entry.level.is_some_and(|level| level > 1) || entry.message.starts_with(b"--");
@@ -232,10 +232,10 @@ fn timestamps(line: &[u8], limit: usize) -> impl Iterator<Item = (usize, LogTime
         if line.get(colon + 3) != Some(&b':') {
             return None;
         }
-        let read = |start: usize| Some((start, timestamp::parse(&line[start..])?));
-        colon.checked_sub(13).and_then(read).or_else(|| {
+        let parse_at = |start: usize| Some((start, timestamp::parse(&line[start..])?));
+        colon.checked_sub(13).and_then(parse_at).or_else(|| {
             let month_end = colon.checked_sub(6).filter(|end| line[*end] == b' ')?;
-            (month_end.saturating_sub(timestamp::MAX_MONTH_BYTES)..month_end).find_map(read)
+            (month_end.saturating_sub(timestamp::MAX_MONTH_BYTES)..month_end).find_map(parse_at)
         })
     })
 }
@@ -286,14 +286,14 @@ fn parse_native(text: &[u8]) -> Option<Body<'_>> {
     match text.first()? {
         b'm' => parse_prefixed(text),
         b'p' => {
-            let (rank, rest) = split(text.strip_prefix(b"paxos.")?, b").electionLogic(")?;
-            let (epoch, text) = split(rest, b") ")?;
+            let (rank, rest) = split_once(text.strip_prefix(b"paxos.")?, b").electionLogic(")?;
+            let (epoch, text) = split_once(rest, b") ")?;
             Some(Body { rank, epoch, ..Body::new(Component::Elector, text) })
         }
         b'l' => {
             let component = if text.starts_with(b"log_channel(audit)") { Component::Audit } else { Component::Cluster };
             text.strip_prefix(b"log")?;
-            Some(Body::new(component, split(text, b"] : ")?.1))
+            Some(Body::new(component, split_once(text, b"] : ")?.1))
         }
         b'c' | b'e' | b'r' | b's' | b'*' => Some(Body::new(Component::Process, text)),
         _ => None,
@@ -302,17 +302,17 @@ fn parse_native(text: &[u8]) -> Option<Body<'_>> {
 
 /// Parses a message with a monitor prefix, such as `mon.a@0(electing).elector(57) …`.
 fn parse_prefixed(text: &[u8]) -> Option<Body<'_>> {
-    let (name, rest) = split(text.strip_prefix(b"mon.")?, b"@")?;
-    let (rank, rest) = split(rest, b"(")?;
-    let (state, rest) = split(rest, b")")?;
+    let (name, rest) = split_once(text.strip_prefix(b"mon.")?, b"@")?;
+    let (rank, rest) = split_once(rest, b"(")?;
+    let (state, rest) = split_once(rest, b")")?;
     let prefix = &text[..text.len() - rest.len()];
     if let Some(rest) = rest.strip_prefix(b".elector(") {
-        let (epoch, text) = split(rest, b") ").unwrap_or_default();
+        let (epoch, text) = split_once(rest, b") ").unwrap_or_default();
         return Some(Body { prefix, name, rank, state, epoch, ..Body::new(Component::Elector, text) });
     }
     let (component, text) = match rest.first().unwrap_or(&b' ') {
         b' ' => (Component::Monitor, rest),
-        b'.' if rest.starts_with(b".paxos(") => (Component::Paxos, split(rest, b") ").unwrap_or_default().1),
+        b'.' if rest.starts_with(b".paxos(") => (Component::Paxos, split_once(rest, b") ").unwrap_or_default().1),
         b'.' if rest.starts_with(b".monmap v") || rest.starts_with(b".data_health(") => {
             (Component::Monitor, &rest[memchr(b' ', rest)?..])
         }
@@ -335,15 +335,15 @@ fn parse_cluster_log(line: &[u8]) -> Option<Body<'_>> {
     let (preamble, text) = split_at_level(line)?;
     let component = if preamble.ends_with(b"audit ") { Component::Audit } else { Component::Cluster };
     let mut words = preamble.split(|byte| *byte == b' ').filter(|word| !word.is_empty());
-    let first = words.next()?.strip_prefix(b"mon")?;
-    let first = first.strip_prefix(b".").unwrap_or(first);
-    let second = words.next().unwrap_or_default();
-    let rank = second.strip_prefix(b"(").unwrap_or(second).strip_prefix(b"mon.");
+    let author = words.next()?.strip_prefix(b"mon")?;
+    let author = author.strip_prefix(b".").unwrap_or(author);
+    let second_word = words.next().unwrap_or_default();
+    let rank = second_word.strip_prefix(b"(").unwrap_or(second_word).strip_prefix(b"mon.");
     let (name, rank) = match rank {
-        Some(rank) => (first, rank.strip_suffix(b")").unwrap_or(rank)),
-        None if second.contains(&b':') && second.len() > 1 => (&b""[..], first),
+        Some(rank) => (author, rank.strip_suffix(b")").unwrap_or(rank)),
+        None if second_word.contains(&b':') && second_word.len() > 1 => (&b""[..], author),
         // `ceph -w` up to 12.0: `mon.1 [INF] …`
-        None if second.is_empty() && first.iter().all(u8::is_ascii_digit) => (&b""[..], first),
+        None if second_word.is_empty() && author.iter().all(u8::is_ascii_digit) => (&b""[..], author),
         None => (&b""[..], &b""[..]),
     };
     Some(Body { provenance: Provenance::Copy, name, rank, ..Body::new(component, text) })
@@ -373,7 +373,7 @@ fn parse_journal(line: &[u8]) -> Option<Body<'_>> {
             return Some(Body::new(Component::Host, &line[offset + writer.len()..]));
         }
     }
-    let (preamble, text) = split(line, b"]: ")?;
+    let (preamble, text) = split_once(line, b"]: ")?;
     if memmem::find(preamble, b"ceph").is_none() && memmem::find(preamble, b"bash").is_none() {
         return None;
     }
@@ -397,7 +397,7 @@ fn parse_journal(line: &[u8]) -> Option<Body<'_>> {
     Some(Body { provenance: Provenance::Late, ..Body::new(Component::Cluster, text) })
 }
 
-fn split<'a>(text: &'a [u8], separator: &[u8]) -> Option<(&'a [u8], &'a [u8])> {
+fn split_once<'a>(text: &'a [u8], separator: &[u8]) -> Option<(&'a [u8], &'a [u8])> {
     // The separator is usually near the start, so scanning for its first byte is faster than setting up a substring
     // search.
     let offset = memchr_iter(*separator.first()?, text).find(|start| text[*start..].starts_with(separator))?;

@@ -59,21 +59,21 @@ impl Instant {
     /// UTC.
     pub fn in_zone(self, zone_minutes: i64) -> String {
         let local = self.plus(zone_minutes.saturating_mul(MINUTE));
-        format!("{} {} {}", local.civil().date(), local.time_of_day(), zone_name(zone_minutes))
+        format!("{} {} {}", local.utc_datetime().date(), local.time_of_day(), zone_name(zone_minutes))
     }
 
     /// Formats the UTC date as `2026-12-25`.
     pub(crate) fn date(self) -> String {
-        self.civil().date().to_string()
+        self.utc_datetime().date().to_string()
     }
 
     /// Formats the UTC time as `09:14:24`.
     pub fn time_of_day(self) -> String {
-        format!("{:.0}", self.civil().time())
+        format!("{:.0}", self.utc_datetime().time())
     }
 
     /// Date and time in UTC, limited to the years that jiff supports.
-    pub(in crate::input) fn civil(self) -> DateTime {
+    pub(in crate::input) fn utc_datetime(self) -> DateTime {
         let limit = if self.0 < 0 { Timestamp::MIN } else { Timestamp::MAX };
         Offset::UTC.to_datetime(Timestamp::from_microsecond(self.0).unwrap_or(limit))
     }
@@ -86,22 +86,22 @@ impl Instant {
 
     /// The same day and time in another year. 29 February becomes 1 March if that is not a leap year.
     pub(in crate::input) fn in_year(self, year: i64) -> Self {
-        let date = self.civil().date();
-        let in_month = i64::from(date.day() - 1) * DAY + self.0.rem_euclid(DAY);
-        Self::from_date(year, date.month().into(), 1).map_or(self, |month| month.plus(in_month))
+        let date = self.utc_datetime().date();
+        let offset_in_month_us = i64::from(date.day() - 1) * DAY + self.0.rem_euclid(DAY);
+        Self::from_date(year, date.month().into(), 1).map_or(self, |month| month.plus(offset_in_month_us))
     }
 }
 
 /// Formats an offset as `UTC` or `+02:00`.
 pub(in crate::input) fn zone_name(minutes: i64) -> String {
-    let (sign, size) = (if minutes < 0 { '-' } else { '+' }, minutes.unsigned_abs());
-    if minutes == 0 { "UTC".to_owned() } else { format!("{sign}{:02}:{:02}", size / 60, size % 60) }
+    let (sign, abs_minutes) = (if minutes < 0 { '-' } else { '+' }, minutes.unsigned_abs());
+    if minutes == 0 { "UTC".to_owned() } else { format!("{sign}{:02}:{:02}", abs_minutes / 60, abs_minutes % 60) }
 }
 
 /// Formats the time as `2026-11-23T03:24:04.374524Z`.
 impl fmt::Display for Instant {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:.6}Z", self.civil())
+        write!(f, "{:.6}Z", self.utc_datetime())
     }
 }
 

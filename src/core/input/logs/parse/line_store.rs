@@ -18,7 +18,7 @@ struct StoredLine {
     file: u32,
     length: u16,
     number: u32,
-    start: u32,
+    text_offset: u32,
 }
 
 #[derive(Debug, Default)]
@@ -34,17 +34,17 @@ impl LineStore {
 
     /// Keeps only the lines with these ascending indices, and replaces each index by the new one.
     pub(in crate::input) fn retain<'a>(&mut self, indices: impl Iterator<Item = &'a mut u32>) {
-        let (mut count, mut bytes) = (0, 0);
+        let (mut kept_lines, mut kept_bytes) = (0, 0);
         for index in indices {
             let stored = self.lines[*index as usize];
-            let start = stored.start as usize;
-            self.text.copy_within(start..start + usize::from(stored.length), bytes);
-            self.lines[count] = StoredLine { start: bytes as u32, ..stored };
-            *index = count as u32;
-            (count, bytes) = (count + 1, bytes + usize::from(stored.length));
+            let start = stored.text_offset as usize;
+            self.text.copy_within(start..start + usize::from(stored.length), kept_bytes);
+            self.lines[kept_lines] = StoredLine { text_offset: kept_bytes as u32, ..stored };
+            *index = kept_lines as u32;
+            (kept_lines, kept_bytes) = (kept_lines + 1, kept_bytes + usize::from(stored.length));
         }
-        self.lines.truncate(count);
-        self.text.truncate(bytes);
+        self.lines.truncate(kept_lines);
+        self.text.truncate(kept_bytes);
     }
 
     pub(in crate::input) fn push(&mut self, file: usize, number: u64, line: &[u8]) -> u32 {
@@ -53,7 +53,7 @@ impl LineStore {
             file: file as u32,
             length: length as u16,
             number: u32::try_from(number).unwrap_or(u32::MAX),
-            start: self.text.len() as u32,
+            text_offset: self.text.len() as u32,
         };
         self.text.extend(&line[..length]);
         self.lines.push(stored);
@@ -62,7 +62,7 @@ impl LineStore {
 
     pub(in crate::input) fn line(&self, index: u32) -> Line {
         let Some(stored) = self.lines.get(index as usize) else { return Line::default() };
-        let start = stored.start as usize;
+        let start = stored.text_offset as usize;
         let text = String::from_utf8_lossy(&self.text[start..start + usize::from(stored.length)]);
         Line { file: stored.file as usize, number: stored.number.into(), text: text.trim().to_owned() }
     }

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use aho_corasick::{AhoCorasick, AhoCorasickKind, MatchKind};
 
 use super::table::{HARMLESS_ERRORS, ROWS, Subject};
-use super::values::{self, Attribution, Hit, ParsedMessage};
+use super::values::{self, Attribution, KeywordMatch, ParsedMessage};
 use crate::input::detail;
 use crate::input::observation::{Fact, Message};
 
@@ -37,39 +37,40 @@ pub(super) struct MessageMatch {
 
 /// Returns the messages recognized in a line. `is_logged` is true if the line has a timestamp, and `is_error` at log
 /// level -1.
-pub(super) fn find_messages(line: &str, is_logged: bool, is_error: bool) -> Vec<MessageMatch> {
+pub(super) fn find_messages(line: &str, is_log_entry: bool, is_error: bool) -> Vec<MessageMatch> {
     let mut matches: Vec<MessageMatch> = Vec::new();
     for hit in SEARCHER.automaton.find_iter(line).take(MAX_HITS_PER_LINE) {
         let (keywords, (message, subject)) = SEARCHER.rows[hit.pattern()];
         let parsed = match subject {
             Subject::Writer => Some(values::without_value(message, values::writer())),
-            Subject::Daemon => Some(values::without_value(message, Attribution::Daemon)),
+            Subject::Daemon => Some(values::without_value(message, Attribution::VerifiedWriter)),
             // Keep only the first client error, which is usually more specific than those after it.
             Subject::Client if matches.iter().any(|it| it.attribution == Attribution::Client) => None,
             Subject::Client => Some(values::without_value(message, Attribution::Client)),
-            Subject::Parsed(parse) => {
-                parse(&Hit { line, before: &line[..hit.start()], after: &line[hit.end()..], is_logged }, message)
-            }
+            Subject::Parsed(parse) => parse(
+                &KeywordMatch { line, before: &line[..hit.start()], after: &line[hit.end()..], is_log_entry },
+                message,
+            ),
         };
         let Some(ParsedMessage { fact, attribution }) = parsed else { continue };
         // Stop after a cleared health check, because the rest of the line quotes the old warning.
-        let is_last = matches!(fact, Fact::Message(Message::Cleared, Some(_)));
+        let is_cleared_check = matches!(fact, Fact::Message(Message::Cleared, Some(_)));
         matches.push(MessageMatch { fact, attribution, offset: hit.start(), keywords });
-        if is_last {
+        if is_cleared_check {
             break;
         }
     }
     if matches.is_empty() {
-        matches.extend(find_general(line, is_error));
+        matches.extend(find_generic_error(line, is_error));
     }
     matches
 }
 
-fn find_general(line: &str, is_error: bool) -> Option<MessageMatch> {
+fn find_generic_error(line: &str, is_error: bool) -> Option<MessageMatch> {
     let (message, attribution) = match detail::classify(line, is_error) {
         Some(form) if form.is_from_monitor => (form.message, values::writer()),
-        Some(form) => (form.message, Attribution::Daemon),
-        None if is_error => (Message::Unrecognized, Attribution::Daemon),
+        Some(form) => (form.message, Attribution::VerifiedWriter),
+        None if is_error => (Message::Unrecognized, Attribution::VerifiedWriter),
         None => return None,
     };
     let is_harmless = HARMLESS_ERRORS.iter().any(|marker| line.contains(marker));

@@ -1,6 +1,6 @@
 //! Finds monitor names in log prefixes, paths, units, pods and commands.
 
-use crate::input::observation::unnamed;
+use crate::input::observation::rank_placeholder;
 use crate::mon::State;
 use crate::shell::is_uuid;
 
@@ -50,7 +50,7 @@ pub(super) fn author(line: &str) -> Option<String> {
     let rest = &line[4 + name.len()..];
     let has_level = ["[INF]", "[WRN]", "[ERR]", "[DBG]", " : cluster "].iter().any(|level| rest.contains(level));
     let is_rank = name.parse::<u8>().is_ok() && !rest.starts_with(" (mon.") && !rest.starts_with(" mon.");
-    (has_level && rest.starts_with(' ')).then(|| if is_rank { unnamed(name) } else { name.to_owned() })
+    (has_level && rest.starts_with(' ')).then(|| if is_rank { rank_placeholder(name) } else { name.to_owned() })
 }
 
 /// The monitor that a unit, pod, path or command in this line belongs to.
@@ -70,30 +70,35 @@ pub(super) fn find_in_line(line: &str) -> Option<&str> {
     const SUFFIXES: [&str; 3] = [".service", ".asok", ".log"];
     // `contains` rejects a line much faster than `split_once` does.
     let line = Some(line).filter(|line| line.contains("mon"))?;
-    let after = |marker: &str| leading_name(line.contains(marker).then(|| line.split_once(marker))??.1);
-    let pod = || after("rook-ceph-mon-")?.split('-').next().filter(|name| *name != "endpoints");
-    let store = || after("/mon.").filter(|_| line.contains("/store.db"));
+    let name_after = |marker: &str| leading_name(line.contains(marker).then(|| line.split_once(marker))??.1);
+    let from_pod = || name_after("rook-ceph-mon-")?.split('-').next().filter(|name| *name != "endpoints");
+    let from_store_path = || name_after("/mon.").filter(|_| line.contains("/store.db"));
     // The directory is `CLUSTER-NAME`.
-    let directory = || {
-        Some(after("/ceph/mon/").or_else(|| after("/mon/").filter(|it| it.starts_with("ceph-")))?.split_once('-')?.1)
-            .filter(|name| !name.is_empty())
+    let from_data_dir = || {
+        Some(
+            name_after("/ceph/mon/")
+                .or_else(|| name_after("/mon/").filter(|it| it.starts_with("ceph-")))?
+                .split_once('-')?
+                .1,
+        )
+        .filter(|name| !name.is_empty())
     };
-    let unlisted = || leading_name(line.split_once(" does not exist in monmap")?.0.rsplit_once("mon.")?.1);
+    let from_join_message = || leading_name(line.split_once(" does not exist in monmap")?.0.rsplit_once("mon.")?.1);
     // Early releases of Rook named monitors like their pods: `rook-ceph-mon0`.
-    let numbered_pod = || {
+    let from_numbered_pod = || {
         let (before, after) = line.split_once("rook-ceph-mon")?;
         let rest = after.strip_prefix(char::is_numeric)?.trim_start_matches(char::is_numeric);
         leading_name(&line[before.len()..line.len() - rest.len()])
     };
     // cephadm's containers are `ceph-FSID-mon-NAME`.
-    let container = || {
+    let from_container = || {
         let (before, name) = line.split_once("-mon-").or_else(|| line.split_once("-mon."))?;
         leading_name(name).filter(|_| before.rsplit("ceph-").next().is_some_and(is_uuid))
     };
-    let teuthology = || after("tasks.ceph.mon.")?.split('.').next();
-    let marked = NAME_MARKERS.iter().find_map(|marker| after(marker));
-    let name = marked.or_else(directory).or_else(pod).or_else(store).or_else(unlisted);
-    let name = name.or_else(numbered_pod).or_else(container).or_else(teuthology)?;
+    let from_teuthology = || name_after("tasks.ceph.mon.")?.split('.').next();
+    let marked_name = NAME_MARKERS.iter().find_map(|marker| name_after(marker));
+    let name = marked_name.or_else(from_data_dir).or_else(from_pod).or_else(from_store_path).or_else(from_join_message);
+    let name = name.or_else(from_numbered_pod).or_else(from_container).or_else(from_teuthology)?;
     let name = SUFFIXES.iter().find_map(|suffix| name.split_once(suffix)).map_or(name, |(name, _)| name);
     // `ceph-mon.target` and `ceph-mon.service` name no monitor.
     (!["target", "service", "log"].contains(&name)).then_some(name)

@@ -19,9 +19,9 @@ pub(super) struct MonmapDump {
 impl MonmapDump {
     /// Adds a record. Once one follows the last member, returns the dump's first line number and the one-line monmap. A
     /// truncated dump is discarded, so that it is not mistaken for a smaller monmap.
-    pub fn push(&mut self, line: u64, body: &Body<'_>) -> Option<(u64, String)> {
+    pub fn push(&mut self, line_number: u64, body: &Body<'_>) -> Option<(u64, String)> {
         if let Some(epoch) = body.text.strip_prefix(b"monmap epoch ") {
-            *self = Self { start: Some((line, body.provenance, parse_number(epoch))), members: Vec::new() };
+            *self = Self { start: Some((line_number, body.provenance, parse_number(epoch))), members: Vec::new() };
             return None;
         }
         let (first_line, _, epoch) = self.start.filter(|(_, provenance, _)| *provenance == body.provenance)?;

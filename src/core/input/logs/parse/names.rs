@@ -10,7 +10,7 @@ const MAX_NAME_BYTES: usize = 64;
 const MAX_LISTS: usize = 100_000;
 
 #[derive(Debug)]
-pub(in crate::input) struct Names {
+pub(in crate::input) struct NameInterner {
     names: Vec<String>,
     lists: Vec<Vec<MonitorRef>>,
     list_indexes: BTreeMap<Vec<u8>, u32>,
@@ -22,7 +22,7 @@ pub(in crate::input) struct Names {
     pub(in crate::input) addresses: BTreeMap<MonitorRef, String>,
 }
 
-impl Default for Names {
+impl Default for NameInterner {
     fn default() -> Self {
         Self {
             names: Vec::new(),
@@ -35,7 +35,7 @@ impl Default for Names {
     }
 }
 
-impl Names {
+impl NameInterner {
     pub(in crate::input) fn name(&mut self, name: &[u8]) -> MonitorRef {
         let name = name.strip_prefix(b"mon.").unwrap_or(name);
         let is_name_byte = |byte: &u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-' | b'_');
@@ -91,8 +91,8 @@ impl Names {
         index
     }
 
-    pub(in crate::input) fn members(&self, list: u32) -> &[MonitorRef] {
-        self.lists.get(list as usize).map_or(&[], Vec::as_slice)
+    pub(in crate::input) fn members(&self, list_index: u32) -> &[MonitorRef] {
+        self.lists.get(list_index as usize).map_or(&[], Vec::as_slice)
     }
 
     /// Interns the members of `{a=10.0.0.1:6789/0,b=[v2:10.0.0.2:3300/0,v1:10.0.0.2:6789/0]} removed_ranks: {}`.
@@ -137,8 +137,8 @@ fn primary_address(address: &str) -> &str {
 }
 
 pub(in crate::input) fn parse_rank(text: &[u8]) -> MonitorRef {
-    let digits = text.len();
-    if !(1..=3).contains(&digits) || !text.iter().all(u8::is_ascii_digit) {
+    let digit_count = text.len();
+    if !(1..=3).contains(&digit_count) || !text.iter().all(u8::is_ascii_digit) {
         return MonitorRef::Unknown;
     }
     let number = text.iter().fold(0_u32, |number, digit| number * 10 + u32::from(digit - b'0'));

@@ -41,7 +41,7 @@ const OTHER_DAEMONS: [&str; 7] = ["osd", "mgr", "mds", "rgw", "radosgw", "crashc
 const CLIENTS: [&str; 5] = ["ceph", "rados", "rbd", "radosgw-admin", "microceph.ceph"];
 const UTILITIES: &str =
     "apt apt-get chmod chown cp dd df dnf du find ip ls mkdir mount mv nc ping ps rm rsync scp ss stat tar touch yum";
-const TOOLS: &str = "ceph-monstore-tool ceph-kvstore-tool ceph-objectstore-tool";
+const OFFLINE_TOOLS: &str = "ceph-monstore-tool ceph-kvstore-tool ceph-objectstore-tool";
 /// Commands whose output can come from any source, depending on their arguments.
 const WRAPPERS: &str = "cat cephadm ceph-mon docker grep head journalctl kubectl less microceph monmaptool oc \
     podman pveceph pvesh snap ssh sudo systemctl tail timeout watch";
@@ -64,7 +64,7 @@ fn starts_with_any(text: &str, patterns: &[&str]) -> bool {
 pub(super) fn from_mention(text: &str) -> Origin<'_> {
     const MONITOR_MARKERS: [&str; 6] =
         ["ceph-mon@", "ceph-mon:", "/ceph-mon ", "microceph.mon", "/ceph/mon/", "/store.db"];
-    let is_other = |daemon: &&str| {
+    let mentions_daemon = |daemon: &&str| {
         text.match_indices(daemon).any(|(offset, _)| {
             let (before, after) = (&text[..offset], &text[offset + daemon.len()..]);
             ["ceph-", "ceph.", "/ceph/", "@"].iter().any(|end| before.ends_with(end))
@@ -74,7 +74,7 @@ pub(super) fn from_mention(text: &str) -> Origin<'_> {
     match mentions::find_in_line(text) {
         Some(name) => Origin { source: Source::Monitor, monitor: Some(name) },
         None if contains_any(text, &MONITOR_MARKERS) => Source::Monitor.into(),
-        None if OTHER_DAEMONS.iter().any(is_other) => Source::OtherDaemon.into(),
+        None if OTHER_DAEMONS.iter().any(mentions_daemon) => Source::OtherDaemon.into(),
         None => Origin::default(),
     }
 }
@@ -107,10 +107,10 @@ pub(super) fn from_program(program: &str) -> Option<Source> {
 /// Infers the origin from the start of a message. `is_native` is true for a line in the format of Ceph's own logs.
 pub(super) fn from_content(text: &str, is_native: bool) -> Origin<'_> {
     const CLIENT_MARKERS: [&str; 3] = ["monclient", "librados", "[errno "];
-    const OTHER_MARKERS: [&str; 8] = ["osd.", "mds.", "mgr ", "mgr.", "mgr[", "bluestore(", "bluefs ", "bdev("];
+    const OTHER_DAEMON_MARKERS: [&str; 8] = ["osd.", "mds.", "mgr ", "mgr.", "mgr[", "bluestore(", "bluefs ", "bdev("];
     if starts_with_any(text, &CLIENT_MARKERS) {
         Source::Client.into()
-    } else if starts_with_any(text, &OTHER_MARKERS) {
+    } else if starts_with_any(text, &OTHER_DAEMON_MARKERS) {
         // Outside a daemon's own log, such lines are part of status output or the cluster log, and must not start
         // another daemon's block.
         if is_native { Source::OtherDaemon } else { Source::Host }.into()
@@ -142,13 +142,13 @@ pub(super) fn is_operator_line(text: &str) -> bool {
 pub(super) fn from_crash(text: &str) -> Source {
     const MONITOR_MARKERS: [&str; 6] =
         ["Monitor::", "Paxos::", "MonitorDBStore", "Elector::", ":ceph-mon", "ceph-mon("];
-    const OTHER_MARKERS: [&str; 8] =
+    const OTHER_DAEMON_MARKERS: [&str; 8] =
         ["(OSD::", "BlueStore::", "PG::", "MDSRank::", "(Mgr", ":ceph-osd", ":ceph-mgr", ":ceph-mds"];
     if !contains_any(text, &["::", "thread_name:", "+0x", "src/mon/"]) {
         Source::Unknown
     } else if contains_any(text, &MONITOR_MARKERS) || text.contains("src/mon/") && !text.contains("MonClient") {
         Source::Monitor
-    } else if contains_any(text, &OTHER_MARKERS) {
+    } else if contains_any(text, &OTHER_DAEMON_MARKERS) {
         Source::OtherDaemon
     } else if text.split_once("thread_name:").is_some_and(|(_, program)| CLIENTS.contains(&program)) {
         Source::Client
@@ -209,11 +209,11 @@ pub(in crate::input) fn is_heading(line: &[u8]) -> bool {
 pub(in crate::input) fn is_comment(line: &[u8]) -> bool {
     let Some(text) = line.trim_ascii_start().strip_prefix(b"# ") else { return false };
     let text = String::from_utf8_lossy(text);
-    let program = program(&text);
-    !CLIENTS.contains(&program) && ![UTILITIES, TOOLS, WRAPPERS].iter().any(|list| contains_word(list, program))
+    let program = program_name(&text);
+    !CLIENTS.contains(&program) && ![UTILITIES, OFFLINE_TOOLS, WRAPPERS].iter().any(|list| contains_word(list, program))
 }
 
-fn program(command: &str) -> &str {
+fn program_name(command: &str) -> &str {
     let path = command.split_whitespace().next().unwrap_or_default();
     path.rsplit('/').next().unwrap_or(path)
 }
@@ -236,18 +236,18 @@ fn strip_prompt(text: &str) -> Option<&str> {
 fn from_command(command: &str) -> Origin<'_> {
     // Ignore everything after a pipe: a `grep` pattern does not identify the output's source.
     let command = command.split('|').next().unwrap_or(command);
-    let inner = command.rsplit(" -- ").next().unwrap_or(command);
+    let inner_command = command.rsplit(" -- ").next().unwrap_or(command);
     let is_prefix =
         |word: &&str| ["sudo", "timeout"].contains(word) || word.starts_with(|c: char| c == '-' || c.is_numeric());
-    let program = program(inner.split_whitespace().find(|word| !is_prefix(word)).unwrap_or_default());
+    let program = program_name(inner_command.split_whitespace().find(|word| !is_prefix(word)).unwrap_or_default());
     let target = from_label(command);
     if CLIENTS.contains(&program) {
-        match (inner.contains("daemon "), target.source) {
+        match (inner_command.contains("daemon "), target.source) {
             (true, Source::OtherDaemon) => target,
             (true, _) => Origin { source: Source::Client, ..target },
             (false, _) => Source::Client.into(),
         }
-    } else if contains_word(TOOLS, program) && target.monitor.is_none() {
+    } else if contains_word(OFFLINE_TOOLS, program) && target.monitor.is_none() {
         Source::Tool.into()
     } else if contains_word(UTILITIES, program) {
         Source::Host.into()

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::mem;
 
-use super::blocks::{ANY_DAEMON, Blocks, UNNAMED};
+use super::blocks::{ANY_DAEMON, BlockTracker, UNNAMED};
 use super::event::{EventKind, Provenance};
 use super::event_store::EventStore;
 use super::header::{self, Body, Component, Entry};
@@ -33,7 +33,7 @@ const MAX_UNWRAPPED_LINES: u64 = 20;
 
 /// A line, after wrapped lines have been joined and those that ran together have been split.
 pub(super) struct Record<'a> {
-    pub number: u64,
+    pub line_number: u64,
     pub line: &'a [u8],
     pub header: Option<(&'a Entry<'a>, LineTime)>,
     pub body: Option<&'a Body<'a>>,
@@ -81,20 +81,20 @@ pub(in crate::input::logs) struct FileParser {
     named_by_file: Option<String>,
     is_other_daemon_log: bool,
     clock: FileClock,
-    blocks: Blocks,
+    blocks: BlockTracker,
     recorder: Recorder,
     states: StateTracker,
     monmap: MonmapDump,
-    lines: u64,
-    entries: u64,
+    line_count: u64,
+    entry_count: u64,
     last_untimed_line: u64,
     /// The number and time of the line in `buffer`, which the next line may continue.
-    pending: Option<(u64, Option<LineTime>)>,
+    buffered_line: Option<(u64, Option<LineTime>)>,
     buffer: Vec<u8>,
     /// The time of the previous record.
-    previous: Option<Instant>,
+    previous_at: Option<Instant>,
     /// The time of the previous record in Ceph's own log format.
-    previous_native: Option<Instant>,
+    previous_native_at: Option<Instant>,
     /// The thread of the previous line, if a client wrote it.
     client_thread: Option<Vec<u8>>,
     /// The first two hosts whose journals have lines by or about a monitor.
@@ -109,17 +109,17 @@ impl FileParser {
             named_by_file: file_name.as_ref().map(|it| it.monitor.to_owned()),
             is_other_daemon_log: file_names::is_other_daemon_log(name),
             clock: FileClock::new(file, assumed, &store.timebase),
-            blocks: Blocks::default(),
+            blocks: BlockTracker::default(),
             recorder: Recorder::new(file, file_name.filter(|it| it.is_log).map(|it| it.monitor), store),
             states: StateTracker::new(file),
             monmap: MonmapDump::default(),
-            lines: 0,
-            entries: 0,
+            line_count: 0,
+            entry_count: 0,
             last_untimed_line: 0,
-            pending: None,
+            buffered_line: None,
             buffer: Vec::new(),
-            previous: None,
-            previous_native: None,
+            previous_at: None,
+            previous_native_at: None,
             client_thread: None,
             hosts: Vec::new(),
         }
@@ -128,7 +128,7 @@ impl FileParser {
     /// Parses one line, and returns its time and message if it has a timestamp. If the line holds several records, the
     /// result has the time of the first, and the rest of the line as its message.
     pub fn line<'a>(&mut self, line: &'a [u8], store: &mut EventStore) -> Option<LogLine<'a>> {
-        self.lines += 1;
+        self.line_count += 1;
         let (tag, line) = origin::split_tag(line).unwrap_or(("", line));
         if !tag.is_empty() {
             self.flush(store);
@@ -139,9 +139,9 @@ impl FileParser {
             self.parse_untimed_line(tag, line, store);
             return None;
         };
-        self.entries += 1;
+        self.entry_count += 1;
         let is_ceph = entry.is_native || entry.body.is_some();
-        let is_run_together = header::next_record(line, entry, line.len() - entry.message.len()).is_some();
+        let is_run_together = header::next_record_offset(line, entry, line.len() - entry.message.len()).is_some();
         if !is_ceph && !is_run_together && !entry.starts_line() {
             self.parse_untimed_line(tag, line, store);
             return Some(LogLine { at: entry.timestamp.at, is_ceph, message: entry.message });
@@ -150,31 +150,36 @@ impl FileParser {
         if !self.is_other_daemon_log {
             self.flush(store);
             self.switch_to(tag, store);
-            let is_wrapped_text = self.lines - self.last_untimed_line <= MAX_UNWRAPPED_LINES;
+            let is_wrapped_text = self.line_count - self.last_untimed_line <= MAX_UNWRAPPED_LINES;
             if is_run_together {
                 self.split_records(line, store);
-            } else if (is_wrapped_text || !entry.is_debug()) && wrapping::may_continue(line) {
+            } else if (is_wrapped_text || !entry.is_debug()) && wrapping::may_be_wrapped(line) {
                 self.buffer_line(line, Some(time));
             } else {
-                self.process_record(self.lines, line, Some((entry, time)), store);
+                self.process_record(self.line_count, line, Some((entry, time)), store);
             }
         }
         Some(LogLine { at: time.at, is_ceph, message: entry.message })
     }
 
     fn read_time(&mut self, entry: &Entry<'_>, store: &mut EventStore) -> LineTime {
-        self.clock.read(&entry.timestamp, entry.outer.as_ref(), self.lines, &mut store.timebase)
+        self.clock.provisional_time(
+            &entry.timestamp,
+            entry.relay_timestamp.as_ref(),
+            self.line_count,
+            &mut store.timebase,
+        )
     }
 
     fn parse_untimed_line(&mut self, tag: &str, line: &[u8], store: &mut EventStore) {
         if self.is_other_daemon_log {
             return;
         }
-        self.last_untimed_line = self.lines;
+        self.last_untimed_line = self.line_count;
         let text = String::from_utf8_lossy(header::strip_quoting(line).trim_ascii_end());
         let heading = origin::from_heading(&text).filter(|_| tag.is_empty());
-        if self.pending.is_some() && heading.is_none() && wrapping::join(&mut self.buffer, line) {
-            if !wrapping::may_continue(line) {
+        if self.buffered_line.is_some() && heading.is_none() && wrapping::try_join(&mut self.buffer, line) {
+            if !wrapping::may_be_wrapped(line) {
                 self.flush(store);
             }
             return;
@@ -184,18 +189,18 @@ impl FileParser {
         match heading {
             Some(origin) => self.begin_block(origin, store),
             None if wrapping::is_unfinished(&text) => self.buffer_line(line, None),
-            None => self.process_record(self.lines, line, None, store),
+            None => self.process_record(self.line_count, line, None, store),
         }
     }
 
     fn buffer_line(&mut self, line: &[u8], time: Option<LineTime>) {
-        self.pending = Some((self.lines, time));
+        self.buffered_line = Some((self.line_count, time));
         line.clone_into(&mut self.buffer);
     }
 
     #[inline]
     fn flush(&mut self, store: &mut EventStore) {
-        if let Some((number, time)) = self.pending.take() {
+        if let Some((number, time)) = self.buffered_line.take() {
             let line = mem::take(&mut self.buffer);
             self.process_record(number, &line, header::parse(&line).as_ref().zip(time), store);
             self.buffer = line;
@@ -205,12 +210,13 @@ impl FileParser {
     fn split_records(&mut self, mut rest: &[u8], store: &mut EventStore) {
         while !rest.is_empty() {
             let head = &rest[..rest.len().min(MAX_HEADER_BYTES)];
-            let next = header::parse(head).and_then(|it| header::next_record(rest, &it, head.len() - it.message.len()));
+            let next =
+                header::parse(head).and_then(|it| header::next_record_offset(rest, &it, head.len() - it.message.len()));
             let (line, after) = rest.split_at(next.filter(|next| *next > 0).unwrap_or(rest.len()));
             let line = line.strip_suffix(b"debug ").unwrap_or(line).trim_ascii_end();
             let entry = header::parse(line);
             let header = entry.as_ref().map(|entry| (entry, self.read_time(entry, store)));
-            self.process_record(self.lines, line, header, store);
+            self.process_record(self.line_count, line, header, store);
             rest = after;
         }
     }
@@ -218,7 +224,7 @@ impl FileParser {
     fn begin_block(&mut self, origin: Origin<'_>, store: &mut EventStore) {
         self.recorder.end_section(self.blocks.writer(), store);
         self.blocks.begin(origin);
-        (self.previous_native, self.client_thread) = (None, None);
+        (self.previous_native_at, self.client_thread) = (None, None);
     }
 
     #[inline]
@@ -227,13 +233,13 @@ impl FileParser {
         if !(tag.is_empty() && current.is_empty()) && tag != current {
             self.recorder.end_section(self.blocks.writer(), store);
             self.blocks.switch_to(tag);
-            self.previous_native = None;
+            self.previous_native_at = None;
         }
     }
 
     fn process_record(
         &mut self,
-        number: u64,
+        line_number: u64,
         line: &[u8],
         header: Option<(&Entry<'_>, LineTime)>,
         store: &mut EventStore,
@@ -247,7 +253,7 @@ impl FileParser {
             }
         };
         if let Some(body) = body.filter(|body| body.component == Component::Cluster)
-            && let Some((first_line, monmap)) = self.monmap.push(number, body)
+            && let Some((first_line, monmap)) = self.monmap.push(line_number, body)
         {
             let line = [&line[..line.len() - body.text.len()], monmap.as_bytes()].concat();
             self.process_record(
@@ -258,21 +264,21 @@ impl FileParser {
             );
         }
         let event = body.and_then(pattern::find_event);
-        let record = Record { number, line, header, body, event: event.as_ref() };
+        let record = Record { line_number, line, header, body, event: event.as_ref() };
         if let Some((entry, time)) = header.filter(|(entry, _)| entry.is_native) {
-            let is_rewind = self.previous_native.is_some_and(|previous| previous.since(time.at) > MIN_REWIND_US);
+            let is_rewind = self.previous_native_at.is_some_and(|previous| previous.since(time.at) > MIN_REWIND_US);
             // A crash report repeats recent lines, numbered like `-9> `.
             let is_next_log = is_rewind && !self.clock.is_reversed() && !entry.preamble.ends_with(b"> ");
             if is_next_log && self.blocks.tag().is_empty() || self.blocks.source() == Source::Host {
                 self.begin_block(Origin::default(), store);
             }
-            self.previous_native = Some(time.at);
+            self.previous_native_at = Some(time.at);
         }
         match header {
             Some((entry, _)) if entry.is_debug() => self.process_debug_record(&record, entry, store),
             _ => self.search_record(&record, store),
         }
-        self.previous = record.at().or(self.previous);
+        self.previous_at = record.at().or(self.previous_at);
     }
 
     /// Tracks a debug line's writer and event, but skips the search for fault messages: debug lines have none, and make
@@ -286,21 +292,22 @@ impl FileParser {
             if matches!(self.blocks.source(), Source::Client | Source::OtherDaemon) && record.event.is_none() {
                 return;
             }
-        } else if self.blocks.last_named().is_some_and(|last| last.as_bytes() == name) {
+        } else if self.blocks.last_named_writer().is_some_and(|last| last.as_bytes() == name) {
             self.blocks.resolve_pending(true);
         } else if let Some(name) = mentions::parse_name(name) {
             self.enter_source(Source::Monitor, store);
             self.set_writer(name, record);
         }
-        self.track(record, name, store);
+        self.update_trackers(record, name, store);
     }
 
     fn search_record(&mut self, record: &Record<'_>, store: &mut EventStore) {
         let entry = record.header.map(|(entry, _)| entry);
         let mut message = entry.map_or_else(|| header::strip_quoting(record.line), |entry| entry.message);
-        let is_plain = entry.is_some_and(|it| it.is_native && it.outer.is_none() && it.preamble.is_empty());
-        let journal = if is_plain { None } else { header::journal_prefix(record.line) };
-        let outer = match &journal {
+        let is_bare_native_line =
+            entry.is_some_and(|it| it.is_native && it.relay_timestamp.is_none() && it.preamble.is_empty());
+        let journal = if is_bare_native_line { None } else { header::journal_prefix(record.line) };
+        let prefix_origin = match &journal {
             Some(journal) => {
                 message = if journal.rest.len() < message.len() { journal.rest } else { message };
                 let Some(source) =
@@ -311,10 +318,10 @@ impl FileParser {
                 source.into()
             }
             None if record.body.is_some_and(|body| body.component == Component::Host) => Source::Host.into(),
-            None => entry.filter(|_| !is_plain).map(origin_from_preamble).unwrap_or_default(),
+            None => entry.filter(|_| !is_bare_native_line).map(origin_from_preamble).unwrap_or_default(),
         };
         let is_tool_output = self.blocks.source() == Source::Tool && journal.is_none();
-        if (outer.source == Source::OtherDaemon || is_tool_output) && record.writer().is_empty() {
+        if (prefix_origin.source == Source::OtherDaemon || is_tool_output) && record.writer().is_empty() {
             return;
         }
         let text = String::from_utf8_lossy(message.trim_ascii());
@@ -335,9 +342,9 @@ impl FileParser {
         };
         let mut matches = matches::find_messages(&text, entry.is_some(), is_error);
         for hit in matches.iter_mut().filter(|it| is_monitor_process && it.attribution == Attribution::Client) {
-            (hit.fact, hit.attribution) = (Fact::Message(Message::Unrecognized, None), Attribution::Daemon);
+            (hit.fact, hit.attribution) = (Fact::Message(Message::Unrecognized, None), Attribution::VerifiedWriter);
         }
-        let origin = self.find_origin(record, &text, outer, &matches, store);
+        let origin = self.find_origin(record, &text, prefix_origin, &matches, store);
         if record.kind() == Some(EventKind::Started) && origin.source != Source::OtherDaemon {
             self.recorder.end_section(self.blocks.writer(), store);
             self.blocks.start_process();
@@ -350,11 +357,11 @@ impl FileParser {
         }
         let source = if origin.source == Source::Unknown { self.blocks.source() } else { origin.source };
         if !record.is_native() || !matches!(source, Source::Client | Source::OtherDaemon) {
-            self.track(record, origin.monitor.unwrap_or_default().as_bytes(), store);
+            self.update_trackers(record, origin.monitor.unwrap_or_default().as_bytes(), store);
         }
         // A command's result ends the client's output. Later lines were pasted without their command, so their source
         // is unknown.
-        let is_result = entry.is_none() && !matches.iter().any(|it| it.attribution == Attribution::Daemon);
+        let is_result = entry.is_none() && !matches.iter().any(|it| it.attribution == Attribution::VerifiedWriter);
         if is_result && self.blocks.source() == Source::Client {
             self.blocks.set_source(Source::Unknown);
         }
@@ -368,7 +375,7 @@ impl FileParser {
         &mut self,
         record: &Record<'a>,
         text: &'a str,
-        outer: Origin<'a>,
+        prefix_origin: Origin<'a>,
         matches: &[MessageMatch],
         store: &mut EventStore,
     ) -> Origin<'a> {
@@ -388,10 +395,10 @@ impl FileParser {
         let is_from_monitor = has_match(|attribution| matches!(attribution, Attribution::Writer { .. }))
             || record.body.is_some_and(|body| body.component == Component::Elector)
             || matches!(record.kind(), Some(EventKind::UnitStarted));
-        if origin.source != Source::Client && (is_from_monitor || outer.source == Source::Monitor) {
-            origin = Origin { source: Source::Monitor, monitor: origin.monitor.or(outer.monitor) };
+        if origin.source != Source::Client && (is_from_monitor || prefix_origin.source == Source::Monitor) {
+            origin = Origin { source: Source::Monitor, monitor: origin.monitor.or(prefix_origin.monitor) };
         }
-        origin = origin.or_else(|| outer);
+        origin = origin.or_else(|| prefix_origin);
         if origin.source == Source::Unknown && client_thread.is_some() && client_thread.as_deref() == thread() {
             origin = Source::Client.into();
         }
@@ -400,21 +407,22 @@ impl FileParser {
             self.enter_source(origin.or_else(|| Source::Client.into()).source, store);
         }
         // A crash in `MonMap` does not identify the program, because all Ceph programs share that code.
-        let crash = if self.blocks.source() == Source::Client { Source::Unknown } else { origin::from_crash(text) };
+        let crash_source =
+            if self.blocks.source() == Source::Client { Source::Unknown } else { origin::from_crash(text) };
         if !text.contains("src/mon/MonMap") {
-            self.blocks.identify_crash(crash);
+            self.blocks.identify_crash(crash_source);
         }
-        origin = origin.or_else(|| crash.into());
+        origin = origin.or_else(|| crash_source.into());
         match origin.source {
             Source::Monitor => self.enter_source(Source::Monitor, store),
-            Source::OtherDaemon if record.is_native() || crash == origin.source => {
+            Source::OtherDaemon if record.is_native() || crash_source == origin.source => {
                 self.enter_source(origin.source, store)
             }
             // Other daemons are also clients of the monitors, so a client message in their logs belongs to them.
             Source::Client if record.is_native() && self.blocks.source() == Source::OtherDaemon => {
                 return Source::OtherDaemon.into();
             }
-            Source::Client if crash == Source::Client => self.enter_source(crash, store),
+            Source::Client if crash_source == Source::Client => self.enter_source(crash_source, store),
             Source::Client => self.client_thread = thread().map(<[u8]>::to_vec),
             _ => {}
         }
@@ -431,13 +439,13 @@ impl FileParser {
     }
 
     fn set_writer(&mut self, name: &str, record: &Record<'_>) {
-        let is_rewind = record.at().map(|at| Some(at) < self.previous);
+        let is_rewind = record.at().map(|at| Some(at) < self.previous_at);
         self.blocks.set_writer(name, record.body.is_some_and(Body::is_in_quorum), is_rewind);
     }
 
     /// Passes a record to the timeline and to the monitors' states. `writer` is empty if the line names none.
     #[inline]
-    fn track(&mut self, record: &Record<'_>, writer: &[u8], store: &mut EventStore) {
+    fn update_trackers(&mut self, record: &Record<'_>, writer: &[u8], store: &mut EventStore) {
         self.recorder.is_interleaved = self.blocks.is_interleaved();
         self.recorder.is_reversed = self.clock.is_reversed();
         self.recorder.record(record, writer, store);
@@ -449,35 +457,35 @@ impl FileParser {
     /// Records a match as an observation. `origin` comes from the line alone; `source` falls back on its block.
     fn observe(&mut self, hit: MessageMatch, record: &Record<'_>, text: &str, origin: Origin<'_>, source: Source) {
         let MessageMatch { mut fact, attribution, offset, keywords } = hit;
-        let (placeholder, others) = match (attribution, source) {
+        let (placeholder, other_monitors) = match (attribution, source) {
             (Attribution::Monitors(monitors), _) => (None, monitors),
-            (_, Source::OtherDaemon) | (Attribution::Daemon, Source::Host) => return,
+            (_, Source::OtherDaemon) | (Attribution::VerifiedWriter, Source::Host) => return,
             (Attribution::Client, _) => (None, Vec::new()),
-            (Attribution::Subject, _) if fact == Fact::NoAnswer && !self.blocks.is_client_command() => return,
-            (Attribution::Subject, _) if self.blocks.has_subject() => (Some(UNNAMED), Vec::new()),
-            (Attribution::Subject, _) if fact == Fact::NoAnswer => {
+            (Attribution::NamedTarget, _) if fact == Fact::NoAnswer && !self.blocks.is_client_command() => return,
+            (Attribution::NamedTarget, _) if self.blocks.has_subject() => (Some(UNNAMED), Vec::new()),
+            (Attribution::NamedTarget, _) if fact == Fact::NoAnswer => {
                 fact = Fact::Message(Message::ClientTimeout, None);
                 (None, Vec::new())
             }
-            (Attribution::Subject, _) => return,
-            (Attribution::Target, _) => (Some(UNNAMED), Vec::new()),
+            (Attribution::NamedTarget, _) => return,
+            (Attribution::CommandTarget, _) => (Some(UNNAMED), Vec::new()),
             (_, Source::Client) => {
                 let Some(message) = matches::for_client(&fact) else { return };
                 fact = Fact::Message(message, None);
                 (None, Vec::new())
             }
             (Attribution::Writer { peers }, _) => (Some(UNNAMED), peers),
-            (Attribution::Daemon, _) if origin.source == Source::Monitor => (Some(UNNAMED), Vec::new()),
-            (Attribution::Daemon, _) => (Some(ANY_DAEMON), Vec::new()),
+            (Attribution::VerifiedWriter, _) if origin.source == Source::Monitor => (Some(UNNAMED), Vec::new()),
+            (Attribution::VerifiedWriter, _) => (Some(ANY_DAEMON), Vec::new()),
         };
         let writer = placeholder.map(|placeholder| origin.monitor.unwrap_or(placeholder).to_owned());
         let quote = observation::Source {
             file: self.file,
-            line: record.number,
+            line: record.line_number,
             text: excerpt_at(text, offset),
             summary: keywords,
         };
-        let mut observation = Observation::new(fact, writer.into_iter().chain(others).collect(), quote);
+        let mut observation = Observation::new(fact, writer.into_iter().chain(other_monitors).collect(), quote);
         observation.detail = Detail::parse(&observation.fact, text);
         observation.period = record.at().map(Period::at);
         observation.reporter = mentions::author(text).or_else(|| origin.monitor.map(str::to_owned));
@@ -495,8 +503,8 @@ impl FileParser {
         if self.blocks.is_interleaved() {
             self.recorder.forget_inferred_writers(store);
         }
-        (file.lines, file.entries) = (self.lines, self.entries);
-        (file.level, file.since) = (self.recorder.level, self.recorder.min_release);
+        (file.lines, file.entries) = (self.line_count, self.entry_count);
+        (file.level, file.since) = (self.recorder.max_debug_level, self.recorder.min_release);
         let owner = self.blocks.finish(self.named_by_file.as_deref());
         let mut observations: Vec<Observation> = self.blocks.attributed.drain().collect();
         ParsedFile {

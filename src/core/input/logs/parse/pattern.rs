@@ -36,7 +36,7 @@ pub(super) struct EventMatch<'a> {
 
 struct Pattern {
     spec: &'static EventSpec,
-    head: Vec<u8>,
+    prefix: Vec<u8>,
     /// Each placeholder, with the literal text that ends it.
     fields: Vec<(&'static str, Finder<'static>)>,
 }
@@ -46,10 +46,10 @@ static PATTERNS: LazyLock<[Vec<Pattern>; Component::COUNT]> = LazyLock::new(|| {
     for (text, spec) in ROWS.iter().filter_map(|row| Some((row.text, row.event.as_ref()?))) {
         let literal = |text: &str| text.replace('`', "").into_bytes();
         let mut parts = text.split('{');
-        let head = literal(parts.next().unwrap_or_default());
+        let prefix = literal(parts.next().unwrap_or_default());
         let fields = parts.filter_map(|part| part.split_once('}'));
         let fields = fields.map(|(name, end)| (name, Finder::new(&literal(end)).into_owned())).collect();
-        patterns[spec.component as usize].push(Pattern { spec, head, fields });
+        patterns[spec.component as usize].push(Pattern { spec, prefix, fields });
     }
     patterns
 });
@@ -57,21 +57,23 @@ static PATTERNS: LazyLock<[Vec<Pattern>; Component::COUNT]> = LazyLock::new(|| {
 /// The first pattern that matches.
 #[inline]
 pub(super) fn find_event<'a>(body: &Body<'a>) -> Option<EventMatch<'a>> {
-    let first = body.text.first()?;
+    let first_byte = body.text.first()?;
     let patterns = PATTERNS[body.component as usize].iter();
     patterns
-        .filter(|pattern| pattern.head.first().is_none_or(|byte| byte == first) && body.text.starts_with(&pattern.head))
+        .filter(|pattern| {
+            pattern.prefix.first().is_none_or(|byte| byte == first_byte) && body.text.starts_with(&pattern.prefix)
+        })
         .find_map(|pattern| Some(EventMatch { spec: pattern.spec, captures: pattern.capture(body.text)? }))
 }
 
 impl Pattern {
     fn capture<'a>(&self, text: &'a [u8]) -> Option<Captures<'a>> {
-        let (mut rest, mut captures) = (&text[self.head.len()..], Captures::default());
-        for (name, end) in &self.fields {
-            let length = match (end.needle(), *name) {
+        let (mut rest, mut captures) = (&text[self.prefix.len()..], Captures::default());
+        for (name, terminator) in &self.fields {
+            let length = match (terminator.needle(), *name) {
                 ([], "text" | "map") => rest.len(),
                 ([], _) => list_length(rest),
-                _ => end.find(rest)?,
+                _ => terminator.find(rest)?,
             };
             *match *name {
                 "mon" => &mut captures.mon,
@@ -84,7 +86,7 @@ impl Pattern {
                 "map" => &mut captures.map,
                 _ => &mut captures.text,
             } = &rest[..length];
-            rest = &rest[length + end.needle().len()..];
+            rest = &rest[length + terminator.needle().len()..];
         }
         Some(captures)
     }

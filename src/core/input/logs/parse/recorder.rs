@@ -19,23 +19,23 @@ const MAX_BURST_GAP_US: i64 = 2 * SECOND;
 #[derive(Default)]
 pub(super) struct Recorder {
     file: usize,
-    line: u64,
+    line_number: u64,
     pub is_interleaved: bool,
     pub is_reversed: bool,
     /// The writer of this section, once a line has named it.
     owner: MonitorRef,
     /// The writer of the previous section, or else the monitor in the file's name.
-    fallback: MonitorRef,
+    fallback_owner: MonitorRef,
     has_owner_rank: bool,
     /// The index of this file's first event.
-    start: usize,
+    first_event_index: usize,
     /// The index of the first event whose writer may still be unknown.
-    pending: usize,
+    first_pending_index: usize,
     /// The time of this section's first daemon line.
-    first: Option<LineTime>,
+    section_start: Option<LineTime>,
     /// The time of the latest daemon line in any section.
-    last: Option<LineTime>,
-    silence: Option<(LineTime, Instant)>,
+    last_line_time: Option<LineTime>,
+    pending_gap: Option<(LineTime, Instant)>,
     /// Whether the owner has called an election, and has not been in a quorum since.
     is_electing: bool,
     /// An `InQuorum` event that is held until its election call is read, which comes later in a reversed log.
@@ -43,35 +43,45 @@ pub(super) struct Recorder {
     /// Whether to record the next commit. Commits are frequent, and only the first after a call without a victory is
     /// informative.
     awaits_commit: bool,
-    burst: Option<(usize, Instant)>,
+    write_burst: Option<(usize, Instant)>,
     /// The highest debug level that any event requires.
-    pub level: i8,
+    pub max_debug_level: i8,
     /// The oldest release that can have logged all events.
     pub min_release: &'static str,
 }
 
 impl Recorder {
     pub fn new(file: usize, named_by_file: Option<&str>, store: &mut EventStore) -> Self {
-        let (start, fallback) = (store.events.len(), store.names.name(named_by_file.unwrap_or_default().as_bytes()));
-        Self { file, fallback, start, pending: start, level: i8::MIN, ..Self::default() }
+        let (first_event_index, fallback_owner) =
+            (store.events.len(), store.names.name(named_by_file.unwrap_or_default().as_bytes()));
+        Self {
+            file,
+            fallback_owner,
+            first_event_index,
+            first_pending_index: first_event_index,
+            max_debug_level: i8::MIN,
+            ..Self::default()
+        }
     }
 
     /// Adds a record's events to `store`. `writer` is the monitor that the line names as its writer, or empty.
     pub fn record(&mut self, record: &Record<'_>, writer: &[u8], store: &mut EventStore) {
         let Some((entry, time)) = record.header else { return };
-        self.line = record.number;
+        self.line_number = record.line_number;
         if store.is_full() {
-            store.drop_oldest([&mut self.start, &mut self.pending]);
-            self.burst = None;
+            store.drop_oldest([&mut self.first_event_index, &mut self.first_pending_index]);
+            self.write_burst = None;
         }
-        let named_writer = self.follow_writer(record, writer, store);
+        let named_writer = self.update_writer(record, writer, store);
         if record.kind() == Some(EventKind::Started) {
-            self.silence = self.last.filter(|last| last.at <= time.at).map(|last| (last, time.at));
+            self.pending_gap = self.last_line_time.filter(|last| last.at <= time.at).map(|last| (last, time.at));
         }
-        if entry.is_from_daemon() && !entry.is_excerpt() {
-            self.first.get_or_insert(time);
-            if let Some(last) = self.last.replace(time).filter(|last| time.at.since(last.at) >= MIN_SILENCE_US) {
-                self.silence = Some((last, time.at));
+        if entry.is_from_daemon() && !entry.is_grep_output() {
+            self.section_start.get_or_insert(time);
+            if let Some(last) =
+                self.last_line_time.replace(time).filter(|last| time.at.since(last.at) >= MIN_SILENCE_US)
+            {
+                self.pending_gap = Some((last, time.at));
             }
         }
         let Some(body) = record.body else { return };
@@ -102,7 +112,7 @@ impl Recorder {
             store.extend_coverage(self.owner, time);
         }
         if let Some(EventMatch { spec, captures }) = event {
-            self.level = self.level.max(spec.level);
+            self.max_debug_level = self.max_debug_level.max(spec.level);
             self.min_release = newer_release(spec.first_release(), self.min_release);
             store.names.has_ranks_by_address |= spec.has_ranks_by_address();
             self.push_event(Event { kind: spec.kind, ..template }, body, captures, record.line, store);
@@ -114,9 +124,9 @@ impl Recorder {
     /// Records the writer's rank for a line that is not an event.
     fn push_rank(&mut self, template: &Event, body: &Body<'_>, store: &mut EventStore) {
         let (mon, peer) = (store.names.name(body.name), parse_rank(body.rank));
-        let MonitorRef::Rank(number) = peer else { return };
+        let MonitorRef::Rank(rank) = peer else { return };
         // In merged logs, the writer changes with nearly every line, so record only ranks that have changed.
-        if !self.is_interleaved || store.names.update_rank(mon, number) {
+        if !self.is_interleaved || store.names.update_rank(mon, rank) {
             let mon = if mon == MonitorRef::Unknown { peer } else { mon };
             self.push(Event { kind: EventKind::RankAssigned, mon, peer, ..*template }, b"", store);
         }
@@ -149,7 +159,7 @@ impl Recorder {
 
     /// Returns the line's writer, and begins a new section if it has changed. For the elector's lines, the writer is
     /// only a rank.
-    fn follow_writer(&mut self, record: &Record<'_>, name: &[u8], store: &mut EventStore) -> MonitorRef {
+    fn update_writer(&mut self, record: &Record<'_>, name: &[u8], store: &mut EventStore) -> MonitorRef {
         let mon = match (self.owner, record.body) {
             (_, Some(body)) if name.is_empty() && record.event.is_some() && body.provenance == Provenance::Own => {
                 parse_rank(body.rank)
@@ -158,7 +168,7 @@ impl Recorder {
             (MonitorRef::Name(owner), _) if store.names.text(owner).as_bytes() == name => self.owner,
             _ => store.names.name(name),
         };
-        let is_excerpt = || record.header.is_some_and(|(entry, _)| entry.is_excerpt());
+        let is_excerpt = || record.header.is_some_and(|(entry, _)| entry.is_grep_output());
         let is_owner_rank = matches!((self.owner, mon), (MonitorRef::Name(_), MonitorRef::Rank(_))) && !is_excerpt();
         if mon != MonitorRef::Unknown && mon != self.owner && !is_owner_rank {
             if self.owner != MonitorRef::Unknown {
@@ -171,7 +181,7 @@ impl Recorder {
     }
 
     fn attribute_pending(&mut self, owner: MonitorRef, store: &mut EventStore) {
-        let pending = std::mem::replace(&mut self.pending, store.events.len());
+        let pending = std::mem::replace(&mut self.first_pending_index, store.events.len());
         store.events[pending..]
             .iter_mut()
             .filter(|event| event.mon == MonitorRef::Owner)
@@ -182,14 +192,15 @@ impl Recorder {
     /// monitor.
     pub fn end_section(&mut self, writer: Option<&str>, store: &mut EventStore) {
         let writer = store.names.name(writer.unwrap_or_default().as_bytes());
-        let named_writer = [self.owner, writer, self.fallback].into_iter().find(|mon| *mon != MonitorRef::Unknown);
+        let named_writer =
+            [self.owner, writer, self.fallback_owner].into_iter().find(|mon| *mon != MonitorRef::Unknown);
         let owner = named_writer.unwrap_or_default();
         self.attribute_pending(owner, store);
-        if let (Some(first), Some(last)) = (self.first.take(), self.last) {
+        if let (Some(first), Some(last)) = (self.section_start.take(), self.last_line_time) {
             store.extend_coverage(owner, first);
             store.extend_coverage(owner, last);
         }
-        self.fallback = owner;
+        self.fallback_owner = owner;
         (self.owner, self.is_electing, self.has_owner_rank) = (MonitorRef::Unknown, false, false);
     }
 
@@ -273,17 +284,17 @@ impl Recorder {
     /// Records a write command. Immediate repetitions only increment its count.
     fn push_write(&mut self, mut event: Event, command: &[u8], store: &mut EventStore) {
         event.list = store.names.intern_list(command, false);
-        if let Some((index, last)) = &mut self.burst
-            && let Some(first) = store.events.get_mut(*index)
-            && first.kind == EventKind::WriteBurst
-            && first.list == event.list
-            && event.at.since(*last) < MAX_BURST_GAP_US
+        if let Some((index, last_write_at)) = &mut self.write_burst
+            && let Some(burst_event) = store.events.get_mut(*index)
+            && burst_event.kind == EventKind::WriteBurst
+            && burst_event.list == event.list
+            && event.at.since(*last_write_at) < MAX_BURST_GAP_US
         {
-            first.number += 1;
-            *last = event.at;
+            burst_event.number += 1;
+            *last_write_at = event.at;
             return;
         }
-        self.burst = self.push(event, command, store).then(|| (store.events.len() - 1, event.at));
+        self.write_burst = self.push(event, command, store).then(|| (store.events.len() - 1, event.at));
     }
 
     /// Records the pairs of name and rank in a line.
@@ -309,8 +320,8 @@ impl Recorder {
             pairs.extend(names.members(event.list).iter().copied().zip(names.members(ranks).iter().copied()));
         }
         for (mon, rank) in pairs {
-            let MonitorRef::Rank(index) = rank else { continue };
-            if matches!(mon, MonitorRef::Name(_)) && store.names.update_rank(mon, index) {
+            let MonitorRef::Rank(rank_number) = rank else { continue };
+            if matches!(mon, MonitorRef::Name(_)) && store.names.update_rank(mon, rank_number) {
                 let event = Event { kind: EventKind::RankAssigned, mon, peer: rank, number: 0, list: 0, ..*event };
                 self.push(event, b"", store);
             }
@@ -321,25 +332,25 @@ impl Recorder {
     fn push(&mut self, event: Event, line: &[u8], store: &mut EventStore) -> bool {
         if event.provenance == Provenance::Own
             && event.kind != EventKind::RankAssigned
-            && let Some((LineTime { at, segment }, until)) = self.silence.take()
+            && let Some((LineTime { at, segment }, until)) = self.pending_gap.take()
         {
             let number = u32::try_from(until.since(at) / 1_000_000).unwrap_or(u32::MAX);
             let (kind, named_writer, peer) = (EventKind::LogGap, MonitorRef::Unknown, MonitorRef::Unknown);
             store.push(
                 Event { at, segment, kind, named_writer, peer, number, list: 0, ..event },
                 self.file,
-                self.line,
+                self.line_number,
                 b"",
             );
         }
-        store.push(event, self.file, self.line, line)
+        store.push(event, self.file, self.line_number, line)
     }
 
     /// Discards the writers and log coverage inferred from neighboring lines, which are unreliable in logs merged from
     /// several monitors.
     pub fn forget_inferred_writers(&self, store: &mut EventStore) {
         let is_own = |event: &&mut Event| event.provenance == Provenance::Own && event.kind != EventKind::RankAssigned;
-        for event in store.events[self.start..].iter_mut().filter(is_own) {
+        for event in store.events[self.first_event_index..].iter_mut().filter(is_own) {
             if !matches!(event.named_writer, MonitorRef::Rank(rank) if !store.names.has_rank(rank)) {
                 event.mon = event.named_writer;
             }

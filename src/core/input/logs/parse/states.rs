@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::blocks::Blocks;
+use super::blocks::BlockTracker;
 use super::event::{EventKind, Provenance};
 use super::mentions;
 use super::names::parse_number;
@@ -28,20 +28,20 @@ struct Position {
 #[derive(Default)]
 pub(super) struct StateTracker {
     file: usize,
-    current: BTreeMap<String, Observation>,
-    past: Tally,
+    current_states: BTreeMap<String, Observation>,
+    past_states: Tally,
     /// When each monitor began synchronizing. The time is kept while it probes, because a failed attempt returns to
     /// probing.
     sync_starts: BTreeMap<String, Instant>,
     ranks: BTreeMap<String, u8>,
     /// The period covered by all lines that a daemon wrote.
-    daemon_lines: Option<Period>,
+    daemon_period: Option<Period>,
     /// The period covered by the lines that name each monitor.
-    named_lines: BTreeMap<String, Period>,
+    period_by_monitor: BTreeMap<String, Period>,
     /// The monitor prefix of the latest debug line.
     debug_prefix: Vec<u8>,
     /// The position of the latest line that repeated `debug_prefix`.
-    repetition: Option<Position>,
+    last_repetition: Option<Position>,
 }
 
 impl StateTracker {
@@ -50,11 +50,11 @@ impl StateTracker {
     }
 
     #[inline]
-    pub fn record(&mut self, record: &Record<'_>, blocks: &Blocks) {
-        let position = Position { line: record.number, at: record.at() };
+    pub fn record(&mut self, record: &Record<'_>, blocks: &BlockTracker) {
+        let position = Position { line: record.line_number, at: record.at() };
         if let Some((_, time)) = record.header.filter(|(entry, _)| entry.is_from_daemon()) {
-            let line = Period::at(time.at);
-            self.daemon_lines = Some(self.daemon_lines.map_or(line, |period| period.union(line)));
+            let line_period = Period::at(time.at);
+            self.daemon_period = Some(self.daemon_period.map_or(line_period, |period| period.union(line_period)));
         }
         let Some(body) = record.body else { return };
         if !record.header.is_some_and(|(entry, _)| entry.is_debug()) {
@@ -64,7 +64,7 @@ impl StateTracker {
         } else if !body.prefix.is_empty() {
             // For speed, do not parse a repeated prefix again; only remember its position.
             if body.prefix == self.debug_prefix {
-                self.repetition = Some(position);
+                self.last_repetition = Some(position);
             } else {
                 self.flush_repetition();
                 self.debug_prefix.extend(body.prefix);
@@ -75,18 +75,18 @@ impl StateTracker {
 
     fn flush_repetition(&mut self) {
         let mut prefix = std::mem::take(&mut self.debug_prefix);
-        if let Some(position) = self.repetition.take() {
+        if let Some(position) = self.last_repetition.take() {
             self.note_prefix(position, &prefix, false);
         }
         prefix.clear();
         self.debug_prefix = prefix;
     }
 
-    fn note_prefix(&mut self, position: Position, text: &[u8], is_leaving: bool) {
+    fn note_prefix(&mut self, position: Position, text: &[u8], is_timeout: bool) {
         let Some(prefix) = mentions::parse_prefix(text) else { return };
         self.note_monitor(prefix.name, prefix.rank, position.at);
         match prefix.state {
-            Some(_) if is_leaving => {}
+            Some(_) if is_timeout => {}
             Some(state) => self.note_state(position, prefix.name, state, text),
             None => self.end_state(prefix.name),
         }
@@ -126,15 +126,15 @@ impl StateTracker {
     }
 
     fn note_monitor(&mut self, name: &str, rank: Option<u8>, at: Option<Instant>) {
-        if self.ranks.len().max(self.named_lines.len()) >= MAX_MONITORS {
+        if self.ranks.len().max(self.period_by_monitor.len()) >= MAX_MONITORS {
             return;
         }
         if let Some(rank) = rank.filter(|rank| self.ranks.get(name) != Some(rank)) {
             self.ranks.insert(name.to_owned(), rank);
         }
-        match (self.named_lines.get_mut(name), at.map(Period::at)) {
-            (Some(period), Some(line)) => *period = period.union(line),
-            (None, Some(line)) => _ = self.named_lines.insert(name.to_owned(), line),
+        match (self.period_by_monitor.get_mut(name), at.map(Period::at)) {
+            (Some(period), Some(line_period)) => *period = period.union(line_period),
+            (None, Some(line_period)) => _ = self.period_by_monitor.insert(name.to_owned(), line_period),
             (_, None) => {}
         }
     }
@@ -142,13 +142,13 @@ impl StateTracker {
     fn note_state(&mut self, Position { line, at }: Position, name: &str, state: State, text: &[u8]) {
         let file = self.file;
         let source = || Source { file, line, text: excerpt(&String::from_utf8_lossy(text)), summary: state.name() };
-        let is_full = self.current.len() >= MAX_MONITORS;
-        match self.current.get_mut(name) {
-            Some(known) if known.fact == Fact::State(state) && !is_new_election(known, at) => {
-                if known.at() <= at {
-                    known.source = source();
+        let is_full = self.current_states.len() >= MAX_MONITORS;
+        match self.current_states.get_mut(name) {
+            Some(current_state) if current_state.fact == Fact::State(state) && !is_new_election(current_state, at) => {
+                if current_state.at() <= at {
+                    current_state.source = source();
                 }
-                known.period = known.period.into_iter().chain(at.map(Period::at)).reduce(Period::union);
+                current_state.period = current_state.period.into_iter().chain(at.map(Period::at)).reduce(Period::union);
             }
             None if is_full => {}
             _ => {
@@ -160,23 +160,26 @@ impl StateTracker {
                 } else if state != State::Probing {
                     self.sync_starts.remove(name);
                 }
-                self.current.insert(name.to_owned(), observation).into_iter().for_each(|ended| self.past.add(ended));
+                self.current_states
+                    .insert(name.to_owned(), observation)
+                    .into_iter()
+                    .for_each(|ended| self.past_states.add(ended));
             }
         }
     }
 
     /// Ends the monitor's current state, so that the next one starts a new period even if it is the same state.
     fn end_state(&mut self, name: &str) {
-        self.current.remove(name).into_iter().for_each(|ended| self.past.add(ended));
+        self.current_states.remove(name).into_iter().for_each(|ended| self.past_states.add(ended));
     }
 
     /// Adds the states and the period of each log, and returns the last ranks. `owner` is the file's only writer.
     pub fn finish(mut self, owner: Option<String>, observations: &mut Vec<Observation>) -> BTreeMap<String, u8> {
         self.flush_repetition();
-        self.current.into_values().for_each(|observation| self.past.add(observation));
-        observations.extend(self.past.drain());
-        self.named_lines.extend(owner.zip(self.daemon_lines));
-        for (name, period) in self.named_lines {
+        self.current_states.into_values().for_each(|observation| self.past_states.add(observation));
+        observations.extend(self.past_states.drain());
+        self.period_by_monitor.extend(owner.zip(self.daemon_period));
+        for (name, period) in self.period_by_monitor {
             let log = Observation::new(Fact::Log, vec![name], Source { file: self.file, ..Source::default() });
             observations.push(Observation { period: Some(period), ..log });
         }
@@ -184,7 +187,7 @@ impl StateTracker {
     }
 }
 
-fn is_new_election(known: &Observation, at: Option<Instant>) -> bool {
-    let gap = known.period.zip(at).map(|(period, at)| at.since(period.last).max(period.first.since(at)));
-    known.fact == Fact::State(State::Electing) && gap.is_some_and(|gap| gap > MAX_ELECTION_GAP_US)
+fn is_new_election(current_state: &Observation, at: Option<Instant>) -> bool {
+    let gap = current_state.period.zip(at).map(|(period, at)| at.since(period.last).max(period.first.since(at)));
+    current_state.fact == Fact::State(State::Electing) && gap.is_some_and(|gap| gap > MAX_ELECTION_GAP_US)
 }

@@ -23,13 +23,13 @@ impl Key {
                 ("", Some(*message), code.clone().unwrap_or_default())
             }
             Fact::Message(message @ Message::Unrecognized, _) => {
-                let letters = observation.source.text.chars().filter(|c| !c.is_ascii_hexdigit());
-                ("", Some(*message), letters.take(48).collect())
+                let non_hex_chars = observation.source.text.chars().filter(|c| !c.is_ascii_hexdigit());
+                ("", Some(*message), non_hex_chars.take(48).collect())
             }
             Fact::Message(message, _) => (
                 observation.source.summary,
                 Some(*message),
-                observation.detail.as_ref().map(|it| it.key()).unwrap_or_default(),
+                observation.detail.as_ref().map(|it| it.dedup_key()).unwrap_or_default(),
             ),
             Fact::State(state) => (state.name(), None, String::new()),
             Fact::Monmap(_) => ("monmap", None, String::new()),
@@ -58,8 +58,10 @@ impl Tally {
         // Do not accumulate states: a state's period starts when the monitor last entered it.
         if !matches!(new.fact, Fact::State(_)) {
             // A crash report repeats recent lines with their original times. Do not count those copies again.
-            let is_unique = [Message::Crashed, Message::Started, Message::Terminated].iter().any(|kind| new.is(*kind));
-            let is_copy = is_unique && old.period.zip(new.period).is_some_and(|(old, new)| old.union(new) == old);
+            let is_lifecycle_event =
+                [Message::Crashed, Message::Started, Message::Terminated].iter().any(|kind| new.is(*kind));
+            let is_copy =
+                is_lifecycle_event && old.period.zip(new.period).is_some_and(|(old, new)| old.union(new) == old);
             new.count = if is_copy { old.count.max(new.count) } else { old.count.saturating_add(new.count) };
             new.period = old.period.into_iter().chain(new.period).reduce(|a, b| a.union(b));
             (old.count, old.period) = (new.count, new.period);

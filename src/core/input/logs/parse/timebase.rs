@@ -35,8 +35,8 @@ pub(in crate::input) struct Segment {
     /// Whether a time in the repeated hour is from before the clocks went back, if this file shows it.
     is_dst: Option<bool>,
     /// The years to add to provisional times, or `None` until a year has been chosen.
-    years: Option<i64>,
-    micros: i64,
+    correction_years: Option<i64>,
+    correction_us: i64,
 }
 
 #[derive(Debug, Default)]
@@ -58,7 +58,7 @@ pub(in crate::input) struct FileClock {
     has_year: bool,
     /// The year in which the file ends, if a journal header gives it.
     pub end_year: Option<i64>,
-    previous: Option<Instant>,
+    previous_time: Option<Instant>,
     forward_steps: u64,
     backward_steps: u64,
 }
@@ -72,7 +72,7 @@ impl FileClock {
             zone: None,
             has_year: false,
             end_year: None,
-            previous: None,
+            previous_time: None,
             forward_steps: 0,
             backward_steps: 0,
         }
@@ -85,58 +85,60 @@ impl FileClock {
 
     /// Returns a line's provisional time. `outer` is the timestamp that a tool such as the journal put before
     /// `timestamp`.
-    pub fn read(
+    pub fn provisional_time(
         &mut self,
         timestamp: &LogTimestamp,
         outer: Option<&LogTimestamp>,
-        line: u64,
+        line_number: u64,
         timebase: &mut Timebase,
     ) -> LineTime {
-        if let Some(zone) = outer.and_then(|outer| zone_between(outer, timestamp))
+        if let Some(zone) = outer.and_then(|outer| infer_outer_zone(outer, timestamp))
             && self.zone.replace(zone).is_none()
         {
             for segment in timebase.segments[self.first_segment..].iter_mut().filter(|segment| segment.lacks_zone) {
-                (segment.micros, segment.lacks_zone) = ((self.assumed.zone - zone) * MINUTE, false);
+                (segment.correction_us, segment.lacks_zone) = ((self.assumed.zone - zone) * MINUTE, false);
             }
         }
         let offset = if timestamp.has_zone { 0 } else { self.zone.unwrap_or(self.assumed.zone).saturating_mul(MINUTE) };
         let at = if timestamp.has_year { timestamp.at } else { self.with_year(timestamp.at, timebase) }.plus(-offset);
         if timestamp.has_year && !std::mem::replace(&mut self.has_year, true) {
-            let earlier = &mut timebase.segments[self.first_segment..];
-            let years = self.previous.map(|previous| years_towards(previous, (at, at)));
-            earlier.iter_mut().for_each(|segment| (segment.years, segment.lacks_year) = (years, false));
+            let earlier_segments = &mut timebase.segments[self.first_segment..];
+            let years = self.previous_time.map(|previous| years_towards(previous, (at, at)));
+            earlier_segments
+                .iter_mut()
+                .for_each(|segment| (segment.correction_years, segment.lacks_year) = (years, false));
         }
 
         let (lacks_year, lacks_zone) = (!self.has_year, !timestamp.has_zone && self.zone.is_none());
         let is_clock_change = lacks_zone && self.is_dst_end(at, offset);
-        if let Some(previous) = self.previous.replace(at) {
+        if let Some(previous) = self.previous_time.replace(at) {
             self.forward_steps += u64::from(at > previous);
             self.backward_steps += u64::from(at < previous);
         }
         let is_full = timebase.segments.len() >= MAX_SEGMENTS;
         let current = timebase.segments[self.first_segment..].last_mut();
-        let is_same = |segment: &Segment| {
-            let is_corrected = segment.micros != 0 || segment.years.is_some_and(|years| years != 0);
+        let can_extend = |segment: &Segment| {
+            let is_corrected = segment.correction_us != 0 || segment.correction_years.is_some_and(|years| years != 0);
             !is_corrected && (segment.lacks_year, segment.lacks_zone) == (lacks_year, lacks_zone)
         };
         match current {
-            Some(segment) if is_full || is_same(segment) && !is_clock_change => {
+            Some(segment) if is_full || can_extend(segment) && !is_clock_change => {
                 segment.range = (segment.range.0.min(at), segment.range.1.max(at));
             }
             current => {
-                if let Some(before) = current.filter(|_| is_clock_change) {
-                    before.is_dst.get_or_insert(true);
+                if let Some(previous_segment) = current.filter(|_| is_clock_change) {
+                    previous_segment.is_dst.get_or_insert(true);
                     timebase.repeated_hour = Some(at.plus(-at.plus(offset).0.rem_euclid(HOUR)));
                 }
                 timebase.segments.push(Segment {
                     file: self.file,
-                    first_line: line,
+                    first_line: line_number,
                     range: (at, at),
                     lacks_year,
                     lacks_zone,
                     is_dst: is_clock_change.then_some(false),
-                    years: (!lacks_year).then_some(0),
-                    micros: 0,
+                    correction_years: (!lacks_year).then_some(0),
+                    correction_us: 0,
                 });
             }
         }
@@ -146,28 +148,28 @@ impl FileClock {
     pub fn finish(&self, timebase: &mut Timebase) {
         let segments = &mut timebase.segments[self.first_segment..];
         if let (Some(year), Some((_, end))) = (self.end_year, extent(segments.iter().map(|segment| segment.range))) {
-            segments.iter_mut().for_each(|segment| _ = segment.years.get_or_insert(year - end.year()));
+            segments.iter_mut().for_each(|segment| _ = segment.correction_years.get_or_insert(year - end.year()));
         }
     }
 
     /// Chooses the year that continues this file, or else the one closest to the files before it.
     fn with_year(&self, date: Instant, timebase: &Timebase) -> Instant {
-        if let Some(previous) = self.previous {
+        if let Some(previous) = self.previous_time {
             let earliest = previous.plus(-MAX_BACKWARD_STEP_US);
             let at = date.in_year(earliest.year());
             return if at >= earliest { at } else { date.in_year(earliest.year() + 1) };
         }
         let at = date.in_year(self.end_year.unwrap_or(self.assumed.year));
-        let others = extent(timebase.segments.iter().map(|segment| segment.range));
-        others.map_or(at, |others| date.in_year(at.year() + years_towards(at, others)))
+        let known_range = extent(timebase.segments.iter().map(|segment| segment.range));
+        known_range.map_or(at, |known_range| date.in_year(at.year() + years_towards(at, known_range)))
     }
 
     /// Whether time steps back within an hour in which Europe, North America or Australia sets its clocks back.
-    fn is_dst_end(&self, at: Instant, offset: i64) -> bool {
-        let Some(previous) = self.previous.filter(|previous| previous.since(at) >= MIN_CLOCK_CHANGE_US) else {
+    fn is_dst_end(&self, at: Instant, zone_offset_us: i64) -> bool {
+        let Some(previous) = self.previous_time.filter(|previous| previous.since(at) >= MIN_CLOCK_CHANGE_US) else {
             return false;
         };
-        let (before, now) = (previous.plus(offset).civil(), at.plus(offset).civil());
+        let (before, now) = (previous.plus(zone_offset_us).utc_datetime(), at.plus(zone_offset_us).utc_datetime());
         self.forward_steps > self.backward_steps
             && (before.date(), before.hour()) == (now.date(), now.hour())
             && now.weekday() == Weekday::Sunday
@@ -178,11 +180,12 @@ impl FileClock {
 impl Timebase {
     /// Chooses the years that are still unknown. Call once, after the last file.
     pub fn finish(&mut self, assumed: Assumed) {
-        let (dated, undated): (Vec<&Segment>, Vec<_>) = self.segments.iter().partition(|it| it.years.is_some());
-        let dated = extent(dated.iter().map(|it| (it.corrected(it.range.0), it.corrected(it.range.1))));
+        let (dated, undated): (Vec<&Segment>, Vec<_>) =
+            self.segments.iter().partition(|it| it.correction_years.is_some());
+        let dated_range = extent(dated.iter().map(|it| (it.corrected(it.range.0), it.corrected(it.range.1))));
         if let Some((_, end)) = extent(undated.iter().map(|segment| segment.range)) {
-            let years = dated.map_or(assumed.year.saturating_sub(end.year()), |dated| years_towards(end, dated));
-            self.segments.iter_mut().for_each(|segment| _ = segment.years.get_or_insert(years));
+            let years = dated_range.map_or(assumed.year.saturating_sub(end.year()), |dated| years_towards(end, dated));
+            self.segments.iter_mut().for_each(|segment| _ = segment.correction_years.get_or_insert(years));
         }
         self.repeated_ranges = [true, false].map(|is_dst| {
             let segments = self.segments.iter().filter(|segment| segment.is_dst == Some(is_dst));
@@ -209,13 +212,16 @@ impl Timebase {
     }
 
     fn is_dst(&self, at: Instant, segment: &Segment) -> bool {
-        let (Some(hour), [Some(summer), Some(winter)]) = (self.repeated_hour, self.repeated_ranges) else {
+        let (Some(hour_start), [Some(dst_range), Some(standard_range)]) = (self.repeated_hour, self.repeated_ranges)
+        else {
             return false;
         };
-        match at.since(hour) {
+        match at.since(hour_start) {
             ..0 => true,
             // If this file shows no clock change, use the nearest lines of the files that do.
-            0..HOUR => segment.is_dst.unwrap_or_else(|| distance(at, summer) < distance(at, winter)),
+            0..HOUR => segment
+                .is_dst
+                .unwrap_or_else(|| distance_to_range_us(at, dst_range) < distance_to_range_us(at, standard_range)),
             _ => false,
         }
     }
@@ -223,8 +229,8 @@ impl Timebase {
 
 impl Segment {
     fn corrected(&self, at: Instant) -> Instant {
-        let years = self.years.filter(|years| *years != 0);
-        years.map_or(at, |years| at.in_year(at.year().saturating_add(years))).plus(self.micros)
+        let years = self.correction_years.filter(|years| *years != 0);
+        years.map_or(at, |years| at.in_year(at.year().saturating_add(years))).plus(self.correction_us)
     }
 }
 
@@ -233,20 +239,22 @@ pub(in crate::input) fn extent(ranges: impl Iterator<Item = (Instant, Instant)>)
     ranges.reduce(|all, range| (all.0.min(range.0), all.1.max(range.1)))
 }
 
-fn distance(at: Instant, (from, to): (Instant, Instant)) -> i64 {
+fn distance_to_range_us(at: Instant, (from, to): (Instant, Instant)) -> i64 {
     from.since(at).max(at.since(to)).max(0)
 }
 
 /// Returns the years to add to `at` to bring it closest to `range`. Ties go to the latest year.
 fn years_towards(at: Instant, range: (Instant, Instant)) -> i64 {
-    let end = range.1.year();
-    let best = [end + 1, end, end - 1].into_iter().min_by_key(|year| distance(at.in_year(*year), range));
-    best.unwrap_or(end) - at.year()
+    let end_year = range.1.year();
+    let closest_year = [end_year + 1, end_year, end_year - 1]
+        .into_iter()
+        .min_by_key(|year| distance_to_range_us(at.in_year(*year), range));
+    closest_year.unwrap_or(end_year) - at.year()
 }
 
 /// Infers the zone of `outer`, in minutes east of UTC, from `inner`, which is the same instant with a zone. The result
 /// is rounded to a quarter of an hour.
-fn zone_between(outer: &LogTimestamp, inner: &LogTimestamp) -> Option<i64> {
+fn infer_outer_zone(outer: &LogTimestamp, inner: &LogTimestamp) -> Option<i64> {
     const QUARTER_HOUR: i64 = 15 * MINUTE;
     if outer.has_zone || !inner.has_zone {
         return None;

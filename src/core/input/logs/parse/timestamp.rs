@@ -41,7 +41,7 @@ pub(in crate::input) fn parse(bytes: &[u8]) -> Option<LogTimestamp> {
     parse_iso(bytes).or_else(|| parse_unix(bytes)).or_else(|| parse_syslog(bytes))
 }
 
-fn two_digits(bytes: &[u8], offset: usize) -> Option<i64> {
+fn parse_two_digits(bytes: &[u8], offset: usize) -> Option<i64> {
     let (tens, ones) = (bytes.get(offset)?.wrapping_sub(b'0'), bytes.get(offset + 1)?.wrapping_sub(b'0'));
     (tens < 10 && ones < 10).then(|| i64::from(tens * 10 + ones))
 }
@@ -49,41 +49,47 @@ fn two_digits(bytes: &[u8], offset: usize) -> Option<i64> {
 /// Parses `23:16:21` into microseconds since midnight.
 fn parse_time(bytes: &[u8], offset: usize) -> Option<i64> {
     let (hours, minutes, seconds) =
-        (two_digits(bytes, offset)?, two_digits(bytes, offset + 3)?, two_digits(bytes, offset + 6)?);
+        (parse_two_digits(bytes, offset)?, parse_two_digits(bytes, offset + 3)?, parse_two_digits(bytes, offset + 6)?);
     let is_valid = bytes[offset + 2] == b':' && bytes[offset + 5] == b':' && hours < 24 && minutes < 60 && seconds < 61;
     is_valid.then_some((hours * 3_600 + minutes * 60 + seconds) * SECOND)
 }
 
 #[inline]
 fn parse_iso(bytes: &[u8]) -> Option<LogTimestamp> {
-    let (start, rest) = bytes.split_first_chunk()?;
-    let second = parse_date_time(start)?;
-    let (micros, digits) = parse_fraction(rest);
-    let mut at = second.0 + micros;
-    let mut length = 19 + digits;
+    let (date_time, rest) = bytes.split_first_chunk()?;
+    let whole_second = parse_date_time(date_time)?;
+    let (micros, fraction_length) = parse_fraction(rest);
+    let mut at = whole_second.0 + micros;
+    let mut length = 19 + fraction_length;
     let zone = parse_zone(&bytes[length..]);
     if let Some((minutes, zone_length)) = zone {
         at -= minutes * MINUTE;
         length += zone_length;
     }
-    Some(LogTimestamp { at: Instant(at), has_zone: zone.is_some(), has_year: true, has_fraction: digits > 0, length })
+    Some(LogTimestamp {
+        at: Instant(at),
+        has_zone: zone.is_some(),
+        has_year: true,
+        has_fraction: fraction_length > 0,
+        length,
+    })
 }
 
 /// Parses `2026-11-23T03:24:04`. The last result is cached, because a busy log has many lines in each second.
 #[inline]
 fn parse_date_time(text: &[u8; 19]) -> Option<Instant> {
     thread_local!(static LAST: Cell<([u8; 19], Instant)> = const { Cell::new((*b"1970-01-01T00:00:00", Instant(0))) });
-    let (last, at) = LAST.get();
-    if last == *text {
-        return Some(at);
+    let (cached_text, cached_time) = LAST.get();
+    if cached_text == *text {
+        return Some(cached_time);
     }
     if text[4] != b'-' || text[7] != b'-' || !matches!(text[10], b' ' | b'T') {
         return None;
     }
     let date = Instant::from_date(
-        two_digits(text, 0)? * 100 + two_digits(text, 2)?,
-        two_digits(text, 5)?,
-        two_digits(text, 8)?,
+        parse_two_digits(text, 0)? * 100 + parse_two_digits(text, 2)?,
+        parse_two_digits(text, 5)?,
+        parse_two_digits(text, 8)?,
     )?;
     let at = date.plus(parse_time(text, 11)?);
     LAST.set((*text, at));
@@ -95,7 +101,7 @@ pub(in crate::input) fn parse_unix(bytes: &[u8]) -> Option<LogTimestamp> {
     if bytes.get(10) != Some(&b'.') || bytes.get(17) != Some(&b' ') {
         return None;
     }
-    let seconds = (0..5).try_fold(0, |seconds, index| Some(seconds * 100 + two_digits(bytes, 2 * index)?))?;
+    let seconds = (0..5).try_fold(0, |seconds, index| Some(seconds * 100 + parse_two_digits(bytes, 2 * index)?))?;
     let (micros, 7) = parse_fraction(&bytes[10..]) else { return None };
     let at = Instant(seconds * SECOND + micros);
     Some(LogTimestamp { at, has_zone: true, has_year: true, has_fraction: true, length: 17 })
@@ -119,9 +125,9 @@ pub(super) fn parse_zone(bytes: &[u8]) -> Option<(i64, usize)> {
         b'-' => -1,
         _ => return None,
     };
-    let colon = usize::from(bytes.get(3) == Some(&b':'));
-    let (hours, minutes) = (two_digits(bytes, 1)?, two_digits(bytes, 3 + colon)?);
-    (hours < 24 && minutes < 60).then_some((sign * (hours * 60 + minutes), 5 + colon))
+    let colon_length = usize::from(bytes.get(3) == Some(&b':'));
+    let (hours, minutes) = (parse_two_digits(bytes, 1)?, parse_two_digits(bytes, 3 + colon_length)?);
+    (hours < 24 && minutes < 60).then_some((sign * (hours * 60 + minutes), 5 + colon_length))
 }
 
 fn parse_syslog(bytes: &[u8]) -> Option<LogTimestamp> {
@@ -129,19 +135,19 @@ fn parse_syslog(bytes: &[u8]) -> Option<LogTimestamp> {
     let (name, rest) = bytes.split_at(name_length);
     let day = match rest.get(1..4)? {
         [b' ', ones @ b'1'..=b'9', b' '] => i64::from(ones - b'0'),
-        [_, _, b' '] => two_digits(rest, 1)?,
+        [_, _, b' '] => parse_two_digits(rest, 1)?,
         _ => return None,
     };
     let time = parse_time(rest, 4)?;
-    let (micros, digits) = parse_fraction(&rest[12..]);
+    let (micros, fraction_length) = parse_fraction(&rest[12..]);
     // Use 2000 as a placeholder year, because a leap year accepts February 29.
     let at = Instant::from_date(2000, parse_month(name)?, day)?.plus(time + micros);
     Some(LogTimestamp {
         at,
         has_zone: false,
         has_year: false,
-        has_fraction: digits > 0,
-        length: name_length + 12 + digits,
+        has_fraction: fraction_length > 0,
+        length: name_length + 12 + fraction_length,
     })
 }
 

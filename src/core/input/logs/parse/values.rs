@@ -3,18 +3,18 @@
 use super::mentions;
 use super::origin::{self, Source};
 use crate::input::detail::Check;
-use crate::input::observation::{Fact, Message, Quorum, unnamed};
+use crate::input::observation::{Fact, Message, Quorum, rank_placeholder};
 use crate::input::status;
 
 /// A line in which the keywords of a table row were found.
-pub(super) struct Hit<'a> {
+pub(super) struct KeywordMatch<'a> {
     /// The line without its timestamps.
     pub line: &'a str,
     /// The text before the keywords.
     pub before: &'a str,
     /// The text after the keywords.
     pub after: &'a str,
-    pub is_logged: bool,
+    pub is_log_entry: bool,
 }
 
 pub(super) struct ParsedMessage {
@@ -30,11 +30,11 @@ pub(super) enum Attribution {
         peers: Vec<String>,
     },
     /// Like `Writer`, but the line is dropped unless it is known to come from a monitor.
-    Daemon,
+    VerifiedWriter,
     /// The monitor that a command tried to reach.
-    Target,
+    CommandTarget,
     /// Like `CommandTarget`, but only if the command names the monitor.
-    Subject,
+    NamedTarget,
     Client,
     Monitors(Vec<String>),
 }
@@ -63,30 +63,30 @@ fn last_word(text: &str) -> &str {
 }
 
 /// The decimal number at the start of `text`.
-fn number(text: &str) -> Option<&str> {
+fn leading_number(text: &str) -> Option<&str> {
     let text = text.trim_start();
     let end = text.find(|c: char| !c.is_ascii_digit() && !".e+-".contains(c)).unwrap_or(text.len());
     Some(&text[..end]).filter(|number| number.parse::<f64>().is_ok_and(f64::is_finite))
 }
 
-pub(super) fn cluster(_: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn for_cluster(_: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     Some(without_value(message, Attribution::Monitors(Vec::new())))
 }
 
-pub(super) fn next_word(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn with_next_word(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     Some(with_value(message, first_word(hit.after), writer()))
 }
 
 /// Detects a loopback address in `starting mon.a rank -1 at public addrs [v2:127.0.0.1:3300/0,…]`. Only rank -1 is
 /// checked, because a monitor with a rank takes its address from the monmap.
-pub(super) fn startup_address(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn startup_address(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let address = hit.after.split_once(" rank ")?.1.split(" at bind").next()?;
     let is_loopback = address.starts_with("-1") && [":127.", " 127.", "[::1]"].iter().any(|ip| address.contains(ip));
     Some(without_value(if is_loopback { Message::Loopback } else { message }, writer()))
 }
 
 /// Parses `Out of memory: Killed process 2342 (ceph-mon)`.
-pub(super) fn oom_kill(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn oom_kill(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     ["Killed process", "Kill process"]
         .iter()
         .any(|marker| hit.before.contains(marker))
@@ -94,58 +94,59 @@ pub(super) fn oom_kill(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage>
 }
 
 /// Accepts a line about a systemd unit or a pod only if the unit or pod belongs to a monitor.
-pub(super) fn unit(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_unit_line(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     (origin::from_mention(hit.line).source == Source::Monitor).then(|| without_value(message, writer()))
 }
 
 /// Accepts a row of `docker ps` if it ends with the name of a monitor's container.
-pub(super) fn docker_row(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn docker_row(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     (origin::from_label(hit.after).source == Source::Monitor).then(|| without_value(message, writer()))
 }
 
 /// Parses a container's state or error. A row of `kubectl get` names its pod; other lines are attributed to the monitor
 /// of the enclosing block of output.
-pub(super) fn container(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_container(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     // These errors are not startup failures: units remove the old container before each start, and `exec` does not
     // start a container.
     const ROUTINE_ERRORS: [&str; 4] = ["o such container", "is not running", "exec failed", "-canary"];
-    let is_column = |word: &str| word.split_once('/').is_some_and(|(kind, _)| kind == "pod" || number(kind).is_some());
+    let is_kubectl_column =
+        |word: &str| word.split_once('/').is_some_and(|(kind, _)| kind == "pod" || leading_number(kind).is_some());
     if ROUTINE_ERRORS.iter().any(|marker| hit.line.contains(marker)) {
         None
-    } else if hit.line.split_whitespace().take(5).any(is_column) {
-        unit(hit, message)
+    } else if hit.line.split_whitespace().take(5).any(is_kubectl_column) {
+        parse_unit_line(hit, message)
     } else {
-        Some(without_value(message, Attribution::Daemon))
+        Some(without_value(message, Attribution::VerifiedWriter))
     }
 }
 
 /// Parses `unable to find container "ceph-FSID-mon-a"`, from `cephadm enter`.
-pub(super) fn missing_container(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
+pub(super) fn missing_container(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     hit.after
         .contains("-mon")
-        .then_some(ParsedMessage { fact: Fact::Process { is_running: false }, attribution: Attribution::Target })
+        .then_some(ParsedMessage { fact: Fact::Process { is_running: false }, attribution: Attribution::CommandTarget })
 }
 
 /// Treats a `kubectl` error about a missing pod or container as a stopped monitor.
-pub(super) fn missing_pod(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
-    (!hit.is_logged)
-        .then_some(ParsedMessage { fact: Fact::Process { is_running: false }, attribution: Attribution::Subject })
+pub(super) fn missing_pod(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
+    (!hit.is_log_entry)
+        .then_some(ParsedMessage { fact: Fact::Process { is_running: false }, attribution: Attribution::NamedTarget })
 }
 
 /// Parses the exit status that the collection script prints when `timeout` ends a command.
-pub(super) fn command_timeout(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
-    hit.before.is_empty().then_some(ParsedMessage { fact: Fact::NoAnswer, attribution: Attribution::Subject })
+pub(super) fn command_timeout(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
+    hit.before.is_empty().then_some(ParsedMessage { fact: Fact::NoAnswer, attribution: Attribution::NamedTarget })
 }
 
 /// `daemon mon.c on host3 is in error state`, a detail of cephadm's health check.
-pub(super) fn failed_daemon(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
+pub(super) fn failed_daemon(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     // Ignore the message in logs, because no later line shows that the daemon has recovered.
-    let attribution = last_named(hit.before).filter(|_| !hit.is_logged)?;
+    let attribution = last_named_monitor(hit.before).filter(|_| !hit.is_log_entry)?;
     Some(ParsedMessage { fact: Fact::Process { is_running: false }, attribution })
 }
 
 /// `microceph.mon  enabled  inactive  -`, from `snap services`. The service is disabled on a host without a monitor.
-pub(super) fn snap_service(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
+pub(super) fn snap_service(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     let mut columns = hit.after.split_whitespace();
     let is_running = match (columns.next()?, columns.next()?) {
         ("enabled" | "disabled", "active") => true,
@@ -157,21 +158,21 @@ pub(super) fn snap_service(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
 
 /// Parses `unable to find a keyring on /etc/ceph/ceph.client.admin.keyring`. Ignores the same message about a daemon's
 /// keyring.
-pub(super) fn client_keyring(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn client_keyring(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let is_daemon_keyring = hit.after.contains("mon.") || origin::from_mention(hit.after).source != Source::Unknown;
     (hit.after.contains("client.") || !is_daemon_keyring).then(|| without_value(message, Attribution::Client))
 }
 
 /// `ExecStart=/usr/bin/ceph-mon … (code=exited, status=28)` or `Main PID: …` in the output of `systemctl status`.
-pub(super) fn main_process(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn main_process(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     ["ExecStart=", "Main PID:"]
         .iter()
         .any(|field| hit.before.contains(field))
-        .then(|| without_value(message, Attribution::Daemon))
+        .then(|| without_value(message, Attribution::VerifiedWriter))
 }
 
 /// `Main process exited, code=killed, status=6/ABRT`. Containers report a signal as 128 plus its number.
-pub(super) fn exit_status(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn exit_status(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let status = hit.after.split_once("status=").map_or("", |(_, status)| status.split('/').next().unwrap_or(status));
     let is_signal = !hit.after.starts_with("exited");
     let message = match (is_signal, status) {
@@ -179,49 +180,49 @@ pub(super) fn exit_status(hit: &Hit<'_>, message: Message) -> Option<ParsedMessa
         (true, "4" | "6" | "7" | "8" | "11") | (false, "132" | "134" | "135" | "136" | "139") => Message::Crashed,
         _ => message,
     };
-    unit(hit, message)
+    parse_unit_line(hit, message)
 }
 
 /// `Active: failed (Result: exit-code) since …` in the output of `systemctl status`.
-pub(super) fn unit_state(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
+pub(super) fn unit_state(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     let is_running = match first_word(hit.after) {
         "active" if hit.after.contains("(running)") => true,
         "failed" | "inactive" => false,
         "activating" if hit.after.contains("auto-restart") => false,
         _ => return None,
     };
-    Some(ParsedMessage { fact: Fact::Process { is_running }, attribution: Attribution::Daemon })
+    Some(ParsedMessage { fact: Fact::Process { is_running }, attribution: Attribution::VerifiedWriter })
 }
 
 /// Classifies an admin socket error. A killed monitor leaves a socket that refuses connections, whereas a clean exit
 /// removes the socket.
-pub(super) fn socket_error(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
+pub(super) fn socket_error(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     let message = match hit.after.split_once("Errno ")?.1.split(']').next()? {
         "111" => Message::SocketRefused,
         "2" => Message::SocketMissing,
         _ => return None,
     };
-    Some(without_value(message, Attribution::Target))
+    Some(without_value(message, Attribution::CommandTarget))
 }
 
 /// `monitor data directory at '…' does not exist: have you run 'mkfs'?`, or `is empty`.
-pub(super) fn data_directory(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn data_directory(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let is_missing = ["does not exist", "is empty"].iter().any(|marker| hit.after.contains(marker));
     is_missing.then(|| without_value(message, writer()))
 }
 
-pub(super) fn store_error(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn store_error(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let message = if hit.after.contains("Permission den") { Message::StoreForbidden } else { message };
     Some(without_value(message, writer()))
 }
 
 /// Parses `error accessing '/var/lib/ceph/mon/ceph-a': (13) Permission denied`.
-pub(super) fn access_error(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
-    unit(hit, message).and(store_error(hit, message))
+pub(super) fn access_error(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+    parse_unit_line(hit, message).and(store_error(hit, message))
 }
 
 /// `peer ADDRESS release pacific < …`, or `discarding election message: ADDRESS not in my monmap`.
-pub(super) fn ignored_peer(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn ignored_peer(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let peer = hit.before.rsplit_once(" peer ").map_or(hit.after, |(_, rest)| rest);
     let address = Some(status::plain_address(first_word(peer))).filter(|it| it.parse::<std::net::SocketAddr>().is_ok());
     // `require release` means that the writer is too old, not the peer.
@@ -230,13 +231,13 @@ pub(super) fn ignored_peer(hit: &Hit<'_>, message: Message) -> Option<ParsedMess
 }
 
 /// Accepts a database error unless it has a relative path such as `db/000123.sst`, which indicates an OSD.
-pub(super) fn database_error(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
-    (!hit.line.contains(" db/")).then(|| without_value(message, Attribution::Daemon))
+pub(super) fn database_error(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+    (!hit.line.contains(" db/")).then(|| without_value(message, Attribution::VerifiedWriter))
 }
 
 /// Classifies a RocksDB or LevelDB error about a file in `store.db`, a directory that only monitors have.
-pub(super) fn store_path(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
-    let contains_any = |words: &[&str]| words.iter().any(|words| hit.line.contains(words));
+pub(super) fn store_file_error(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
+    let contains_any = |markers: &[&str]| markers.iter().any(|markers| hit.line.contains(markers));
     let message =
         if hit.after.starts_with("/LOCK") && contains_any(&["temporarily unavailable", "already held", "lock hold"]) {
             Message::StoreLocked
@@ -253,20 +254,20 @@ pub(super) fn store_path(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
 }
 
 /// Accepts `scrub mismatch` only in a log or on a line of its own. Elsewhere it may be prose.
-pub(super) fn scrub_mismatch(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
-    let is_alone = hit.before.trim().is_empty() && hit.after.trim().is_empty();
-    cluster(hit, message).filter(|_| hit.is_logged || is_alone || hit.before.contains("[ERR]"))
+pub(super) fn scrub_mismatch(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+    let is_whole_line = hit.before.trim().is_empty() && hit.after.trim().is_empty();
+    for_cluster(hit, message).filter(|_| hit.is_log_entry || is_whole_line || hit.before.contains("[ERR]"))
 }
 
 /// `mon.2 ScrubResult(keys {…} crc {…})`, which follows `scrub mismatch` once for the leader's rank and once for the
 /// peon's. `scrub ok on 0,1,2: ScrubResult(…)` names no monitor.
-pub(super) fn scrub_result(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn scrub_result(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let rank: u8 = last_word(hit.before).strip_prefix("mon.")?.parse().ok()?;
-    Some(without_value(message, Attribution::Monitors(vec![unnamed(rank)])))
+    Some(without_value(message, Attribution::Monitors(vec![rank_placeholder(rank)])))
 }
 
 /// `d attempted to join from d ADDRESSES; but lacks a crush_location for stretch mode`, which the leader logs.
-pub(super) fn rejected_join(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn rejected_join(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let name = last_word(hit.before);
     let is_rejection = name == first_word(hit.after) || hit.after.contains("lacks a crush_location");
     let monitors = mentions::parse_list(name);
@@ -274,7 +275,7 @@ pub(super) fn rejected_join(hit: &Hit<'_>, message: Message) -> Option<ParsedMes
 }
 
 /// Parses `unable to bind to v2:10.0.0.3:3300/0: (99) Cannot assign requested address`.
-pub(super) fn bind_error(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn bind_error(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let message = match hit.after {
         text if text.contains("(99)") || text.contains("Cannot assign") => Message::AddressMissing,
         text if text.contains("(98)") || text.contains("already in use") => Message::AddressInUse,
@@ -282,22 +283,22 @@ pub(super) fn bind_error(hit: &Hit<'_>, message: Message) -> Option<ParsedMessag
     };
     let address = status::plain_address(first_word(hit.after).trim_end_matches(':'));
     let is_monitor_port = address.ends_with(":3300") || address.ends_with(":6789");
-    Some(with_value(message, &address, if is_monitor_port { writer() } else { Attribution::Daemon }))
+    Some(with_value(message, &address, if is_monitor_port { writer() } else { Attribution::VerifiedWriter }))
 }
 
 /// Attributes an authentication failure to a monitor or to a client, both of which log the same function name.
-pub(super) fn auth_rejected(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn auth_rejected(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let is_client = hit.before.contains("monclient");
     Some(if is_client {
         without_value(Message::ClientDenied, Attribution::Client)
     } else {
-        without_value(message, Attribution::Daemon)
+        without_value(message, Attribution::VerifiedWriter)
     })
 }
 
 /// Parses the audit entry for `quorum exit` or `quorum enter` on the admin socket. Every monitor logs the entry, so
 /// only the originating monitor's copy is used.
-pub(super) fn socket_command(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
+pub(super) fn socket_command(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     let command = hit.after.trim_start_matches('\'').strip_prefix("quorum")?.split(": ").next()?;
     let message = match (command.contains("exit"), command.contains("enter")) {
         (true, false) => Message::QuorumExit,
@@ -308,38 +309,40 @@ pub(super) fn socket_command(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage>
 }
 
 /// `get_health_metrics reporting 2 slow ops, oldest is log(1 entries from seq 9 at 2024-04-06T22:09:51.22+0000)`
-pub(super) fn own_slow_ops(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
-    let since = hit.after.split_once("oldest is log(").and_then(|(_, rest)| rest.split_once(" at ")?.1.split_once(')'));
-    let fact = Fact::Message(message, since.map(|(since, _)| since.to_owned()));
+pub(super) fn own_slow_ops(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+    let oldest_timestamp =
+        hit.after.split_once("oldest is log(").and_then(|(_, rest)| rest.split_once(" at ")?.1.split_once(')'));
+    let fact = Fact::Message(message, oldest_timestamp.map(|(oldest_timestamp, _)| oldest_timestamp.to_owned()));
     hit.before.contains("mon.").then_some(ParsedMessage { fact, attribution: writer() })
 }
 
 /// `… blocked for 30 sec, mon.a has slow ops`, or `daemons [osd.1,mon.a] have slow ops`.
-pub(super) fn slow_daemons(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn slow_daemons(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let monitors = mentions::prefixed_names(hit.after.split(" slow ops").next()?);
     (!monitors.is_empty()).then(|| without_value(message, Attribution::Monitors(monitors)))
 }
 
 /// Parses `… due to mon delay (slow election?) of 64.5 seconds`.
-pub(super) fn stall(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
-    let seconds = hit.after.split_once(" of ").and_then(|(_, rest)| number(rest));
+pub(super) fn parse_stall(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+    let seconds = hit.after.split_once(" of ").and_then(|(_, rest)| leading_number(rest));
     Some(ParsedMessage { fact: Fact::Message(message, seconds.map(str::to_owned)), attribution: writer() })
 }
 
-fn with_peer(hit: &Hit<'_>, message: Message, before_number: &str) -> Option<ParsedMessage> {
+fn parse_peer_seconds(hit: &KeywordMatch<'_>, message: Message, seconds_prefix: &str) -> Option<ParsedMessage> {
     let rank: u8 = first_word(hit.after).parse().ok()?;
-    let seconds = number(hit.after.split_once(before_number)?.1)?;
-    Some(with_value(message, seconds, Attribution::Writer { peers: vec![unnamed(rank)] }))
+    let seconds = leading_number(hit.after.split_once(seconds_prefix)?.1)?;
+    Some(with_value(message, seconds, Attribution::Writer { peers: vec![rank_placeholder(rank)] }))
 }
 
 /// `lease_expire from mon.0 ADDRESS is 3.004s seconds in the past`
-pub(super) fn lease_expired(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
-    with_peer(hit, message, " is ")
+pub(super) fn lease_expired(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+    parse_peer_seconds(hit, message, " is ")
 }
 
 /// `message from mon.2 was stamped 7.98s in the future`
-pub(super) fn future_stamp(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
-    let ParsedMessage { fact, attribution: Attribution::Writer { peers } } = with_peer(hit, message, " was stamped ")?
+pub(super) fn future_timestamp(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+    let ParsedMessage { fact, attribution: Attribution::Writer { peers } } =
+        parse_peer_seconds(hit, message, " was stamped ")?
     else {
         return None;
     };
@@ -353,118 +356,121 @@ pub(super) fn future_stamp(hit: &Hit<'_>, message: Message) -> Option<ParsedMess
 }
 
 /// Parses the monitors listed after the keywords, as in `clock skew detected on mon.b, mon.c`.
-pub(super) fn listed_after(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_mons_after(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let words = hit.after.split(';').next()?.split_whitespace();
     let list: Vec<&str> = words.take_while(|word| word.starts_with("mon.") || *word == "and").collect();
     Some(without_value(message, Attribution::Monitors(mentions::prefixed_names(&list.join(" ")))))
 }
 
 /// Parses the monitors listed before the keywords, as in `mon c is low on …` or `mons a,b are low on …`.
-pub(super) fn listed_before(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_mons_before(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let mut words = hit.before.split_whitespace().rev().skip(1);
     let (list, noun) = (words.next()?, words.next()?);
     (noun.ends_with("mon") || noun.ends_with("mons"))
         .then(|| without_value(message, Attribution::Monitors(mentions::parse_list(list))))
 }
 
-fn last_named(text: &str) -> Option<Attribution> {
+fn last_named_monitor(text: &str) -> Option<Attribution> {
     Some(Attribution::Monitors(vec![mentions::prefixed_names(text.rsplit(';').next()?).pop()?]))
 }
 
 /// Parses the monitor named before the keywords, as in `mon.c (rank 2) addr … is down (out of quorum)`.
-pub(super) fn named_before(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
-    Some(without_value(message, last_named(hit.before)?))
+pub(super) fn parse_mon_before(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+    Some(without_value(message, last_named_monitor(hit.before)?))
 }
 
 /// Parses the percentage of free disk space from `mon.c has 3% avail`.
-pub(super) fn free_space(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn free_space(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let (subject, percent) = hit.before.rsplit_once(" has ")?;
     let is_critical = percent.parse::<u32>().ok()? <= CRITICAL_FREE_PERCENT;
-    Some(with_value(if is_critical { Message::DiskCritical } else { message }, percent, last_named(subject)?))
+    Some(with_value(if is_critical { Message::DiskCritical } else { message }, percent, last_named_monitor(subject)?))
 }
 
 /// `mon.c clock skew 0.2s > max 0.05s`. Logs give a rank instead: `2 clock skew …`, `mon.2 ADDRESS clock skew …`.
-pub(super) fn measured_skew(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
-    let seconds = number(hit.after).filter(|_| hit.after.contains("> max"))?;
+pub(super) fn measured_skew(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+    let seconds = leading_number(hit.after).filter(|_| hit.after.contains("> max"))?;
     let subject = hit.before.rsplit([']', ';']).next()?;
     let subject = if hit.before.contains("addr ") { hit.before } else { subject };
     let monitor = match (mentions::prefixed_names(subject).pop(), subject.split_whitespace().last()) {
-        (_, Some(word)) if word.parse::<u8>().is_ok() => unnamed(word),
-        (Some(name), _) if name.parse::<u8>().is_ok() && !subject.contains("addr ") => unnamed(name),
+        (_, Some(word)) if word.parse::<u8>().is_ok() => rank_placeholder(word),
+        (Some(name), _) if name.parse::<u8>().is_ok() && !subject.contains("addr ") => rank_placeholder(name),
         (name, _) => name?,
     };
     Some(with_value(message, seconds, Attribution::Monitors(vec![monitor])))
 }
 
 /// `1/3 mons down, quorum a,b`; before luminous, `1 mons down, quorum 0,1 a,b`.
-pub(super) fn monitors_down(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
+pub(super) fn monitors_down(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     let counts = hit.before.rsplit(|c: char| !c.is_ascii_digit() && c != '/').next()?;
     let (down, size) = counts.split_once('/').map_or((counts, None), |(down, size)| (down, size.parse().ok()));
     let members = mentions::parse_list(hit.after.split_whitespace().nth(usize::from(size.is_none()))?);
     let total = down.parse::<usize>().ok()?.checked_add(members.len())?;
-    let ranks = first_word(hit.after).split(',').count();
+    let rank_count = first_word(hit.after).split(',').count();
     // Reject a truncated list of members, which would otherwise look like a smaller quorum.
-    let is_complete = size.map_or(ranks == members.len(), |size: usize| size == total);
+    let is_complete = size.map_or(rank_count == members.len(), |size: usize| size == total);
     let quorum = Quorum { size: Some(total), is_from_health: true, ..Quorum::default() };
     is_complete.then_some(ParsedMessage { fact: Fact::Quorum(quorum), attribution: Attribution::Monitors(members) })
 }
 
-fn code(text: &str) -> String {
+fn leading_health_code(text: &str) -> String {
     text.chars().take_while(|c| c.is_ascii_uppercase() || c.is_ascii_digit() || *c == '_').take(40).collect()
 }
 
-pub(super) fn check(_: &Hit<'_>, code: &str) -> Option<ParsedMessage> {
+pub(super) fn with_check_code(_: &KeywordMatch<'_>, code: &str) -> Option<ParsedMessage> {
     Some(with_value(Message::OtherCheck, code, Attribution::Monitors(Vec::new())))
 }
 
 /// `1 network partition detected`, which is all that `ceph status` prints of the check.
-pub(super) fn netsplit_summary(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
-    check(hit, "MON_NETSPLIT").filter(|_| hit.after.trim_start_matches('s').starts_with(" detected"))
+pub(super) fn netsplit_summary(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
+    with_check_code(hit, "MON_NETSPLIT").filter(|_| hit.after.trim_start_matches('s').starts_with(" detected"))
 }
 
 /// Parses the code of a `MON_*` health check that has no row of its own in the message table.
-pub(super) fn check_code(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_check_code(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     const KNOWN_CODES: [&str; 5] = ["DOWN", "CLOCK_SKEW", "DISK_LOW", "DISK_CRIT", "DISK_BIG"];
-    let code = code(hit.after);
+    let code = leading_health_code(hit.after);
     let is_check = hit.before.ends_with("] ") && hit.after[code.len()..].starts_with(':')
         || hit.before.contains("Health check") && hit.before.ends_with('(')
         || code == "NETSPLIT" && hit.before.contains("(muted: ");
-    check(hit, &format!("MON_{code}")).filter(|_| is_check && !KNOWN_CODES.contains(&code.as_str()))
+    with_check_code(hit, &format!("MON_{code}")).filter(|_| is_check && !KNOWN_CODES.contains(&code.as_str()))
 }
 
 /// `Health check failed: 1 osds down (OSD_DOWN)`
-pub(super) fn cluster_check(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
-    Check::from_log(hit.line).and(cluster(hit, message))
+pub(super) fn cluster_check(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+    Check::from_log(hit.line).and(for_cluster(hit, message))
 }
 
-pub(super) fn unknown_location(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
-    check(hit, "NONEXISTENT_MON_CRUSH_LOC_STRETCH_MODE")
+pub(super) fn unknown_location(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
+    with_check_code(hit, "NONEXISTENT_MON_CRUSH_LOC_STRETCH_MODE")
 }
 
-pub(super) fn cleared(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
-    Some(with_value(message, &code(hit.after), Attribution::Monitors(Vec::new())))
+pub(super) fn parse_cleared_check(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+    Some(with_value(message, &leading_health_code(hit.after), Attribution::Monitors(Vec::new())))
 }
 
 /// Parses a `HEALTH_*` status. As command output, it proves that a quorum exists. In a log, `HEALTH_OK` clears all
 /// earlier checks.
-pub(super) fn health_status(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
-    let status = code(hit.after);
+pub(super) fn health_status(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+    let status = leading_health_code(hit.after);
     let label = hit.before.trim_matches(|c: char| c.is_whitespace() || "\"':`".contains(c));
-    if !hit.is_logged && ["", "health", "status"].contains(&label) && ["OK", "WARN", "ERR"].contains(&status.as_str()) {
+    if !hit.is_log_entry
+        && ["", "health", "status"].contains(&label)
+        && ["OK", "WARN", "ERR"].contains(&status.as_str())
+    {
         let quorum = Quorum { is_from_health: true, ..Quorum::default() };
         return Some(ParsedMessage { fact: Fact::Quorum(quorum), attribution: Attribution::Monitors(Vec::new()) });
     }
-    cluster(hit, message).filter(|_| hit.is_logged && status == "OK")
+    for_cluster(hit, message).filter(|_| hit.is_log_entry && status == "OK")
 }
 
 /// `monmap e3: 3 mons at {…}`, which the leader logs after each election.
-pub(super) fn logged_monmap(hit: &Hit<'_>, _: Message) -> Option<ParsedMessage> {
-    let monmap = status::logged_monmap(hit.line).filter(|_| hit.is_logged)?;
+pub(super) fn logged_monmap(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
+    let monmap = status::parse_logged_monmap(hit.line).filter(|_| hit.is_log_entry)?;
     Some(ParsedMessage { fact: Fact::Monmap(monmap), attribution: Attribution::Monitors(Vec::new()) })
 }
 
 /// Parses Rook's `marking mon "h" out of quorum` or `back in quorum`.
-pub(super) fn rook_mark(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn rook_quorum_change(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let message = match hit.after {
         text if text.contains("back in quorum") => Message::BackInQuorum,
         text if text.contains("out of quorum") => message,
@@ -478,25 +484,25 @@ pub(super) fn rook_mark(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage
 }
 
 /// Parses Rook's `mon "h" not found in quorum`.
-pub(super) fn rook_missing(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn rook_missing(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let name = hit.before.rsplit_once(" mon ").filter(|(_, name)| !name.contains(' '))?.1.trim_matches(['"', '\\']);
     Some(without_value(message, Attribution::Monitors(mentions::parse_list(name.trim_start_matches("rook-ceph-mon-")))))
 }
 
 /// `op-mon: removed monitor h`, or since Rook 1.19 `op-mon: [NAMESPACE] removed monitor h`.
-pub(super) fn rook_removed(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn rook_removed(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let monitors = mentions::parse_list(first_word(hit.after).trim_matches(['"', '\\']));
     (hit.before.contains("op-mon:") && !monitors.is_empty())
         .then(|| without_value(message, Attribution::Monitors(monitors)))
 }
 
 /// Parses Proxmox's `command 'ceph -s' failed: got timeout`.
-pub(super) fn proxmox_timeout(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn proxmox_timeout(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     hit.before.contains("command 'ceph ").then(|| without_value(message, Attribution::Client))
 }
 
-pub(super) fn client_timeout(hit: &Hit<'_>, message: Message) -> Option<ParsedMessage> {
-    let is_alone = !hit.is_logged && hit.before.trim().is_empty() && hit.after.trim().is_empty();
+pub(super) fn client_timeout(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+    let is_whole_line = !hit.is_log_entry && hit.before.trim().is_empty() && hit.after.trim().is_empty();
     let is_client = ["authenticate ", "RADOS "].iter().any(|word| hit.before.ends_with(word));
-    (is_alone || is_client).then(|| without_value(message, Attribution::Client))
+    (is_whole_line || is_client).then(|| without_value(message, Attribution::Client))
 }

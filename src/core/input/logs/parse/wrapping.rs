@@ -24,7 +24,7 @@ const LINE_STARTS: [&str; 9] = [
     "Error ",
 ];
 
-pub(super) fn may_continue(line: &[u8]) -> bool {
+pub(super) fn may_be_wrapped(line: &[u8]) -> bool {
     WRAPPED_LENGTHS.contains(&line.len())
 }
 
@@ -36,15 +36,16 @@ pub(super) fn is_unfinished(text: &str) -> bool {
 }
 
 /// Appends `line` to `record` if it is a continuation. Returns whether the line was appended.
-pub(super) fn join(record: &mut Vec<u8>, line: &[u8]) -> bool {
+pub(super) fn try_join(record: &mut Vec<u8>, line: &[u8]) -> bool {
     let text = header::strip_quoting(line);
-    let digits = text.iter().take_while(|byte| byte.is_ascii_digit()).count();
-    let is_frame = (1..=2).contains(&digits) && text[digits..].starts_with(b": ");
+    let digit_count = text.iter().take_while(|byte| byte.is_ascii_digit()).count();
+    let is_stack_frame = (1..=2).contains(&digit_count) && text[digit_count..].starts_with(b": ");
     let is_assertion = [": FAILED ", ": ceph_abort", ": In function '"]
         .iter()
         .any(|marker| memmem::find(text, marker.as_bytes()).is_some());
-    let is_start = is_frame || is_assertion || LINE_STARTS.iter().any(|start| text.starts_with(start.as_bytes()));
-    if text.is_empty() || is_start || record.len() > MAX_JOINED_BYTES {
+    let starts_record =
+        is_stack_frame || is_assertion || LINE_STARTS.iter().any(|start| text.starts_with(start.as_bytes()));
+    if text.is_empty() || starts_record || record.len() > MAX_JOINED_BYTES {
         return false;
     }
     if !quoted_printable::strip_line_ending(record) {

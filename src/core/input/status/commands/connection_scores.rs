@@ -1,8 +1,8 @@
 //! `connection scores dump`: each monitor's report of which peers answer its pings.
 
 use super::super::facts::new_observation;
-use super::{ParseResult, Parsed, integer_field};
-use crate::input::observation::{Fact, Observation, unnamed};
+use super::{ParseResult, ParsedOutput, integer_field};
+use crate::input::observation::{Fact, Observation, rank_placeholder};
 use crate::scenario::syntax::{Node, Value};
 
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
@@ -14,11 +14,11 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
         for peer in entries(peers.value).map(Node::root) {
             let is_alive = peer.get("peer_alive")?.bool().ok()?;
             let fact = Fact::Ping { is_alive, is_firsthand: own_rank == Some(rank) };
-            let ping = new_observation(fact, vec![unnamed(integer_field(&peer, "peer_rank")?)]);
-            facts.push(Observation { reporter: Some(unnamed(rank)), ..ping });
+            let ping = new_observation(fact, vec![rank_placeholder(integer_field(&peer, "peer_rank")?)]);
+            facts.push(Observation { reporter: Some(rank_placeholder(rank)), ..ping });
         }
     }
-    Some(Ok(Parsed { facts, ..Parsed::default() }))
+    Some(Ok(ParsedOutput { facts, ..ParsedOutput::default() }))
 }
 
 /// Iterates over the values of an object or list. Older releases repeat one key in an object, and newer ones print a

@@ -13,21 +13,21 @@ pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
         return None;
     }
     let mut summary = Summary { command: "ceph dashboard", ..Summary::default() };
-    let mut is_up = true;
+    let mut is_in_quorum = true;
     let mut previous_words = ["", ""];
     for line in &lines.ahead(MAX_LINES)[1..] {
         if is_heading(line) {
             break;
         }
         if line.trim().eq_ignore_ascii_case("not in quorum") {
-            is_up = false;
+            is_in_quorum = false;
         }
         for word in line.split_whitespace() {
             let [name, rank] = previous_words;
             if let Ok(rank) = rank.parse()
                 && addr_key(&Member::new("", word).addr).1 != u128::MAX
             {
-                summary.mons.push(Mon { rank: Some(rank), ..Mon::new(name, Some(is_up)).with_addr(word) });
+                summary.mons.push(Mon { rank: Some(rank), ..Mon::new(name, Some(is_in_quorum)).with_addr(word) });
             }
             previous_words = [previous_words[1], word];
         }

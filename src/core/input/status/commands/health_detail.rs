@@ -3,7 +3,7 @@
 use super::super::facts::new_observation;
 use super::super::refusal::with_next_step;
 use super::super::summary::{Mon, Summary};
-use super::{Lines, ParseResult, Parsed, text_field};
+use super::{Lines, ParseResult, ParsedOutput, text_field};
 use crate::input::observation::{Fact, Quorum};
 use crate::scenario::syntax::{DocError, Node};
 use crate::text::Phrase;
@@ -16,9 +16,9 @@ pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
         return None;
     }
     let mut summary = Summary { command: "ceph health detail", ..Summary::default() };
-    let quorum =
+    let quorum_line =
         lines.above(MAX_LINES).chain(lines.ahead(1).iter().copied()).find_map(|line| line.split_once("down, quorum "));
-    let words: Vec<&str> = quorum?.1.split_whitespace().collect();
+    let words: Vec<&str> = quorum_line?.1.split_whitespace().collect();
     // Releases before Luminous print the ranks before the names.
     let ranks: Vec<Option<usize>> = words.first()?.split(',').map(|rank| rank.parse().ok()).collect();
     let names =
@@ -28,7 +28,7 @@ pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
         summary.mons.push(Mon { rank, ..Mon::new(name, Some(true)) });
     }
     summary.mons.extend(lines.ahead(MAX_LINES).iter().map_while(|line| parse_down_line(line)));
-    let total = quorum?.0.strip_suffix(" mons ").and_then(|count| count.rsplit_once('/')?.1.parse::<usize>().ok());
+    let total = quorum_line?.0.strip_suffix(" mons ").and_then(|count| count.rsplit_once('/')?.1.parse::<usize>().ok());
     if total.is_some_and(|total| total > summary.mons.len()) {
         return Some(Err(DocError::new(lines.position(), Phrase::PrintedCutOff)));
     }
@@ -49,22 +49,22 @@ fn parse_down_line(line: &str) -> Option<Mon> {
 
 /// Parses the JSON format, which has the same lines in its `message` fields.
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
-    let check = node.get("checks")?;
-    let Some(check) = check.get("MON_DOWN") else {
-        return Some(Ok(without_monitors(node)));
+    let checks = node.get("checks")?;
+    let Some(check) = checks.get("MON_DOWN") else {
+        return Some(Ok(unlisted_quorum(node)));
     };
     let mut messages = Vec::new();
     messages.extend(check.get("summary").and_then(|summary| text_field(&summary, "message")));
     let detail = check.get("detail");
-    let detail = detail.iter().flat_map(|detail| detail.items_or_one());
+    let detail = detail.iter().flat_map(|detail| detail.items_or_self());
     messages.extend(detail.filter_map(|item| text_field(&item, "message")));
     let messages: Vec<&str> = messages.iter().map(String::as_str).collect();
     let result = (1..messages.len()).find_map(|index| parse_text(&Lines { lines: &messages, index }));
-    Some(result.unwrap_or_else(|| Ok(without_monitors(node))))
+    Some(result.unwrap_or_else(|| Ok(unlisted_quorum(node))))
 }
 
 /// Records only that a quorum exists, because `ceph health` gets no response without one.
-fn without_monitors(node: &Node<'_>) -> Parsed {
+fn unlisted_quorum(node: &Node<'_>) -> ParsedOutput {
     let quorum = new_observation(Fact::Quorum(Quorum { is_from_health: true, ..Quorum::default() }), Vec::new());
-    Parsed::without_listing(vec![quorum], node.error(with_next_step(Phrase::GivenHealth)))
+    ParsedOutput::without_listing(vec![quorum], node.error(with_next_step(Phrase::GivenHealth)))
 }

@@ -2,7 +2,7 @@
 
 use super::super::facts::new_observation;
 use super::super::summary::{Mon, Summary};
-use super::{Lines, ParseResult, Parsed, text_field};
+use super::{Lines, ParseResult, ParsedOutput, text_field};
 use crate::input::observation::{Fact, Message};
 use crate::scenario::syntax::Node;
 
@@ -14,17 +14,17 @@ const COMMAND: &str = "kubectl get";
 /// - `rook-ceph-mon-a  1/1  1  1  5d`
 /// - `rook-ceph-mon-a  ClusterIP  10.96.11.231  <none>  6789/TCP,3300/TCP  5d`
 pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
-    let mons = lines.rows(parse_row)?;
+    let mons = lines.parse_rows(parse_row)?;
     Summary { command: COMMAND, mons, is_quorum_assumed: true, ..Summary::default() }.finish()
 }
 
 fn parse_row(line: &str) -> Option<Mon> {
     let words: Vec<&str> = line.split_whitespace().collect();
-    let index = words.iter().position(|word| word.contains("rook-ceph-mon-"))?;
-    let name = words[index].rsplit_once("rook-ceph-mon-")?.1;
-    let rest = &words[index + 1..];
-    let kind = rest.first()?;
-    if let Some((ready, total)) = kind.split_once('/') {
+    let name_index = words.iter().position(|word| word.contains("rook-ceph-mon-"))?;
+    let name = words[name_index].rsplit_once("rook-ceph-mon-")?.1;
+    let rest = &words[name_index + 1..];
+    let ready_or_type = rest.first()?;
+    if let Some((ready, total)) = ready_or_type.split_once('/') {
         if rest.get(1)?.parse::<u8>().is_ok() {
             let is_up = ready == total && total != "0";
             let is_running = (is_up || total == "0").then_some(is_up);
@@ -38,7 +38,7 @@ fn parse_row(line: &str) -> Option<Mon> {
         return Some(Mon { is_running, ..Mon::new(mon_name_from_pod(name)?, Some(is_up)).with_addr(addr) });
     }
     let port = rest.get(3)?.split(['/', ':', ',']).next()?;
-    let addr = rest.get(1).filter(|_| kind.ends_with("IP"))?;
+    let addr = rest.get(1).filter(|_| ready_or_type.ends_with("IP"))?;
     Some(Mon::new(name, None).with_addr(&format!("{addr}:{port}")))
 }
 
@@ -53,9 +53,9 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     let mut summary = Summary { command: COMMAND, is_quorum_assumed: true, ..Summary::default() };
     let mut faults = Vec::new();
     let items = node.get("items");
-    for item in items.as_ref().unwrap_or(node).items_or_one() {
-        let meta = item.get("metadata")?;
-        let name = text_field(&meta, "name").unwrap_or_default();
+    for item in items.as_ref().unwrap_or(node).items_or_self() {
+        let metadata = item.get("metadata")?;
+        let name = text_field(&metadata, "name").unwrap_or_default();
         let Some(name) = name.strip_prefix("rook-ceph-mon-") else { continue };
         let (spec, status) = (item.get("spec"), item.get("status"));
         if let Some(addr) = spec.as_ref().and_then(|spec| text_field(spec, "clusterIP")) {
@@ -68,22 +68,23 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
             faults.extend(fault.map(|fault| new_observation(Fact::Message(fault, None), vec![name.to_owned()])));
         }
     }
-    Some(summary.finish()?.map(|parsed| Parsed { facts: [parsed.facts, faults].concat(), ..parsed }))
+    Some(summary.finish()?.map(|parsed| ParsedOutput { facts: [parsed.facts, faults].concat(), ..parsed }))
 }
 
 /// Returns whether the `mon` container is running, and its fault. The pod's phase cannot show either, because it stays
 /// `Running` in a crash loop.
 fn container_state(status: &Node<'_>) -> (Option<bool>, Option<Message>) {
     let Some(containers) = status.get("containerStatuses") else { return (None, None) };
-    let Some(mon) = containers.items_or_one().find(|container| text_field(container, "name").as_deref() == Some("mon"))
+    let Some(mon_container) =
+        containers.items_or_self().find(|container| text_field(container, "name").as_deref() == Some("mon"))
     else {
         return (None, None);
     };
-    let reason = |state: &str, kind: &str| text_field(&mon.get(state)?.get(kind)?, "reason");
+    let reason = |state: &str, kind: &str| text_field(&mon_container.get(state)?.get(kind)?, "reason");
     let fault = if reason("lastState", "terminated").as_deref() == Some("OOMKilled") {
         Some(Message::OutOfMemory)
     } else {
         (reason("state", "waiting").as_deref() == Some("CrashLoopBackOff")).then_some(Message::RestartLoop)
     };
-    (mon.get("state").map(|state| state.get("running").is_some()), fault)
+    (mon_container.get("state").map(|state| state.get("running").is_some()), fault)
 }

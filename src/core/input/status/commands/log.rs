@@ -1,7 +1,7 @@
 //! Parses the cluster log, which names the quorum after each election.
 
 use super::super::summary::{Mon, Summary};
-use super::{Lines, ParseResult, Parsed};
+use super::{Lines, ParseResult, ParsedOutput};
 use crate::text::Phrase;
 
 /// Parses `mon.a is new leader, mons a,c in quorum (ranks 0,2)`.
@@ -9,28 +9,29 @@ pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
     const MAX_LINES_BEFORE: usize = 400;
     const MAX_LINES_AFTER: usize = 20;
     let members = parse_quorum(lines.current())?;
-    let mon = |(rank, name): &(usize, &str), is_up| Mon { rank: Some(*rank), ..Mon::new(name, Some(is_up)) };
+    let to_mon = |(rank, name): &(usize, &str), is_up| Mon { rank: Some(*rank), ..Mon::new(name, Some(is_up)) };
     let mut summary = Summary { command: "ceph log last", is_quorum_assumed: true, ..Summary::default() };
-    summary.mons = members.iter().map(|member| mon(member, true)).collect();
+    summary.mons = members.iter().map(|member| to_mon(member, true)).collect();
     // Add the ranks that are out of quorum. An earlier quorum may provide their names.
     let total = lines.ahead(MAX_LINES_AFTER).iter().find_map(|line| parse_total(line)).unwrap_or_default();
     let rank_limit = members.iter().map(|(rank, _)| *rank).max()?.max(total).min(64);
-    let missing: Vec<usize> = (0..rank_limit).filter(|rank| members.iter().all(|(known, _)| known != rank)).collect();
-    let earlier_members: Vec<(usize, &str)> = match missing[..] {
+    let missing_ranks: Vec<usize> =
+        (0..rank_limit).filter(|rank| members.iter().all(|(member_rank, _)| member_rank != rank)).collect();
+    let earlier_members: Vec<(usize, &str)> = match missing_ranks[..] {
         [] => Vec::new(),
         _ => lines.above(MAX_LINES_BEFORE).filter_map(parse_quorum).flatten().collect(),
     };
     let mut has_unnamed = false;
-    for rank in missing {
-        let known = earlier_members
+    for rank in missing_ranks {
+        let earlier_member = earlier_members
             .iter()
-            .find(|(other, name)| *other == rank && members.iter().all(|(_, member)| member != name));
+            .find(|(earlier_rank, name)| *earlier_rank == rank && members.iter().all(|(_, member)| member != name));
         let placeholder = format!("rank-{rank}");
-        has_unnamed |= known.is_none();
-        summary.mons.push(mon(known.unwrap_or(&(rank, &placeholder)), false));
+        has_unnamed |= earlier_member.is_none();
+        summary.mons.push(to_mon(earlier_member.unwrap_or(&(rank, &placeholder)), false));
     }
     let mut result = summary.finish()?;
-    if let Ok(Parsed { listing: Some(listing), .. }) = &mut result {
+    if let Ok(ParsedOutput { listing: Some(listing), .. }) = &mut result {
         listing.remarks.push(Phrase::GivenPastQuorum.into());
         listing.remarks.extend(has_unnamed.then(|| Phrase::GivenUnnamed.into()));
     }

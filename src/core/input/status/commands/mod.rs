@@ -29,7 +29,7 @@ use crate::text::Phrase;
 
 /// The parsed output of one command.
 #[derive(Default)]
-pub(super) struct Parsed {
+pub(super) struct ParsedOutput {
     pub(super) facts: Vec<Observation>,
     /// The details that a simulation needs. `None` if the output does not list all monitors.
     pub(super) listing: Option<Listing>,
@@ -38,12 +38,12 @@ pub(super) struct Parsed {
     pub(super) import_error: Option<DocError>,
 }
 
-impl Parsed {
+impl ParsedOutput {
     /// Validates a listing and derives its observations. `locate` adds the position to an error.
     pub(super) fn from_listing(listing: Listing, locate: impl Fn(DocError) -> DocError) -> ParseResult {
-        let error = |message| locate(DocError::new(Place::NOWHERE, message));
-        listing.validate().map_err(error)?;
-        let import_error = listing.import_error.clone().map(error);
+        let located_error = |message| locate(DocError::new(Place::NOWHERE, message));
+        listing.validate().map_err(located_error)?;
+        let import_error = listing.import_error.clone().map(located_error);
         Ok(Self { facts: listing.facts(), listing: Some(listing), views: Vec::new(), import_error })
     }
 
@@ -53,7 +53,7 @@ impl Parsed {
 }
 
 /// The result of parsing a recognized output. An error explains why the output is unusable.
-pub(super) type ParseResult = Result<Parsed, DocError>;
+pub(super) type ParseResult = Result<ParsedOutput, DocError>;
 
 pub(super) enum Format {
     /// Matches a JSON, YAML or XML object that has these fields, or a list of such objects.
@@ -131,14 +131,14 @@ impl<'a> Lines<'a> {
     }
 
     /// Parses consecutive table rows. Returns `None` unless the current line is the first row.
-    pub(super) fn rows(&self, parse_row: impl Fn(&str) -> Option<Mon>) -> Option<Vec<Mon>> {
+    pub(super) fn parse_rows(&self, parse_row: impl Fn(&str) -> Option<Mon>) -> Option<Vec<Mon>> {
         const MAX_ROWS: usize = 64;
-        let is_first = !self.above(1).any(|line| parse_row(line).is_some());
-        let parse = |(line, text): (u64, &&str)| {
+        let is_first_row = !self.above(1).any(|line| parse_row(line).is_some());
+        let parse_with_source = |(line, text): (u64, &&str)| {
             parse_row(text).map(|mon| Mon { row: Source { line, text: excerpt(text), ..Source::default() }, ..mon })
         };
-        let rows: Vec<Mon> = (0..).zip(self.ahead(MAX_ROWS)).map_while(parse).collect();
-        (is_first && !rows.is_empty()).then_some(rows)
+        let rows: Vec<Mon> = (0..).zip(self.ahead(MAX_ROWS)).map_while(parse_with_source).collect();
+        (is_first_row && !rows.is_empty()).then_some(rows)
     }
 
     pub(super) fn position(&self) -> Place {
@@ -149,13 +149,15 @@ impl<'a> Lines<'a> {
 /// Parses a JSON output that contains a complete monmap.
 fn parse_monmap(node: &Node<'_>) -> ParseResult {
     if let Some(mons) = node.get("monmap").as_ref().unwrap_or(node).get("mons") {
-        let max_rank = mons.items_or_one().filter_map(|mon| integer_field(&mon, "rank")).max();
-        if max_rank.is_some_and(|max_rank| max_rank >= mons.items_or_one().count() as u64) {
+        let max_rank = mons.items_or_self().filter_map(|mon| integer_field(&mon, "rank")).max();
+        if max_rank.is_some_and(|max_rank| max_rank >= mons.items_or_self().count() as u64) {
             return Err(mons.error(Phrase::PrintedCutOff));
         }
     }
-    let map = node.get("monmap");
-    Parsed::from_listing(import::read_listing(node)?, |error| map.as_ref().unwrap_or(node).locate(error))
+    let monmap = node.get("monmap");
+    ParsedOutput::from_listing(import::read_listing(node)?, |error| {
+        monmap.as_ref().unwrap_or(node).attach_location(error)
+    })
 }
 
 pub(super) fn text_field(node: &Node<'_>, name: &str) -> Option<String> {

@@ -1,6 +1,6 @@
 //! Parses the monmap from `ceph mon dump` and `monmaptool --print`.
 
-use super::{Lines, ParseResult, Parsed, parse_monmap};
+use super::{Lines, ParseResult, ParsedOutput, parse_monmap};
 use crate::input::status::import::parse_dump;
 use crate::scenario::format::keywords::STORED_MAP_COMMANDS;
 use crate::scenario::syntax::{Data, DocError, Field, Node, Place};
@@ -11,9 +11,9 @@ const MAX_LINES: usize = 80;
 
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     // These fields distinguish monmap members from the `mons` list of health output, which has disk and clock data.
-    const FIELDS: [&str; 4] = ["rank", "addr", "public_addr", "public_addrs"];
-    let is_member = |mon: Node<'_>| FIELDS.iter().any(|name| mon.get(name).is_some());
-    if !node.get("mons")?.items_or_one().next().is_none_or(is_member) {
+    const MEMBER_FIELDS: [&str; 4] = ["rank", "addr", "public_addr", "public_addrs"];
+    let is_member = |mon: Node<'_>| MEMBER_FIELDS.iter().any(|name| mon.get(name).is_some());
+    if !node.get("mons")?.items_or_self().next().is_none_or(is_member) {
         return None;
     }
     Some(parse_monmap(node))
@@ -29,14 +29,14 @@ pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
     if !is_epoch_line(lines.current()) || lines.above(8).any(|line| line.contains("monmaptool: monmap file")) {
         return None;
     }
-    parse_at(lines, 0)
+    parse_dump_at(lines, 0)
 }
 
 /// Parses `monmaptool --print`, which prints the file name before the monmap.
 pub(super) fn parse_monmaptool(lines: &Lines<'_>) -> Option<ParseResult> {
     let offset = lines.ahead(8).iter().position(|line| is_epoch_line(line))?;
-    let mut result = parse_at(lines, offset)?;
-    if let Ok(Parsed { listing: Some(listing), .. }) = &mut result {
+    let mut result = parse_dump_at(lines, offset)?;
+    if let Ok(ParsedOutput { listing: Some(listing), .. }) = &mut result {
         listing.command = STORED_MAP_COMMANDS[0];
     }
     Some(result)
@@ -45,23 +45,23 @@ pub(super) fn parse_monmaptool(lines: &Lines<'_>) -> Option<ParseResult> {
 /// Parses monitor lines whose header is missing.
 pub(super) fn parse_headerless(lines: &Lines<'_>) -> Option<ParseResult> {
     (is_rank_zero_line(lines.current()) && !lines.above(MAX_LINES).any(is_epoch_line))
-        .then(|| parse_at(lines, 0))
+        .then(|| parse_dump_at(lines, 0))
         .flatten()
 }
 
 /// Parses a dump on a single line, because some web pages remove line breaks.
 pub(super) fn parse_single_line(lines: &Lines<'_>) -> Option<ParseResult> {
-    let mut out = String::new();
+    let mut multiline_text = String::new();
     let mut words = lines.current().split_whitespace().peekable();
     while let Some(word) = words.next() {
         let is_addr = |next: &&str| next.contains(':');
         let starts_line = is_rank(word) && words.peek().is_some_and(is_addr) || HEADER_KEYS.contains(&word);
-        out.push(if starts_line && !out.ends_with("monmap") { '\n' } else { ' ' });
-        out.push_str(word);
+        multiline_text.push(if starts_line && !multiline_text.ends_with("monmap") { '\n' } else { ' ' });
+        multiline_text.push_str(word);
     }
-    let split_lines: Vec<&str> = out.lines().collect();
+    let split_lines: Vec<&str> = multiline_text.lines().collect();
     let index = split_lines.iter().position(|line| is_epoch_line(line))?;
-    Some(parse_at(&Lines { lines: &split_lines, index }, 0)?.map_err(|error| error.at(lines.position())))
+    Some(parse_dump_at(&Lines { lines: &split_lines, index }, 0)?.map_err(|error| error.at(lines.position())))
 }
 
 fn is_rank_zero_line(line: &str) -> bool {
@@ -70,12 +70,12 @@ fn is_rank_zero_line(line: &str) -> bool {
 
 fn is_epoch_line(line: &str) -> bool {
     let mut words = line.split_whitespace().rev();
-    let epoch = words.next().is_some_and(|epoch| epoch.parse::<u64>().is_ok());
-    epoch && words.next() == Some("epoch") && words.next() != Some("monmap")
+    let ends_with_number = words.next().is_some_and(|ends_with_number| ends_with_number.parse::<u64>().is_ok());
+    ends_with_number && words.next() == Some("epoch") && words.next() != Some("monmap")
 }
 
 /// Parses the monmap that begins `offset` lines after the current one.
-fn parse_at(lines: &Lines<'_>, offset: usize) -> Option<ParseResult> {
+fn parse_dump_at(lines: &Lines<'_>, offset: usize) -> Option<ParseResult> {
     let rest = &lines.ahead(offset + MAX_LINES)[offset..];
     let is_headerless = is_rank_zero_line(rest[0]);
     let end = rest
@@ -83,30 +83,31 @@ fn parse_at(lines: &Lines<'_>, offset: usize) -> Option<ParseResult> {
         .skip(1)
         .position(|line| is_epoch_line(line) || is_headerless && is_rank_zero_line(line))
         .map_or(rest.len(), |end| end + 1);
-    let mut cleaned: Vec<String> = Vec::new();
+    let mut cleaned_lines: Vec<String> = Vec::new();
     for line in &rest[..end] {
         let words: Vec<&str> = line.split_whitespace().collect();
         // After a long address, the name may wrap to the next line.
         let is_continuation = words.first().is_some_and(|word| word.starts_with("mon."));
-        match cleaned.iter_mut().rfind(|line| !line.is_empty()) {
+        match cleaned_lines.iter_mut().rfind(|line| !line.is_empty()) {
             Some(previous) if is_continuation && !previous.contains(" mon.") && previous.contains(": ") => {
                 previous.extend([" ", &words.join(" ")]);
-                cleaned.push(String::new());
+                cleaned_lines.push(String::new());
             }
-            _ => cleaned.push(words[content_start(&words)..].join(" ")),
+            _ => cleaned_lines.push(words[content_start(&words)..].join(" ")),
         }
     }
-    let line = cleaned.iter().position(|line| parse_rank(line).is_some())?;
-    let position = Place { line: (lines.index + offset + line) as u32 + 1, column: 1 };
+    let first_member_index =
+        cleaned_lines.iter().position(|first_member_index| parse_rank(first_member_index).is_some())?;
+    let position = Place { line: (lines.index + offset + first_member_index) as u32 + 1, column: 1 };
     // Pasted lines may be sorted by name or duplicated.
-    cleaned.sort_by_key(|line| parse_rank(line));
-    cleaned.dedup();
-    let ranks = cleaned.iter().filter_map(|line| parse_rank(line));
+    cleaned_lines.sort_by_key(|line| parse_rank(line));
+    cleaned_lines.dedup();
+    let ranks = cleaned_lines.iter().filter_map(|line| parse_rank(line));
     if ranks.enumerate().any(|(index, rank)| index != rank) {
         return Some(Err(DocError::new(position, Phrase::PrintedCutOff)));
     }
-    let listing = parse_dump(&cleaned.join("\n"))?.map_err(|message| DocError::new(position, message));
-    Some(listing.and_then(|listing| Parsed::from_listing(listing, |error| error.at(position))))
+    let listing = parse_dump(&cleaned_lines.join("\n"))?.map_err(|message| DocError::new(position, message));
+    Some(listing.and_then(|listing| ParsedOutput::from_listing(listing, |error| error.at(position))))
 }
 
 fn parse_rank(line: &str) -> Option<usize> {

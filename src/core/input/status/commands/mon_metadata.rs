@@ -3,7 +3,7 @@
 use super::super::facts::new_observation;
 use super::super::summary::{Mon, Summary};
 use super::super::views::View;
-use super::{ParseResult, Parsed, text_field};
+use super::{ParseResult, ParsedOutput, text_field};
 use crate::input::observation::Fact;
 use crate::mon::Release;
 use crate::scenario::syntax::Node;
@@ -11,7 +11,7 @@ use crate::scenario::syntax::Node;
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     let mut summary = Summary { command: "ceph mon metadata", ..Summary::default() };
     let mut views = Vec::new();
-    for mon in node.items_or_one() {
+    for mon in node.items_or_self() {
         // Metadata without a `name` belongs to another kind of daemon.
         let name = text_field(&mon, "name")?;
         let addr = text_field(&mon, "addrs").or_else(|| text_field(&mon, "addr")).unwrap_or_default();
@@ -25,16 +25,16 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
         let release = text_field(&mon, "ceph_release").or_else(|| parse_release(&version?));
         views.extend(release.map(|release| View { mon: name, release: Some(release), ..View::default() }));
     }
-    if node.get("osd_data").is_some() || node.items_or_one().any(|item| item.get("osd_data").is_some()) {
+    if node.get("osd_data").is_some() || node.items_or_self().any(|item| item.get("osd_data").is_some()) {
         return None;
     }
-    let release = |view: &View| {
+    let release_observation = |view: &View| {
         let release = Release::find(view.release.as_ref()?)?;
         Some(new_observation(Fact::Release(release.0), vec![view.mon.clone()]))
     };
-    let releases: Vec<_> = views.iter().filter_map(release).collect();
-    let result = if node.is_list() { summary.finish()? } else { Ok(Parsed::default()) };
-    Some(result.map(|parsed| Parsed { views, facts: [parsed.facts, releases].concat(), ..parsed }))
+    let releases: Vec<_> = views.iter().filter_map(release_observation).collect();
+    let result = if node.is_list() { summary.finish()? } else { Ok(ParsedOutput::default()) };
+    Some(result.map(|parsed| ParsedOutput { views, facts: [parsed.facts, releases].concat(), ..parsed }))
 }
 
 /// Extracts the release name from `ceph version 16.2.10 (45fa1a0…) pacific (stable)`.

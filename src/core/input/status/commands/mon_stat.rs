@@ -1,27 +1,27 @@
 //! Parses `ceph mon stat`. Older releases also print its line in `ceph status`.
 
 use super::super::summary::{Mon, Summary};
-use super::{Lines, ParseResult, Parsed, integer_field, text_field};
+use super::{Lines, ParseResult, ParsedOutput, integer_field, text_field};
 use crate::input::status::import::{hint, parse_mon_stat};
 use crate::scenario::syntax::{DocError, Node};
 use crate::text::Phrase;
 
 pub(super) fn parse_in_status(lines: &Lines<'_>) -> Option<ParseResult> {
     parse_text(lines).filter(
-        |result| matches!(result, Ok(Parsed { listing: Some(listing), .. }) if listing.command == "ceph status"),
+        |result| matches!(result, Ok(ParsedOutput { listing: Some(listing), .. }) if listing.command == "ceph status"),
     )
 }
 
 pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
-    const HEADER_LINES: usize = 32;
+    const MAX_HEADER_LINES: usize = 32;
     const UUID_LENGTH: usize = 36;
     Some(
         parse_mon_stat(lines.lines, lines.index)?.map_err(|message| DocError::new(lines.position(), message)).and_then(
             |mut listing| {
                 // `ceph status` prints the fsid on a `cluster` line before the monmap.
-                let fsid = lines.above(HEADER_LINES).find_map(|line| line.trim_start().strip_prefix("cluster "));
+                let fsid = lines.above(MAX_HEADER_LINES).find_map(|line| line.trim_start().strip_prefix("cluster "));
                 listing.fsid = fsid.map(|fsid| fsid.trim().to_owned()).filter(|fsid| fsid.len() == UUID_LENGTH);
-                Parsed::from_listing(listing, |error| error.at(lines.position()))
+                ParsedOutput::from_listing(listing, |error| error.at(lines.position()))
             },
         ),
     )
@@ -36,10 +36,10 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     }
     summary.monmap_epoch = integer_field(node, "epoch");
     summary.leader = text_field(node, "leader").unwrap_or_default();
-    let size = integer_field(node, "num_mons")? as usize;
-    if size != summary.mons.len() {
+    let monmap_size = integer_field(node, "num_mons")? as usize;
+    if monmap_size != summary.mons.len() {
         let error = node.error(hint::with_advice(Phrase::PrintedMonStat.into()));
-        return Some(Ok(Parsed::without_listing(vec![summary.partial_quorum(size)], error)));
+        return Some(Ok(ParsedOutput::without_listing(vec![summary.partial_quorum(monmap_size)], error)));
     }
     summary.finish()
 }

@@ -3,7 +3,7 @@
 use super::super::facts::new_observation;
 use super::super::import::Listing;
 use super::super::views::View;
-use super::{ParseResult, Parsed, integer_field, parse_monmap, text_field};
+use super::{ParseResult, ParsedOutput, integer_field, parse_monmap, text_field};
 use crate::input::observation::{self, Fact, Monmap};
 use crate::mon::State;
 use crate::scenario::syntax::Node;
@@ -11,8 +11,8 @@ use crate::scenario::syntax::Node;
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     let map = node.get("monmap")?;
     let mons = map.get("mons")?;
-    let names = node.get("outside_quorum");
-    let names = names.iter().flat_map(|names| names.items_or_one());
+    let outside_names = node.get("outside_quorum");
+    let outside_names = outside_names.iter().flat_map(|outside_names| outside_names.items_or_self());
     let view = View {
         mon: text_field(node, "name")?,
         // A monitor that is not in the monmap prints -1.
@@ -21,25 +21,25 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
         fsid: text_field(&map, "fsid"),
         monmap_epoch: integer_field(&map, "epoch"),
         election_epoch: integer_field(node, "election_epoch"),
-        outside_quorum: names.filter_map(|name| name.as_text().map(str::to_owned)).collect(),
+        outside_quorum: outside_names.filter_map(|name| name.as_text().map(str::to_owned)).collect(),
         ..View::default()
     };
     // An empty monmap cannot be simulated, but is kept as evidence because it may be the monitor's problem.
-    let result = if mons.items_or_one().any(|mon| mon.get("name").is_some()) {
+    let result = if mons.items_or_self().any(|mon| mon.get("name").is_some()) {
         parse_monmap(node)
     } else {
-        Ok(Parsed::default())
+        Ok(ParsedOutput::default())
     };
     Some(result.map(|mut parsed| {
         if let Some(state) = State::ALL.into_iter().find(|state| state.name() == view.state && *state != State::Down) {
-            let empty = || Monmap { epoch: view.monmap_epoch, fsid: view.fsid.clone(), ..Monmap::default() };
-            let monmap = parsed.listing.as_ref().map_or_else(empty, Listing::monmap);
+            let empty_monmap = || Monmap { epoch: view.monmap_epoch, fsid: view.fsid.clone(), ..Monmap::default() };
+            let monmap = parsed.listing.as_ref().map_or_else(empty_monmap, Listing::monmap);
             let answer =
                 observation::Answer { state, epoch: view.election_epoch, reached: view.outside_quorum.clone(), monmap };
             parsed.facts.retain(|observation| state.in_quorum() || observation.fact == Fact::StretchMode);
             parsed.facts.push(new_observation(Fact::Answer(answer), vec![view.mon.clone()]));
         }
         parsed.facts.iter_mut().for_each(|fact| fact.reporter = Some(view.mon.clone()));
-        Parsed { views: vec![view], ..parsed }
+        ParsedOutput { views: vec![view], ..parsed }
     }))
 }

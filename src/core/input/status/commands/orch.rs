@@ -11,7 +11,7 @@ const PS_COMMAND: &str = "ceph orch ps";
 
 /// Parses rows such as `mon.host1  host1  running (5d)  3m ago  5d  500M  2048M  17.2.5  cc65afd6173a`.
 pub(super) fn parse_ps_text(lines: &Lines<'_>) -> Option<ParseResult> {
-    let mons = lines.rows(parse_daemon)?;
+    let mons = lines.parse_rows(parse_daemon)?;
     Summary { command: PS_COMMAND, mons, is_modern: true, is_quorum_assumed: true, ..Summary::default() }.finish()
 }
 
@@ -25,10 +25,10 @@ fn parse_daemon(line: &str) -> Option<Mon> {
         "stopped" | "error" | "unknown" | "host" => false,
         _ => return None,
     };
-    line.contains("ago").then(|| Mon { is_running: is_running(status), ..Mon::new(name, Some(is_up)) })
+    line.contains("ago").then(|| Mon { is_running: parse_running(status), ..Mon::new(name, Some(is_up)) })
 }
 
-fn is_running(status: &str) -> Option<bool> {
+fn parse_running(status: &str) -> Option<bool> {
     match status {
         "running" => Some(true),
         "stopped" | "error" => Some(false),
@@ -38,9 +38,9 @@ fn is_running(status: &str) -> Option<bool> {
 
 pub(super) fn parse_ps_json(node: &Node<'_>) -> Option<ParseResult> {
     let mut mons = Vec::new();
-    for daemon in node.items_or_one().filter(|daemon| text_field(daemon, "daemon_type").as_deref() == Some("mon")) {
+    for daemon in node.items_or_self().filter(|daemon| text_field(daemon, "daemon_type").as_deref() == Some("mon")) {
         let state = text_field(&daemon, "status_desc");
-        let is_running = state.as_deref().and_then(is_running);
+        let is_running = state.as_deref().and_then(parse_running);
         mons.push(Mon {
             is_running,
             ..Mon::new(&text_field(&daemon, "daemon_id")?, state.map(|state| state == "running"))
@@ -55,32 +55,32 @@ pub(super) fn parse_ps_json(node: &Node<'_>) -> Option<ParseResult> {
 /// Parses a row such as `mon    3/5  2m ago  4w  host1;host2;host3`.
 pub(super) fn parse_ls_text(lines: &Lines<'_>) -> Option<ParseResult> {
     let words: Vec<&str> = lines.current().split_whitespace().collect();
-    let is_count = |word: &&str| {
+    let is_running_ratio = |word: &&str| {
         word.split_once('/').is_some_and(|(up, total)| up.parse::<u8>().is_ok() && total.parse::<u8>().is_ok())
     };
-    if words.first() != Some(&"mon") || !words.get(1).is_some_and(is_count) {
+    if words.first() != Some(&"mon") || !words.get(1).is_some_and(is_running_ratio) {
         return None;
     }
     let hosts: Vec<&str> = words.last()?.split(';').filter(|host| !host.contains(':')).collect();
     Some(
-        from_hosts(&hosts)
+        summarize_hosts(&hosts)
             .unwrap_or_else(|| Err(DocError::new(lines.position(), with_next_step(Phrase::GivenCounted)))),
     )
 }
 
 pub(super) fn parse_ls_json(node: &Node<'_>) -> Option<ParseResult> {
     let is_mon = |service: &Node<'_>| text_field(service, "service_type").as_deref() == Some("mon");
-    let service = node.items_or_one().find(is_mon)?;
+    let service = node.items_or_self().find(is_mon)?;
     let hosts = service.get("placement").and_then(|placement| {
         let hosts = placement.get("hosts")?;
-        Some(hosts.items_or_one().filter_map(|host| host.as_text().map(str::to_owned)).collect::<Vec<String>>())
+        Some(hosts.items_or_self().filter_map(|host| host.as_text().map(str::to_owned)).collect::<Vec<String>>())
     });
     let hosts = hosts.unwrap_or_default();
     let hosts: Vec<&str> = hosts.iter().map(String::as_str).collect();
-    Some(from_hosts(&hosts).unwrap_or_else(|| Err(node.error(with_next_step(Phrase::GivenCounted)))))
+    Some(summarize_hosts(&hosts).unwrap_or_else(|| Err(node.error(with_next_step(Phrase::GivenCounted)))))
 }
 
-fn from_hosts(hosts: &[&str]) -> Option<ParseResult> {
+fn summarize_hosts(hosts: &[&str]) -> Option<ParseResult> {
     if hosts.len() < 2 {
         return None;
     }

@@ -13,12 +13,12 @@ pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
         return None;
     }
     let mut summary = Summary { command: "ceph_mon_metadata", is_modern: true, ..Summary::default() };
-    let quorum: Vec<(String, bool)> = lines.around(MAX_LINES).filter_map(parse_quorum_status).collect();
+    let quorum_statuses: Vec<(String, bool)> = lines.around(MAX_LINES).filter_map(parse_quorum_status).collect();
     for line in lines.ahead(MAX_LINES).iter().filter(|line| line.contains(METADATA_METRIC)) {
         let name = mon_name(line)?;
-        let is_up = quorum.iter().find(|(other, _)| *other == name).map(|(_, is_up)| *is_up);
-        let mon = Mon::new(&name, is_up).with_addr(label(line, "public_addr").unwrap_or_default());
-        summary.mons.push(Mon { rank: label(line, "rank").and_then(|rank| rank.parse().ok()), ..mon });
+        let is_up = quorum_statuses.iter().find(|(status_name, _)| *status_name == name).map(|(_, is_up)| *is_up);
+        let mon = Mon::new(&name, is_up).with_addr(label_value(line, "public_addr").unwrap_or_default());
+        summary.mons.push(Mon { rank: label_value(line, "rank").and_then(|rank| rank.parse().ok()), ..mon });
     }
     summary.finish()
 }
@@ -29,9 +29,9 @@ fn parse_quorum_status(line: &str) -> Option<(String, bool)> {
 }
 
 fn mon_name(line: &str) -> Option<String> {
-    Some(label(line, "ceph_daemon")?.trim_start_matches("mon.").to_owned())
+    Some(label_value(line, "ceph_daemon")?.trim_start_matches("mon.").to_owned())
 }
 
-fn label<'a>(line: &'a str, name: &str) -> Option<&'a str> {
+fn label_value<'a>(line: &'a str, name: &str) -> Option<&'a str> {
     line.split_once(&[name, "=\""].concat())?.1.split('"').next()
 }

@@ -10,7 +10,7 @@ const COMMAND: &str = "pvesh get ceph/mon";
 
 /// Parses rows such as `mon.pve1  pve1  running  10.0.0.1:6789/0  17.2.6  Yes`.
 pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
-    let mons = lines.rows(parse_row)?;
+    let mons = lines.parse_rows(parse_row)?;
     Summary { command: COMMAND, mons, is_modern: true, ..Summary::default() }.finish()
 }
 
@@ -32,10 +32,10 @@ pub(super) fn parse_table(lines: &Lines<'_>) -> Option<ParseResult> {
     let header = lines.current();
     let mut columns: Vec<(usize, &str)> = Vec::new();
     for name in header.split_whitespace() {
-        let from = columns.last().map_or(0, |(offset, previous)| offset + previous.len());
-        columns.push((from + header[from..].find(name)?, name));
+        let search_start = columns.last().map_or(0, |(offset, previous)| offset + previous.len());
+        columns.push((search_start + header[search_start..].find(name)?, name));
     }
-    let cell = |line: &str, name: &str| {
+    let read_cell = |line: &str, name: &str| {
         let index = columns.iter().position(|(_, heading)| *heading == name)?;
         let end = columns.get(index + 1).map_or(usize::MAX, |(offset, _)| *offset);
         let text: String = line.chars().take(end).skip(columns[index].0).collect();
@@ -43,9 +43,9 @@ pub(super) fn parse_table(lines: &Lines<'_>) -> Option<ParseResult> {
     };
     let mut summary = Summary { command: COMMAND, is_modern: true, ..Summary::default() };
     for line in lines.ahead(MAX_LINES)[1..].iter().filter(|line| !line.contains('─') && !line.contains('═')) {
-        let (Some(name), Some(addr)) = (cell(line, "name"), cell(line, "addr")) else { break };
-        let rank = cell(line, "rank").and_then(|rank| rank.parse().ok());
-        let is_up = cell(line, "quorum").as_deref() == Some("1");
+        let (Some(name), Some(addr)) = (read_cell(line, "name"), read_cell(line, "addr")) else { break };
+        let rank = read_cell(line, "rank").and_then(|rank| rank.parse().ok());
+        let is_up = read_cell(line, "quorum").as_deref() == Some("1");
         summary.mons.push(Mon { rank, ..Mon::new(&name, Some(is_up)).with_addr(&addr) });
     }
     summary.finish()
@@ -53,7 +53,7 @@ pub(super) fn parse_table(lines: &Lines<'_>) -> Option<ParseResult> {
 
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     let mut summary = Summary { command: COMMAND, is_modern: true, ..Summary::default() };
-    for mon in node.items_or_one() {
+    for mon in node.items_or_self() {
         let rank = integer_field(&mon, "rank").map(|rank| rank as usize);
         let is_up = integer_field(&mon, "quorum") == Some(1);
         let addr = text_field(&mon, "addr").unwrap_or_default();

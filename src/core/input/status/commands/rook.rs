@@ -22,7 +22,7 @@ pub(super) fn parse_go_struct(lines: &Lines<'_>) -> Option<ParseResult> {
 /// Parses an endpoint list such as `d=10.96.11.203:6789,a=10.96.11.231:6789`.
 pub(super) fn parse_endpoints(lines: &Lines<'_>) -> Option<ParseResult> {
     let line = lines.current();
-    let member = |entry: &str| {
+    let parse_endpoint = |entry: &str| {
         let (name, addr) = entry.split_once('=')?;
         let (host, port) = addr.rsplit_once(':')?;
         let is_host = host.contains(['.', ':']) && host.chars().all(|c| c.is_ascii_hexdigit() || ".:[]xX*".contains(c));
@@ -32,7 +32,7 @@ pub(super) fn parse_endpoints(lines: &Lines<'_>) -> Option<ParseResult> {
     let min_count = if line.contains("data:") { 1 } else { 2 };
     let mons = line.split([' ', '"', '\'']).find_map(|word| {
         let list = word.strip_prefix("map[data:").or_else(|| word.strip_prefix("data:")).unwrap_or(word);
-        let mons: Option<Vec<Mon>> = list.split(',').map(member).collect();
+        let mons: Option<Vec<Mon>> = list.split(',').map(parse_endpoint).collect();
         mons.filter(|mons| mons.len() >= min_count)
     });
     let mut mons = mons?;
@@ -40,11 +40,11 @@ pub(super) fn parse_endpoints(lines: &Lines<'_>) -> Option<ParseResult> {
     const MAX_LINES: usize = 400;
     let warnings =
         lines.ahead(MAX_LINES).iter().filter(|line| line.to_ascii_lowercase().contains("not found in quorum"));
-    let missing: Vec<&str> = warnings
+    let missing_names: Vec<&str> = warnings
         .filter_map(|line| line.split_once(" mon ")?.1.split([' ', '"']).find(|name| !name.is_empty()))
         .collect();
-    if !missing.is_empty() {
-        mons.iter_mut().for_each(|mon| mon.is_up = Some(!missing.contains(&mon.name.as_str())));
+    if !missing_names.is_empty() {
+        mons.iter_mut().for_each(|mon| mon.is_up = Some(!missing_names.contains(&mon.name.as_str())));
     }
     Summary { command: "rook-ceph-mon-endpoints", mons, is_quorum_assumed: true, ..Summary::default() }.finish()
 }

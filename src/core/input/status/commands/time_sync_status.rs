@@ -1,7 +1,7 @@
 //! `ceph time-sync-status`: the skew of each monitor's clock against the leader's.
 
 use super::super::facts::new_observation;
-use super::{ParseResult, Parsed, text_field};
+use super::{ParseResult, ParsedOutput, text_field};
 use crate::input::observation::{Fact, Message, Quorum};
 use crate::scenario::syntax::Node;
 
@@ -24,5 +24,5 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     }
     // The leader measures every member of its quorum, including itself.
     facts.push(new_observation(Fact::Quorum(Quorum { is_from_health: true, ..Quorum::default() }), members));
-    Some(Ok(Parsed { facts, ..Parsed::default() }))
+    Some(Ok(ParsedOutput { facts, ..ParsedOutput::default() }))
 }

@@ -24,14 +24,15 @@ pub(crate) fn for_json(doc: &Node<'_>) -> Said {
     } else {
         return with_advice(Phrase::PrintedNeither.into());
     };
-    no_monitors(description)
+    no_monitors_hint(description)
 }
 
 /// Returns whether `text` is monitor JSON that is cut off, or has parts replaced by an ellipsis.
 pub(crate) fn is_truncated(text: &str) -> bool {
     let has_field = ["\"monmap\"", "\"election_epoch\"", "\"mons\""].iter().any(|field| text.contains(field));
-    let count = |c: char| text.matches(c).count();
-    has_field && (count('{') > count('}') || text.lines().any(|line| matches!(line.trim(), "..." | "…" | "[...]")))
+    let count_char = |c: char| text.matches(c).count();
+    has_field
+        && (count_char('{') > count_char('}') || text.lines().any(|line| matches!(line.trim(), "..." | "…" | "[...]")))
 }
 
 /// Returns a hint for text output without usable monitors, or `None` if it does not look like Ceph output.
@@ -51,9 +52,9 @@ pub(crate) fn for_text(text: &str) -> Option<Said> {
     } else {
         return None;
     };
-    Some(no_monitors(description))
+    Some(no_monitors_hint(description))
 }
 
-fn no_monitors(description: Said) -> Said {
+fn no_monitors_hint(description: Said) -> Said {
     with_advice(Phrase::PrintedNoMons.with("what", description))
 }

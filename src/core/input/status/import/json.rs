@@ -7,21 +7,21 @@ use crate::scenario::syntax::{Data, DocError, Node, Number, Value};
 use crate::text::Phrase;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Kind {
+pub(crate) enum JsonKind {
     Scenario,
     Monitors,
     Other,
 }
 
-pub(crate) fn classify(value: &Value) -> Kind {
+pub(crate) fn classify(value: &Value) -> JsonKind {
     let node = Node::root(value);
     let has_field = |name: &str| node.get(name).is_some();
     if has_field("monscope") || has_field("monitors") || has_field("script") {
-        Kind::Scenario
+        JsonKind::Scenario
     } else if has_field("mons") || node.get("monmap").is_some_and(|map| map.get("mons").is_some()) {
-        Kind::Monitors
+        JsonKind::Monitors
     } else {
-        Kind::Other
+        JsonKind::Other
     }
 }
 
@@ -68,9 +68,9 @@ fn read_monmap(doc: &Node<'_>, map: &Node<'_>, command: &'static str) -> Result<
     };
     listing.fsid = listing.read_text(map, "fsid");
     listing.as_now = doc.get("as_now").map(|as_now| as_now.bool()).transpose()?;
-    listing.mons = members(&map.require("mons")?, &mut listing)?;
+    listing.mons = read_members(&map.require("mons")?, &mut listing)?;
     if let Some(quorum) = doc.get("quorum") {
-        listing.quorum = Some(ranks(&quorum, listing.mons.len())?);
+        listing.quorum = Some(read_ranks(&quorum, listing.mons.len())?);
     }
     listing.no_quorum = listing.quorum.is_some_and(RankSet::is_empty);
     let is_leader = listing.read_text(doc, "state").as_deref() == Some("leader");
@@ -82,7 +82,7 @@ fn read_monmap(doc: &Node<'_>, map: &Node<'_>, command: &'static str) -> Result<
     if listing.as_now.unwrap_or(is_probing) && listing.quorum.is_none_or(RankSet::is_empty) {
         listing.quorum = Some(reached_ranks(doc, &mut listing));
     }
-    listing.quorum_age = doc.get("quorum_age").and_then(|age| age.as_number()?.as_whole());
+    listing.quorum_age_secs = doc.get("quorum_age").and_then(|age| age.as_number()?.as_whole());
     Ok(listing)
 }
 
@@ -96,7 +96,7 @@ impl Listing {
         let Some(node) = object.get(name) else {
             return String::new();
         };
-        let names: Option<Vec<&str>> = node.items_or_one().map(|item| item.as_text()).collect();
+        let names: Option<Vec<&str>> = node.items_or_self().map(|item| item.as_text()).collect();
         self.warn_if_none(name.trim_end_matches([':', ' ']), names).unwrap_or_default().join(",")
     }
 
@@ -115,9 +115,9 @@ fn reached_ranks(doc: &Node<'_>, listing: &mut Listing) -> RankSet {
     names.split(',').filter_map(index_of).map(|index| Rank(index as u8)).collect()
 }
 
-fn members(mons: &Node<'_>, listing: &mut Listing) -> Result<Vec<Member>, DocError> {
+fn read_members(mons: &Node<'_>, listing: &mut Listing) -> Result<Vec<Member>, DocError> {
     let Data::List(list) = &mons.value.data else {
-        return Err(mons.expected(Phrase::PrintedMons));
+        return Err(mons.expected_error(Phrase::PrintedMons));
     };
     let mut members: Vec<Option<Member>> = vec![None; list.len()];
     for (index, mon) in mons.items()?.enumerate() {
@@ -134,25 +134,25 @@ fn members(mons: &Node<'_>, listing: &mut Listing) -> Result<Vec<Member>, DocErr
             priority: listing.read_integer(&mon, "priority").unwrap_or_default(),
             weight: listing.read_integer(&mon, "weight").unwrap_or_default(),
             has_versioned_addr: mon.get("public_addrs").is_some(),
-            ..Member::new(mon.require("name")?.text()?, &address(&mon)?)
+            ..Member::new(mon.require("name")?.text()?, &read_address(&mon)?)
         });
     }
     Ok(members.into_iter().flatten().collect())
 }
 
-fn address(mon: &Node<'_>) -> Result<String, DocError> {
+fn read_address(mon: &Node<'_>) -> Result<String, DocError> {
     if let Some(addrs) = mon.get("public_addrs")
-        && let Some(vector) = addrs.get("addrvec")
+        && let Some(addrvec) = addrs.get("addrvec")
     {
         let text_field =
             |entry: &Node<'_>, name: &str| entry.get(name).and_then(|text| text.as_text().map(str::to_owned));
-        let mut best = None;
-        for entry in vector.items()? {
-            if best.is_none() || text_field(&entry, "type").as_deref() == Some("v1") {
-                best = text_field(&entry, "addr").or(best);
+        let mut preferred_addr = None;
+        for entry in addrvec.items()? {
+            if preferred_addr.is_none() || text_field(&entry, "type").as_deref() == Some("v1") {
+                preferred_addr = text_field(&entry, "addr").or(preferred_addr);
             }
         }
-        if let Some(addr) = best {
+        if let Some(addr) = preferred_addr {
             return Ok(addr);
         }
     }
@@ -162,10 +162,10 @@ fn address(mon: &Node<'_>) -> Result<String, DocError> {
     }
 }
 
-fn ranks(quorum: &Node<'_>, count: usize) -> Result<RankSet, DocError> {
+fn read_ranks(quorum: &Node<'_>, mon_count: usize) -> Result<RankSet, DocError> {
     let mut ranks = RankSet::EMPTY;
     for rank in quorum.items()? {
-        ranks.insert(Rank(rank.integer(Phrase::DocRank, 0, (count as u64).saturating_sub(1))? as u8));
+        ranks.insert(Rank(rank.integer(Phrase::DocRank, 0, (mon_count as u64).saturating_sub(1))? as u8));
     }
     Ok(ranks)
 }

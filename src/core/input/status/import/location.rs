@@ -13,8 +13,8 @@ pub(crate) struct Location {
 
 impl Location {
     /// Parses `{datacenter=dc1,rack=r2}`, the format of text output, and of JSON before 19.2.4 and 20.2.3.
-    pub(super) fn from_text(printed: &str) -> Self {
-        let inner = printed.trim().trim_start_matches('{').trim_end_matches('}');
+    pub(super) fn from_text(input: &str) -> Self {
+        let inner = input.trim().trim_start_matches('{').trim_end_matches('}');
         let trim_pair = |(kind, name): (&str, &str)| (kind.trim().to_owned(), name.trim().to_owned());
         let pairs: Vec<_> = inner.split([',', ' ']).filter_map(|pair| pair.split_once('=').map(trim_pair)).collect();
         Self { is_malformed: pairs.is_empty() && !inner.trim().is_empty(), pairs }
@@ -25,9 +25,9 @@ impl Location {
         if let Some(text) = node.as_text() {
             return Self::from_text(text);
         }
-        let text = |item: &Node<'_>, name: &str| Some(item.get(name)?.as_text()?.to_owned());
-        let pair = |item: Node<'_>| text(&item, "key").zip(text(&item, "val"));
-        let pairs: Option<Vec<_>> = node.items().ok().and_then(|items| items.map(pair).collect());
+        let text_field = |item: &Node<'_>, name: &str| Some(item.get(name)?.as_text()?.to_owned());
+        let parse_pair = |item: Node<'_>| text_field(&item, "key").zip(text_field(&item, "val"));
+        let pairs: Option<Vec<_>> = node.items().ok().and_then(|items| items.map(parse_pair).collect());
         Self { is_malformed: pairs.is_none(), pairs: pairs.unwrap_or_default() }
     }
 
@@ -57,7 +57,7 @@ mod tests {
 
     #[test]
     fn derives_site_from_text_location() {
-        for (printed, name, is_unusable) in [
+        for (input, expected_site, is_unusable) in [
             ("{datacenter=dc1}", Some("dc1"), false),
             ("{rack=r2,datacenter=dc1}", Some("dc1"), false),
             ("{rack=r2,room=x}", Some("r2"), false),
@@ -69,15 +69,15 @@ mod tests {
             ("{dc1}", None, true),
             ("{datacenter=a b}", Some("a"), false),
         ] {
-            let location = Location::from_text(printed);
-            assert_eq!(location.site().as_deref(), name, "{printed}");
-            assert_eq!(location.is_unusable(), is_unusable, "{printed}");
+            let location = Location::from_text(input);
+            assert_eq!(location.site().as_deref(), expected_site, "{input}");
+            assert_eq!(location.is_unusable(), is_unusable, "{input}");
         }
     }
 
     #[test]
     fn parses_both_json_formats_and_flags_others() {
-        for (printed, name, is_unusable) in [
+        for (input, expected_site, is_unusable) in [
             (r#""{datacenter=dc1}""#, Some("dc1"), false),
             (r#"[{"key": "datacenter", "val": "dc1"}]"#, Some("dc1"), false),
             (r#"[{"key": "rack", "val": "r2"}, {"key": "datacenter", "val": "dc1"}]"#, Some("dc1"), false),
@@ -86,9 +86,9 @@ mod tests {
             (r#"["datacenter=dc1"]"#, None, true),
             ("7", None, true),
         ] {
-            let location = Location::from_json(&Node::root(&parse(printed).expect("it is JSON")));
-            assert_eq!(location.site().as_deref(), name, "{printed}");
-            assert_eq!(location.is_unusable(), is_unusable, "{printed}");
+            let location = Location::from_json(&Node::root(&parse(input).expect("it is JSON")));
+            assert_eq!(location.site().as_deref(), expected_site, "{input}");
+            assert_eq!(location.is_unusable(), is_unusable, "{input}");
         }
     }
 }

@@ -7,7 +7,7 @@ mod mon_stat;
 mod placeholders;
 mod text;
 
-pub(crate) use json::{Kind, classify, no_monitors_error, read_listing};
+pub(crate) use json::{JsonKind, classify, no_monitors_error, read_listing};
 use location::Location;
 pub(crate) use mon_stat::parse_mon_stat;
 pub(crate) use text::parse_dump;
@@ -40,11 +40,11 @@ pub(crate) struct Listing {
     /// The `as_now` field that a user can add to the JSON. If it is false, the simulation also starts the monitors that
     /// are out of quorum.
     pub as_now: Option<bool>,
-    pub quorum_age: Option<u64>,
+    pub quorum_age_secs: Option<u64>,
     /// Whether the output omits the election strategy and the ranks of monitors that are out of quorum.
     pub is_summary: bool,
     /// The name of the command, if its output omits any monitor's address.
-    pub omits_addresses: Option<&'static str>,
+    pub addressless_command: Option<&'static str>,
     /// The reason that the output cannot be simulated, even though it is valid.
     pub import_error: Option<Said>,
     pub mons: Vec<Member>,
@@ -53,7 +53,7 @@ pub(crate) struct Listing {
 
 impl Listing {
     /// Returns the monitors to start in a simulation of this output alone.
-    pub fn running(&self) -> Vec<&str> {
+    pub fn running_names(&self) -> Vec<&str> {
         let ranks = self.quorum.filter(|ranks| !ranks.is_empty() && self.as_now != Some(false));
         let running = (0..).zip(&self.mons).filter(|(rank, _)| ranks.is_none_or(|ranks| ranks.contains(Rank(*rank))));
         running.map(|(_, mon)| mon.name.as_str()).collect()
@@ -121,21 +121,21 @@ impl Member {
 }
 
 fn strategy_from_number(number: u64) -> Result<Strategy, Said> {
-    let known = Strategy::ALL.into_iter().find(|strategy| *strategy as u64 == number);
-    known.ok_or_else(|| Phrase::PrintedNoStrategy.with("number", number))
+    let matching_strategy = Strategy::ALL.into_iter().find(|strategy| *strategy as u64 == number);
+    matching_strategy.ok_or_else(|| Phrase::PrintedNoStrategy.with("number", number))
 }
 
 /// Reduces a printed address to `host:port`, preferring the v1 address and dropping the nonce.
 /// `[v2:10.0.0.1:3300/0,v1:10.0.0.1:6789/0]` and `10.0.0.1:6789/0` both become `10.0.0.1:6789`.
-pub(crate) fn plain_addr(printed: &str) -> String {
-    let inner = match printed.strip_prefix('[') {
+pub(crate) fn plain_addr(raw_addr: &str) -> String {
+    let addr_list = match raw_addr.strip_prefix('[') {
         Some(rest) if rest.starts_with('v') => rest.trim_end_matches(']'),
-        _ => printed,
+        _ => raw_addr,
     };
-    let last = inner.rsplit(',').next().unwrap_or(inner);
-    let v1 = inner.split(',').find_map(|part| part.strip_prefix("v1:"));
-    let best = v1.unwrap_or(last.strip_prefix("v2:").unwrap_or(last));
-    best.split('/').next().unwrap_or(best).to_owned()
+    let last_addr = addr_list.rsplit(',').next().unwrap_or(addr_list);
+    let v1 = addr_list.split(',').find_map(|part| part.strip_prefix("v1:"));
+    let preferred_addr = v1.unwrap_or(last_addr.strip_prefix("v2:").unwrap_or(last_addr));
+    preferred_addr.split('/').next().unwrap_or(preferred_addr).to_owned()
 }
 
 #[cfg(test)]
@@ -144,7 +144,7 @@ mod tests {
 
     #[test]
     fn normalizes_all_address_formats() {
-        for (printed, expected) in [
+        for (raw_addr, expected) in [
             ("10.0.0.1:6789/0", "10.0.0.1:6789"),
             ("[v2:10.0.0.1:3300/0,v1:10.0.0.1:6789/0]", "10.0.0.1:6789"),
             ("[v2:[fd00::1]:3300/0,v1:[fd00::1]:6789/0]", "[fd00::1]:6789"),
@@ -154,7 +154,7 @@ mod tests {
             ("[v2:[fd00::1]:3300/0]", "[fd00::1]:3300"),
             ("10.0.0.1:3300", "10.0.0.1:3300"),
         ] {
-            assert_eq!(plain_addr(printed), expected);
+            assert_eq!(plain_addr(raw_addr), expected);
         }
     }
 }

@@ -26,14 +26,14 @@ struct JoinedText {
 impl JoinedText {
     /// Joins the lines from the first member to the farthest point at which the quorum can end.
     fn new<'a>(lines: impl Iterator<Item = &'a str>) -> Self {
-        let (mut joined, mut limit) = (Self::default(), MAX_BYTES);
+        let (mut joined, mut byte_limit) = (Self::default(), MAX_BYTES);
         for word in lines.take(MAX_BYTES).flat_map(|line| strip_quote_markers(line).split_whitespace()) {
             joined.text.push_str(word);
             joined.word_ends.push(joined.text.len());
             if word.contains('}') {
-                limit = limit.min(3 * joined.text.len() + MAX_FIELD_BYTES);
+                byte_limit = byte_limit.min(3 * joined.text.len() + MAX_FIELD_BYTES);
             }
-            if joined.text.len() > limit || ["monsat", "osdmap"].iter().any(|next| joined.text.ends_with(next)) {
+            if joined.text.len() > byte_limit || ["monsat", "osdmap"].iter().any(|next| joined.text.ends_with(next)) {
                 break;
             }
         }
@@ -46,12 +46,12 @@ impl JoinedText {
     }
 
     /// Returns the indices of the `count` members whose names `rest` begins with.
-    fn names(&self, mut rest: &str, count: usize, members: &[Member]) -> Option<Vec<usize>> {
+    fn parse_names(&self, mut rest: &str, count: usize, members: &[Member]) -> Option<Vec<usize>> {
         let mut indices = Vec::new();
         while indices.len() < count {
-            let start = if indices.is_empty() { rest } else { rest.strip_prefix(',')? };
+            let from_name = if indices.is_empty() { rest } else { rest.strip_prefix(',')? };
             let matches =
-                members.iter().enumerate().filter_map(|(i, member)| Some((i, start.strip_prefix(&member.name)?)));
+                members.iter().enumerate().filter_map(|(i, member)| Some((i, from_name.strip_prefix(&member.name)?)));
             let matches = matches.filter(|(index, after)| self.is_boundary(after) && !indices.contains(index));
             let (index, after) = matches.min_by_key(|(_, after)| after.len())?;
             indices.push(index);
@@ -61,13 +61,13 @@ impl JoinedText {
     }
 
     /// Parses `0,2 a,c` into pairs of a rank and an index of `members`. `None` if it is truncated.
-    fn ranked_names(&self, rest: &str, members: &[Member]) -> Option<Vec<(usize, usize)>> {
+    fn parse_ranked_names(&self, rest: &str, members: &[Member]) -> Option<Vec<(usize, usize)>> {
         // A name can begin with digits, so try each possible end of the rank list.
-        let length = rest.bytes().take_while(|byte| byte.is_ascii_digit() || *byte == b',').count();
-        (1..=length).filter(|end| self.is_boundary(&rest[*end..])).find_map(|end| {
+        let max_ranks_length = rest.bytes().take_while(|byte| byte.is_ascii_digit() || *byte == b',').count();
+        (1..=max_ranks_length).filter(|end| self.is_boundary(&rest[*end..])).find_map(|end| {
             let rank = |rank: &str| rank.parse().ok().filter(|rank| *rank < members.len());
             let ranks: Vec<usize> = rest[..end].split(',').map(rank).collect::<Option<_>>()?;
-            let indices = self.names(&rest[end..], ranks.len(), members)?;
+            let indices = self.parse_names(&rest[end..], ranks.len(), members)?;
             ranks.is_sorted_by(|previous, next| previous < next).then(|| ranks.into_iter().zip(indices).collect())
         })
     }
@@ -80,14 +80,14 @@ fn strip_quote_markers(line: &str) -> &str {
 /// Parses the output whose opening brace is in `lines[index]`.
 pub(crate) fn parse_mon_stat(lines: &[&str], index: usize) -> Option<Result<Listing, Said>> {
     let line = lines[index];
-    let brace = line.find("mons at {").map(|start| start + "mons at ".len()).or_else(|| line.find('{'))?;
-    let before = lines[index.saturating_sub(MAX_HEAD_CHARS)..index].iter().copied().chain([&line[..brace]]);
+    let brace_offset = line.find("mons at {").map(|start| start + "mons at ".len()).or_else(|| line.find('{'))?;
+    let before = lines[index.saturating_sub(MAX_HEAD_CHARS)..index].iter().copied().chain([&line[..brace_offset]]);
     let before = before.flat_map(|line| strip_quote_markers(line).chars()).filter(|c| !c.is_whitespace());
     let reversed: String = before.rev().take(MAX_HEAD_CHARS).collect();
     let head: String = reversed.chars().rev().collect();
     let head = parse_head(head.strip_suffix("monsat")?);
 
-    let joined = JoinedText::new([&line[brace + 1..]].into_iter().chain(lines[index + 1..].iter().copied()));
+    let joined = JoinedText::new([&line[brace_offset + 1..]].into_iter().chain(lines[index + 1..].iter().copied()));
     let Some((entries, fields)) = joined.text.split_once('}') else { return Some(Err(Phrase::PrintedCutOff.into())) };
     let mut listing = Listing {
         command: head.map_or("ceph mon stat", |(command, ..)| command),
@@ -120,12 +120,12 @@ fn parse_head(head: &str) -> Option<(&'static str, u64, usize)> {
 }
 
 fn parse_fields(listing: &mut Listing, joined: &JoinedText, fields: &str) {
-    let field = |label: &str| fields.split_once(label).map(|(_, rest)| rest);
-    let ranked_field = |label: &str| joined.ranked_names(field(label)?, &listing.mons);
+    let text_after = |label: &str| fields.split_once(label).map(|(_, rest)| rest);
+    let ranked_field = |label: &str| joined.parse_ranked_names(text_after(label)?, &listing.mons);
     let (quorum, leader) = (ranked_field(",quorum"), ranked_field(",leader").and_then(|pairs| pairs.first().copied()));
-    listing.election_epoch = field("electionepoch").and_then(|rest| rest.split(',').next()?.parse().ok());
+    listing.election_epoch = text_after("electionepoch").and_then(|rest| rest.split(',').next()?.parse().ok());
     listing.disallowed =
-        field("disallowed_leaders:{").and_then(|rest| rest.split('}').next()).unwrap_or_default().into();
+        text_after("disallowed_leaders:{").and_then(|rest| rest.split('}').next()).unwrap_or_default().into();
     listing.leader = leader.map(|(_, index)| listing.mons[index].name.clone()).unwrap_or_default();
     listing.quorum = quorum.as_ref().map(|pairs| pairs.iter().map(|(rank, _)| Rank(*rank as u8)).collect::<RankSet>());
     let quorum = quorum.unwrap_or_default();

@@ -10,29 +10,30 @@ const UNASSIGNED_ADDRS: [&str; 2] = ["0.0.0.0:0", "[::]:0"];
 impl Listing {
     /// Gives every monitor a valid and distinct address, and adds a remark if that changes any.
     pub fn assign_placeholders(&mut self) {
-        let omitted = self.indices(str::is_empty);
-        if let Some(command) = self.omits_addresses.filter(|_| !omitted.is_empty()) {
+        let omitted_indices = self.indices_where(str::is_empty);
+        if let Some(command) = self.addressless_command.filter(|_| !omitted_indices.is_empty()) {
             self.remarks.insert(0, Phrase::PrintedNoAddresses.with("command", command));
-            omitted.into_iter().for_each(|index| self.assign(index, 0));
+            omitted_indices.into_iter().for_each(|index| self.assign_default_addr(index, 0));
         }
         // Addresses are often redacted: `x.x.x.11:6789/0`, `<ip>`, or the same one for every monitor.
-        let is_repeated = |addr: &str| self.indices(|other| addr_key(other) == addr_key(addr)).len() > 1;
-        let unusable =
-            self.indices(|addr| UNASSIGNED_ADDRS.contains(&addr) || addr_key(addr).1 == u128::MAX || is_repeated(addr));
-        if !unusable.is_empty() {
-            let is_new = unusable == self.indices(|addr| UNASSIGNED_ADDRS.contains(&addr));
-            self.remarks.push(if is_new { Phrase::GivenUnplaced } else { Phrase::GivenHidden }.into());
-            unusable.into_iter().for_each(|index| self.assign(index, index));
+        let is_repeated = |addr: &str| self.indices_where(|other| addr_key(other) == addr_key(addr)).len() > 1;
+        let unusable_indices = self.indices_where(|addr| {
+            UNASSIGNED_ADDRS.contains(&addr) || addr_key(addr).1 == u128::MAX || is_repeated(addr)
+        });
+        if !unusable_indices.is_empty() {
+            let is_new_cluster = unusable_indices == self.indices_where(|addr| UNASSIGNED_ADDRS.contains(&addr));
+            self.remarks.push(if is_new_cluster { Phrase::GivenUnplaced } else { Phrase::GivenHidden }.into());
+            unusable_indices.into_iter().for_each(|index| self.assign_default_addr(index, index));
         }
     }
 
-    fn indices(&self, predicate: impl Fn(&str) -> bool) -> Vec<usize> {
+    fn indices_where(&self, predicate: impl Fn(&str) -> bool) -> Vec<usize> {
         (0..self.mons.len()).filter(|index| predicate(&self.mons[*index].addr)).collect()
     }
 
     /// Gives the monitor at `index` the first unused default address, starting at `default_addr(first_candidate)`.
-    fn assign(&mut self, index: usize, first: usize) {
+    fn assign_default_addr(&mut self, index: usize, first_candidate: usize) {
         let is_free = |addr: &String| self.mons.iter().all(|mon| addr_key(&mon.addr) != addr_key(addr));
-        self.mons[index].addr = (first..).map(default_addr).find(is_free).unwrap_or_default();
+        self.mons[index].addr = (first_candidate..).map(default_addr).find(is_free).unwrap_or_default();
     }
 }

@@ -25,7 +25,7 @@ pub(crate) fn parse_dump(text: &str) -> DumpResult {
         } else if let Some(word) = value_after("election_strategy") {
             listing.edition = Edition::Modern;
             match listing.parse_number("election_strategy", word).map(strategy_from_number) {
-                Some(Ok(known)) => listing.strategy = known,
+                Some(Ok(strategy)) => listing.strategy = strategy,
                 Some(Err(message)) => error = Some(Err(message)),
                 None => {}
             }
@@ -53,11 +53,11 @@ fn parse_member_line(line: &str, listing: &mut Listing) -> Option<(usize, Member
     let name = rest.split([';', ' ']).next()?;
     let mut member = Member::new(name, addr.trim());
     for attribute in rest.split(';').skip(1) {
-        let mut number = |name, word| listing.parse_number(name, word).unwrap_or_default();
+        let mut parse_attribute = |name, word| listing.parse_number(name, word).unwrap_or_default();
         match attribute.trim().split_once(' ') {
             Some(("crush_location", location)) => member.location = Location::from_text(location),
-            Some(("priority", word)) => member.priority = number("priority", word),
-            Some(("weight", word)) => member.weight = number("weight", word),
+            Some(("priority", word)) => member.priority = parse_attribute("priority", word),
+            Some(("weight", word)) => member.weight = parse_attribute("weight", word),
             _ => {}
         }
     }

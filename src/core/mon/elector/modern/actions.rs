@@ -96,7 +96,7 @@ impl Owner {
 
     // -- Calls into the election logic
 
-    fn call_logic(&mut self, view: &Surroundings<'_>, call_logic: LogicCall<'_>, out: &mut Out<'_>) {
+    fn call_logic(&mut self, view: &Surroundings<'_>, call: LogicCall<'_>, out: &mut Out<'_>) {
         let rules = &view.monmap.rules;
         let tiebreaker = rules.tiebreaker;
         let logic_view = LogicView {
@@ -109,7 +109,7 @@ impl Owner {
             marked_down: tiebreaker.map_or(RankSet::EMPTY, |_| view.monmap.ranks_of(rules.marked_down)),
         };
         let mut effects = std::mem::take(&mut self.effect_buffer);
-        call_logic(&mut self.logic, &logic_view, &mut LogicOut { effects: &mut effects, path: out.path });
+        call(&mut self.logic, &logic_view, &mut LogicOut { effects: &mut effects, path: out.path });
         for effect in effects.drain(..) {
             self.translate_effect(view, effect, out);
         }
@@ -124,9 +124,9 @@ impl Owner {
             LogicEffect::TriggerNewElection => out.effect(ElectorEffect::StartElection),
             LogicEffect::ResetElection => out.effect(ElectorEffect::Bootstrap),
             LogicEffect::ProposeToPeers { epoch, scores } => {
-                let header = (epoch, view.supported.mon);
+                let epoch_and_features = (epoch, view.supported.mon);
                 for to in view.monmap.others(Some(view.me)).iter() {
-                    self.send(self.release, (to, ElectionOp::Propose), header, view, scores.clone(), out);
+                    self.send(self.release, (to, ElectionOp::Propose), epoch_and_features, view, scores.clone(), out);
                 }
             }
             LogicEffect::Start => {
@@ -155,18 +155,18 @@ impl Owner {
     ) -> ElectorResult {
         let mut features = Features { con: u64::MAX, mon: view.supported.mon };
         let mut min_release = self.release;
-        let mut all_known = true;
+        let mut all_voters_known = true;
         for voter in quorum.iter() {
             match self.peer_info.iter().find(|peer| peer.rank == voter) {
                 Some(peer) => {
                     features = features.and(peer.features);
                     min_release = min_release.min(peer.release);
                 }
-                None => all_known = false,
+                None => all_voters_known = false,
             }
         }
         out.path.take2(Branch::B4Features, quorum, min_release.0);
-        assert_that(all_known, Branch::B4Features, out)?;
+        assert_that(all_voters_known, Branch::B4Features, out)?;
         self.quorum_release = Some(min_release);
         cancel_timer(&mut self.timer_armed, out);
         let mut peons = quorum;
@@ -181,8 +181,8 @@ impl Owner {
         Ok(())
     }
 
-    fn scoring(&self, release: Release, stable: Option<ConnectionTracker>, out: &mut Out<'_>) -> Scoring {
-        Scoring { release, strategy: self.logic.strategy, live: self.outgoing_scores(out), stable }
+    fn build_scoring(&self, release: Release, frozen_scores: Option<ConnectionTracker>, out: &mut Out<'_>) -> Scoring {
+        Scoring { release, strategy: self.logic.strategy, live: self.outgoing_scores(out), stable: frozen_scores }
     }
 
     fn send(
@@ -191,7 +191,7 @@ impl Owner {
         (to, op): (Rank, ElectionOp),
         (epoch, mon_features): (u32, u64),
         view: &Surroundings<'_>,
-        stable: Option<ConnectionTracker>,
+        frozen_scores: Option<ConnectionTracker>,
         out: &mut Out<'_>,
     ) {
         let election = Election {
@@ -199,7 +199,7 @@ impl Owner {
             epoch,
             mon_features,
             monmap: Arc::clone(view.monmap),
-            scoring: Some(self.scoring(release, stable, out)),
+            scoring: Some(self.build_scoring(release, frozen_scores, out)),
         };
         out.effect(ElectorEffect::Send { to, election });
     }
@@ -217,8 +217,8 @@ impl Owner {
             return Ok(());
         }
         if let Some(scoring) = scoring {
-            let merge = self.merge_scores(&scoring.live, out);
-            out.path.take2(Branch::B2Merge, merge.replaced, merge.created);
+            let merge_result = self.merge_scores(&scoring.live, out);
+            out.path.take2(Branch::B2Merge, merge_result.replaced, merge_result.created);
         }
         if let Some(peer) = view.monmap.rank_of_addr(message.addr) {
             self.begin_peer_ping(&view.watch, peer, out);
@@ -232,9 +232,9 @@ impl Owner {
             ElectionOp::Ack => self.handle_ack(view, message, out),
             ElectionOp::Victory { .. } => self.handle_victory(view, message, out),
             ElectionOp::Nak { required_con } => {
-                let required = message.election.scoring.as_ref().map_or(0, |scoring| scoring.release.0);
-                if required > self.release.0 {
-                    out.path.take2(Branch::B7Release, required, self.release.0);
+                let required_release = message.election.scoring.as_ref().map_or(0, |scoring| scoring.release.0);
+                if required_release > self.release.0 {
+                    out.path.take2(Branch::B7Release, required_release, self.release.0);
                 } else {
                     out.path.take2(Branch::HandleNak2, required_con, message.election.mon_features);
                 }
@@ -254,19 +254,19 @@ impl Owner {
         let min_release = view.monmap.rules.min_release;
         if lacks_features(message.con_features, view.required.con) {
             out.path.take2(Branch::B3Con, message.con_features, view.required.con);
-            nak_old_peer(view, message, Some(self.scoring(min_release, None, out)), out);
+            nak_old_peer(view, message, Some(self.build_scoring(min_release, None, out)), out);
             return Ok(());
         }
         let scoring = message.election.scoring.as_ref();
         let peer_release = scoring.map_or(Release::LUMINOUS, |scoring| scoring.release);
         if peer_release < min_release {
             out.path.take2(Branch::B3Release, peer_release.0, min_release.0);
-            nak_old_peer(view, message, Some(self.scoring(min_release, None, out)), out);
+            nak_old_peer(view, message, Some(self.build_scoring(min_release, None, out)), out);
             return Ok(());
         }
         if lacks_features(mon_features, view.required.mon) {
             out.path.take2(Branch::B3Mon, mon_features, view.required.mon);
-            nak_old_peer(view, message, Some(self.scoring(min_release, None, out)), out);
+            nak_old_peer(view, message, Some(self.build_scoring(min_release, None, out)), out);
             // As in luminous, Ceph lacks a `return` here.
         }
         let scores = scoring.and_then(|scoring| scoring.stable.as_ref());
@@ -311,12 +311,12 @@ impl Owner {
         };
         let features = Features { con: quorum_features, mon: message.election.mon_features };
         let epoch = message.election.epoch;
-        let mut accepted = false;
+        let mut is_claim_accepted = false;
         let receive_claim = &mut |logic: &mut ElectionLogic, view: &LogicView, out: &mut LogicOut<'_>| {
-            accepted = logic.receive_victory_claim(view, message.from, epoch, out);
+            is_claim_accepted = logic.receive_victory_claim(view, message.from, epoch, out);
         };
         self.call_logic(view, receive_claim, out);
-        if !accepted {
+        if !is_claim_accepted {
             return Ok(());
         }
         self.quorum_release = message.election.scoring.as_ref().map(|scoring| scoring.release);

@@ -73,10 +73,10 @@ impl ElectionLogic {
             }
         }
         let margin = best_score - voted_score;
-        let ignore = self.last_voted_for == Some(best_scorer) || margin < self.ignore_propose_margin;
-        let branch = if ignore { Branch::AConn2 } else { Branch::AConn2On };
+        let should_ignore = self.last_voted_for == Some(best_scorer) || margin < self.ignore_propose_margin;
+        let branch = if should_ignore { Branch::AConn2 } else { Branch::AConn2On };
         out.path.take3(branch, best_scorer, self.last_voted_for, margin);
-        ignore
+        should_ignore
     }
 
     /// A-CBUMP: moves to a newer epoch, and withdraws this monitor's ack if it now outscores that candidate.
@@ -120,7 +120,9 @@ impl ElectionLogic {
         let beats_leader = beats(from_score, leader_score, leader_acked.is_some_and(|leader| from <= leader));
         let proposer_wins = from_score >= Real::ZERO && beats(from_score, my_score, from < me) && beats_leader;
         match leader_acked {
-            Some(leader) if leader != from && proposer_wins => self.consider_switching(view, from, leader, scores, out),
+            Some(leader) if leader != from && proposer_wins => {
+                self.consider_vote_switch(view, from, leader, scores, out)
+            }
             _ if proposer_wins || leader_acked == Some(from) => {
                 out.path.take3(Branch::AConn7a, from, leader_acked, from_score);
                 self.defer_with_scores(view, from, scores, Branch::AConn7a, out)
@@ -134,7 +136,7 @@ impl ElectionLogic {
 
     /// A-CONN-7b: handles a proposer that outscores the already acked `leader`. Switches the vote if the proposer also
     /// wins by the scores that `leader` sent. Otherwise starts a new round if it wins by the live scores.
-    fn consider_switching(
+    fn consider_vote_switch(
         &mut self,
         view: &LogicView,
         from: Rank,
@@ -143,8 +145,8 @@ impl ElectionLogic {
         out: &mut Out<'_>,
     ) -> ElectorResult {
         // These raw totals ignore the list of disallowed leaders.
-        let totals = |tracker: &ConnectionTracker| (tracker.total(Some(from)).0, tracker.total(Some(leader)).0);
-        let Some((from_score, leader_score)) = self.leader_tracker.as_ref().map(totals) else {
+        let total_scores = |tracker: &ConnectionTracker| (tracker.total(Some(from)).0, tracker.total(Some(leader)).0);
+        let Some((from_score, leader_score)) = self.leader_tracker.as_ref().map(total_scores) else {
             // An acked candidate has always sent its scores. Without them, Ceph would crash here.
             return out.assert_that(false, Branch::AConn7b1);
         };
@@ -152,7 +154,7 @@ impl ElectionLogic {
             out.path.take3(Branch::AConn7b1, leader, from_score, leader_score);
             return self.defer_with_scores(view, from, scores, Branch::AConn7b1, out);
         }
-        let (from_score, leader_score) = totals(&self.peer_tracker);
+        let (from_score, leader_score) = total_scores(&self.peer_tracker);
         if beats(from_score, leader_score, from < leader) {
             out.path.take3(Branch::AConn7b2, leader, from_score, leader_score);
             self.bump_epoch(self.epoch.wrapping_add(1), out)?;

@@ -222,9 +222,9 @@ impl ElectionLogic {
         out.path.take(Branch::AStart7);
         self.reset_stable_tracker(out);
         self.electing_me = true;
-        let mut others = RankSet::below(view.monitors);
-        others.remove(view.me);
-        out.path.take2(Branch::AStart8, self.epoch, others);
+        let mut peers = RankSet::below(view.monitors);
+        peers.remove(view.me);
+        out.path.take2(Branch::AStart8, self.epoch, peers);
         let uses_scores = self.strategy == Strategy::Connectivity;
         out.effect(LogicEffect::ProposeToPeers {
             epoch: self.epoch,

@@ -93,7 +93,7 @@ impl Pings {
         &mut self.peers[rank.index()]
     }
 
-    fn schedule(&mut self, deadline: Time, peer: Rank, is_dead: bool) {
+    fn schedule_check(&mut self, deadline: Time, peer: Rank, is_dead: bool) {
         self.checks.push(ScheduledCheck { deadline, peer, is_dead });
     }
 }
@@ -133,28 +133,32 @@ impl Owner {
 
     /// Sets the monitor's ping timer to the earliest scheduled check.
     pub(super) fn arm_ping_timer(&mut self, context: &Watch, out: &mut Out<'_>) {
-        let earliest = self.pings.checks.iter().map(|check| check.deadline).min();
-        if earliest == self.pings.timer_deadline {
+        let earliest_deadline = self.pings.checks.iter().map(|check| check.deadline).min();
+        if earliest_deadline == self.pings.timer_deadline {
             return;
         }
-        self.pings.timer_deadline = earliest;
+        self.pings.timer_deadline = earliest_deadline;
         out.effect(
-            earliest.map_or(ElectorEffect::CancelPing, |deadline| ElectorEffect::ArmPing(deadline.since(context.now))),
+            earliest_deadline
+                .map_or(ElectorEffect::CancelPing, |deadline| ElectorEffect::ArmPing(deadline.since(context.now))),
         );
     }
 
     /// Reports to the tracker that the link to `peer` was alive or dead for `duration`.
-    fn report_connection(&mut self, peer: Rank, duration: Span, alive: bool, out: &mut Out<'_>) {
+    fn report_connection(&mut self, peer: Rank, duration: Span, is_alive: bool, out: &mut Out<'_>) {
         let tracker = &mut self.logic.peer_tracker;
         let duration = Real::seconds(duration);
-        let should_persist =
-            if alive { tracker.report_live(Some(peer), duration) } else { tracker.report_dead(Some(peer), duration) };
+        let should_persist = if is_alive {
+            tracker.report_live(Some(peer), duration)
+        } else {
+            tracker.report_dead(Some(peer), duration)
+        };
         if tracker.rank == Some(peer) {
             out.path.take1(Branch::D2Own, peer);
         } else if tracker.rank.is_none() {
             out.path.take1(Branch::D2Unranked, peer);
         } else {
-            let branch = if alive { Branch::D2Live } else { Branch::D2Dead };
+            let branch = if is_alive { Branch::D2Live } else { Branch::D2Dead };
             out.path.take3(branch, peer, tracker.my_report.score(peer).unwrap_or(Real::ZERO), tracker.version);
         }
         if should_persist {
@@ -220,7 +224,7 @@ impl Owner {
         // were equal, the first check (B9-CHECK-3) would treat the ping as answered.
         self.pings.times_mut(peer).last_acked = Some(Time(context.now.0.saturating_sub(1)));
         if self.send_peer_ping(context, peer, out) {
-            self.pings.schedule(context.now + context.interval, peer, false);
+            self.pings.schedule_check(context.now + context.interval, peer, false);
         }
     }
 
@@ -243,11 +247,11 @@ impl Owner {
 
     fn run_due_checks(&mut self, context: &Watch, out: &mut Out<'_>) {
         self.pings.timer_deadline = None;
-        let (due, remaining) = std::mem::take(&mut self.pings.checks)
+        let (due_checks, remaining) = std::mem::take(&mut self.pings.checks)
             .into_iter()
-            .partition(|due: &ScheduledCheck| due.deadline <= context.now);
+            .partition(|check: &ScheduledCheck| check.deadline <= context.now);
         self.pings.checks = remaining;
-        for ScheduledCheck { peer, is_dead, .. } in due {
+        for ScheduledCheck { peer, is_dead, .. } in due_checks {
             if is_dead {
                 self.dead_ping(context, peer, out);
             } else {
@@ -265,9 +269,9 @@ impl Owner {
         if let Some(last_acked) = last_acked
             && last_acked + context.timeout < context.now
         {
-            let silence = context.now.since(last_acked);
-            out.path.take2(Branch::B9CheckDead, peer, silence.0);
-            self.report_connection(peer, silence, false, out);
+            let time_since_ack = context.now.since(last_acked);
+            out.path.take2(Branch::B9CheckDead, peer, time_since_ack.0);
+            self.report_connection(peer, time_since_ack, false, out);
             self.pings.times_mut(peer).last_acked = Some(context.now);
             self.begin_dead_ping(context, peer, out);
             return;
@@ -279,7 +283,7 @@ impl Owner {
             }
         }
         out.path.take1(Branch::B9CheckAgain, peer);
-        self.pings.schedule(context.now + context.interval, peer, false);
+        self.pings.schedule_check(context.now + context.interval, peer, false);
     }
 
     fn begin_dead_ping(&mut self, context: &Watch, peer: Rank, out: &mut Out<'_>) {
@@ -290,7 +294,7 @@ impl Owner {
         out.path.take1(Branch::B9BeginDead, peer);
         self.pings.live.remove(peer);
         self.pings.dead.insert(peer);
-        self.pings.schedule(context.now + context.timeout, peer, true);
+        self.pings.schedule_check(context.now + context.timeout, peer, true);
     }
 
     /// Lowers a dead peer's score. The peer is not pinged again until a message arrives from it.
@@ -300,14 +304,14 @@ impl Owner {
             return;
         }
         let last_acked = self.pings.times_mut(peer).last_acked.unwrap_or_default();
-        let silence = context.now.since(last_acked);
-        out.path.take2(Branch::B9Dead, peer, silence.0);
+        let time_since_ack = context.now.since(last_acked);
+        out.path.take2(Branch::B9Dead, peer, time_since_ack.0);
         if assert_that(!self.pings.live.contains(peer), Branch::B9Dead, out).is_err() {
             return;
         }
-        self.report_connection(peer, silence, false, out);
+        self.report_connection(peer, time_since_ack, false, out);
         self.pings.times_mut(peer).last_acked = Some(context.now);
-        self.pings.schedule(context.now + context.timeout, peer, true);
+        self.pings.schedule_check(context.now + context.timeout, peer, true);
     }
 
     fn handle_ping(&mut self, context: &Watch, from: Option<Rank>, ping: &Ping, out: &mut Out<'_>) {
@@ -348,16 +352,16 @@ impl Owner {
     /// C3: removes `ranks` from the scores and the ping state, highest first.
     fn remove_ranks(&mut self, context: &Watch, ranks: RankSet, new_rank: Option<Rank>, out: &mut Out<'_>) {
         let Some(new_rank) = new_rank else { return };
-        let (asserts_rank, old_rank) = (self.release < Release::TENTACLE, self.logic.peer_tracker.rank);
+        let (release_asserts_rank, old_rank) = (self.release < Release::TENTACLE, self.logic.peer_tracker.rank);
         for removed in (0..64).rev().map(Rank).filter(|rank| ranks.contains(*rank)) {
             // Skip this monitor's own rank: its entry was replaced, and the next bootstrap handles the rank change.
-            let own_rank = if asserts_rank { self.logic.peer_tracker.rank } else { old_rank };
+            let own_rank = if release_asserts_rank { self.logic.peer_tracker.rank } else { old_rank };
             if own_rank == Some(removed) {
                 continue;
             }
             out.path.take2(Branch::C3, removed, new_rank);
             let tracker = &mut self.logic.peer_tracker;
-            let result = if asserts_rank {
+            let result = if release_asserts_rank {
                 tracker.notify_rank_removed(removed, Some(new_rank))
             } else {
                 Ok(tracker.adopt_rank_after_removal(removed, new_rank))
@@ -381,21 +385,21 @@ impl Owner {
     /// set inherits that rank's scheduled checks. Timestamps are not shifted.
     fn shift_ranks_down(&mut self, context: &Watch, removed: Rank, out: &mut Out<'_>) {
         let last_rank = context.monitors as u8;
-        for old in (removed.0 + 1..=last_rank).map(Rank) {
-            let (new, next) = (Rank(old.0 - 1), Rank(old.0 + 1));
-            if self.pings.live.contains(old) {
-                self.pings.dead.remove(new);
-                self.begin_peer_ping(context, new, out);
-                if !self.pings.live.contains(next) {
-                    self.pings.live.remove(old);
+        for old_rank in (removed.0 + 1..=last_rank).map(Rank) {
+            let (shifted_rank, rank_above) = (Rank(old_rank.0 - 1), Rank(old_rank.0 + 1));
+            if self.pings.live.contains(old_rank) {
+                self.pings.dead.remove(shifted_rank);
+                self.begin_peer_ping(context, shifted_rank, out);
+                if !self.pings.live.contains(rank_above) {
+                    self.pings.live.remove(old_rank);
                 }
-            } else if self.pings.dead.contains(old) {
-                self.pings.live.remove(new);
-                self.begin_dead_ping(context, new, out);
-                if !self.pings.dead.contains(next) {
-                    self.pings.dead.remove(old);
+            } else if self.pings.dead.contains(old_rank) {
+                self.pings.live.remove(shifted_rank);
+                self.begin_dead_ping(context, shifted_rank, out);
+                if !self.pings.dead.contains(rank_above) {
+                    self.pings.dead.remove(old_rank);
                 }
-            } else if new == removed {
+            } else if shifted_rank == removed {
                 self.pings.live.remove(removed);
                 self.pings.dead.remove(removed);
             }

@@ -7,7 +7,7 @@ use super::terms::{
     COMMITS, CUT_MODE, DELAY, GROUPS, KINDS, LATENCY, LOCATION, LOSS, MON, MONS, MONS_OR_ALL, OFFSET, OPTIONAL_MON,
     STRATEGY, WITH_HOST,
 };
-use super::{Row, Shape, Syntax, find};
+use super::{Row, Shape, Syntax, find_field};
 use crate::mon::ClockOffset;
 use crate::scenario::format::print::Names;
 use crate::scenario::format::read::Mons;
@@ -193,26 +193,26 @@ pub fn text_name(name: &str) -> String {
 }
 
 pub fn parse(line: &mut Line) -> Result<Vec<Field>, DocError> {
-    let verb = line.word(Phrase::DocActionSuch)?;
+    let verb = line.next_word(Phrase::DocActionSuch)?;
     let mut name = verb.text.clone();
     if name == "quorum" {
-        let command = line.word(Phrase::DocExitOrEnter)?;
-        let known = ["exit", "enter"];
-        if !known.contains(&command.text.as_str()) {
-            return Err(DocError::unknown(command.position, Phrase::DocQuorumCommand, &command.text, &known));
+        let command = line.next_word(Phrase::DocExitOrEnter)?;
+        let quorum_commands = ["exit", "enter"];
+        if !quorum_commands.contains(&command.text.as_str()) {
+            return Err(DocError::unknown(command.position, Phrase::DocQuorumCommand, &command.text, &quorum_commands));
         }
         name = ["quorum_", &command.text].concat();
     }
     let Some(row) = ROWS.iter().find(|row| row.name == name) else {
         let text_names: Vec<String> = names().into_iter().map(text_name).collect();
-        let known: Vec<&str> = text_names.iter().map(String::as_str).collect();
-        return Err(DocError::unknown(verb.position, Phrase::DocAction, &name, &known));
+        let known_actions: Vec<&str> = text_names.iter().map(String::as_str).collect();
+        return Err(DocError::unknown(verb.position, Phrase::DocAction, &name, &known_actions));
     };
     let mut fields = vec![Field::new("do", verb.value(Data::Text(name)))];
     fields.extend(row.syntax.parse(line)?);
     // Accept `how` after any action here. `read` rejects it if the action does not support it.
-    if find(&fields, "how").is_none() && line.skip("how") {
-        let how = line.word(Phrase::DocHow)?.text_value();
+    if find_field(&fields, "how").is_none() && line.eat_unrecorded("how") {
+        let how = line.next_word(Phrase::DocHow)?.text_value();
         fields.push(Field::new("how", how));
     }
     Ok(fields)
@@ -222,32 +222,32 @@ pub fn parse(line: &mut Line) -> Result<Vec<Field>, DocError> {
 /// `at_ms`.
 pub fn read(node: &Node<'_>, mons: &Mons<'_>, outer_fields: &[&str]) -> Result<Action, DocError> {
     let verb = node.require("do")?;
-    let word = verb.text()?;
-    let unknown = || verb.unknown(Phrase::DocAction, word, &names());
-    let rows = || ROWS.iter().filter(|row| row.name == word);
-    let mut action_fields = rows().next().ok_or_else(unknown)?.syntax.field_names();
+    let action_name = verb.text()?;
+    let unknown_action_error = || verb.unknown_word_error(Phrase::DocAction, action_name, &names());
+    let matching_rows = || ROWS.iter().filter(|row| row.name == action_name);
+    let mut action_fields = matching_rows().next().ok_or_else(unknown_action_error)?.syntax.field_names();
     // For `latency` and `loss` the link is optional, so move the required value first for error messages.
     if action_fields.first() == Some(&"from") && matches!(action_fields.last(), Some(&("latency_ms" | "loss"))) {
         action_fields.rotate_right(1);
     }
-    node.check_fields_of(word, &[&["do"][..], &action_fields[..], outer_fields].concat())?;
-    for row in rows() {
+    node.check_fields_of(action_name, &[&["do"][..], &action_fields[..], outer_fields].concat())?;
+    for row in matching_rows() {
         if let Some(action) = (row.read)(node, mons)? {
             return Ok(action);
         }
     }
-    Err(unknown())
+    Err(unknown_action_error())
 }
 
-pub fn fields(action: &Action, names: &Names<'_>) -> Vec<Field> {
+pub fn to_fields(action: &Action, names: &Names<'_>) -> Vec<Field> {
     let (row, values) = values(action, names);
     let mut fields = vec![Field::new("do", row.name)];
-    fields.extend(row.fields(values));
+    fields.extend(row.named_fields(values));
     fields
 }
 
 pub fn format(fields: &[Field]) -> Option<String> {
-    let Data::Text(name) = &find(fields, "do")?.data else {
+    let Data::Text(name) = &find_field(fields, "do")?.data else {
         return None;
     };
     Some(ROWS.iter().find(|row| row.name == name)?.syntax.format(&text_name(name), fields))

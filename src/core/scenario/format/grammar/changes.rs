@@ -1,6 +1,6 @@
 //! The grammar of `compare` lines, each of which describes one [`Change`].
 
-use super::{Form, Syntax, actions, find};
+use super::{Form, Syntax, actions, find_field};
 use crate::mon::release::options::OPTIONS;
 use crate::mon::{Edition, Options};
 use crate::scenario::format::print::Names;
@@ -13,11 +13,11 @@ use crate::text::{Phrase, Strings};
 const NAMED_OPTION: Form = Form::Fields {
     names: &["option"],
     parse: |line| Ok(vec![Field::new("option", OPTION.parse(line)?)]),
-    format: |fields| OPTION.format_field("", find(fields, "option")?.fields()),
+    format: |fields| OPTION.format_field("", find_field(fields, "option")?.fields()),
 };
 
 /// The keywords that can follow `compare`, and their syntax. In JSON, the first term's field identifies the change.
-const ROWS: &[(&str, Syntax)] = &[
+const SYNTAX_BY_KEYWORD: &[(&str, Syntax)] = &[
     ("strategy", Syntax { form: "{strategy}", terms: &[("strategy", WORD)] }),
     ("edition", Syntax { form: "{edition}", terms: &[("edition", WORD)] }),
     ("monitors", Syntax { form: "{monitors}", terms: &[("monitors", VALUE)] }),
@@ -31,52 +31,57 @@ const ROWS: &[(&str, Syntax)] = &[
 ];
 
 pub fn names() -> Vec<&'static str> {
-    ROWS.iter().map(|(name, _)| *name).collect()
+    SYNTAX_BY_KEYWORD.iter().map(|(name, _)| *name).collect()
 }
 
 pub fn parse(line: &mut Line) -> Result<Vec<Field>, DocError> {
-    let word = line.word(Phrase::DocChangeSuch)?;
-    match ROWS.iter().find(|(name, _)| *name == word.text) {
+    let keyword = line.next_word(Phrase::DocChangeSuch)?;
+    match SYNTAX_BY_KEYWORD.iter().find(|(name, _)| *name == keyword.text) {
         Some((_, syntax)) => syntax.parse(line),
-        None => Err(DocError::unknown(word.position, Phrase::DocChange, &word.text, &names())),
+        None => Err(DocError::unknown(keyword.position, Phrase::DocChange, &keyword.text, &names())),
     }
 }
 
 pub fn format(fields: &[Field]) -> Option<String> {
-    let first = &fields.first()?.name;
-    let (name, syntax) = ROWS.iter().find(|(_, syntax)| syntax.terms[0].0 == first)?;
+    let first_field_name = &fields.first()?.name;
+    let (name, syntax) = SYNTAX_BY_KEYWORD.iter().find(|(_, syntax)| syntax.terms[0].0 == first_field_name)?;
     Some(syntax.format(name, fields))
 }
 
 pub fn read(node: &Node<'_>, mons: &Mons<'_>) -> Result<Change, DocError> {
     if node.get("without_ms").is_some() {
-        return Ok(Change::Without(read::time(node, "without_ms")?, actions::read(node, mons, &["without_ms"])?));
+        return Ok(Change::Without(read::read_time(node, "without_ms")?, actions::read(node, mons, &["without_ms"])?));
     }
     if node.get("do").is_some() || node.get("at_ms").is_some() {
-        return Ok(Change::With(read::time(node, "at_ms")?, actions::read(node, mons, &["at_ms"])?));
+        return Ok(Change::With(read::read_time(node, "at_ms")?, actions::read(node, mons, &["at_ms"])?));
     }
-    node.check_fields_of("compare", &ROWS.iter().map(|(_, syntax)| syntax.terms[0].0).collect::<Vec<_>>())?;
+    node.check_fields_of(
+        "compare",
+        &SYNTAX_BY_KEYWORD.iter().map(|(_, syntax)| syntax.terms[0].0).collect::<Vec<_>>(),
+    )?;
     let [field] = node.fields()? else {
         return Err(node.error(Phrase::DocOneChange));
     };
     let value = node.require(&field.name)?;
     Ok(match field.name.as_str() {
-        "strategy" => Change::Strategy(read::strategy(&value)?),
+        "strategy" => Change::Strategy(read::read_strategy(&value)?),
         "edition" => Change::Edition(Edition::ALL[value.choice_index(Phrase::DocEdition, &Edition::NAMES)?]),
         "monitors" => Change::Monitors(value.integer(Phrase::DocMonitorCount, 1, limits::MONS_MAX)? as usize),
-        "until_ms" => Change::Until(read::time(node, "until_ms")?),
+        "until_ms" => Change::Until(read::read_time(node, "until_ms")?),
         "real" => Change::Real(value.text()?.to_owned()),
-        "loss" => Change::Loss(read::share(&value)?),
-        "latency_ms" => read::latency_range(&value).map(|(shortest, longest)| Change::Latency(shortest, longest))?,
+        "loss" => Change::Loss(read::read_share(&value)?),
+        "latency_ms" => {
+            read::read_latency_range(&value).map(|(shortest, longest)| Change::Latency(shortest, longest))?
+        }
         _ => {
             let mut options = Options::default();
             read::options(&value, mons, &mut options)?;
-            let index = match value.fields()? {
+            let option_index = match value.fields()? {
                 [option] => OPTIONS.iter().position(|known| known.name == option.name),
                 _ => None,
             };
-            let index = index.ok_or_else(|| value.error(Phrase::DocOneChange))?;
-            Change::Option(index, OPTIONS[index].get(&options))
+            let option_index = option_index.ok_or_else(|| value.error(Phrase::DocOneChange))?;
+            Change::Option(option_index, OPTIONS[option_index].get(&options))
         }
     })
 }
@@ -102,8 +107,8 @@ pub fn check(node: &Node<'_>, change: &Change, scenario: &Scenario) -> Result<()
     }
 }
 
-pub fn fields(change: &Change, names: &Names<'_>) -> Vec<Field> {
-    let timed_action = |name, at, action| [vec![Field::new(name, at)], actions::fields(action, names)].concat();
+pub fn to_fields(change: &Change, names: &Names<'_>) -> Vec<Field> {
+    let timed_action = |name, at, action| [vec![Field::new(name, at)], actions::to_fields(action, names)].concat();
     let field = match change {
         Change::Edition(edition) => Field::new("edition", edition.name()),
         Change::Strategy(strategy) => Field::new("strategy", strategy.name()),

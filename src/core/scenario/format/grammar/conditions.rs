@@ -7,7 +7,7 @@ use super::terms::{
 use super::{Form, Row, Shape, Syntax};
 use crate::scenario::Condition;
 use crate::scenario::format::print::Names;
-use crate::scenario::format::read::{Mons, check_time_order, time};
+use crate::scenario::format::read::{Mons, check_time_order, read_time};
 use crate::scenario::format::text::{Kind, Line, object, push_field};
 use crate::scenario::syntax::{Data, DocError, Field, Node, Value};
 use crate::text::Phrase;
@@ -92,13 +92,13 @@ impl Row<Condition> {
     fn read_item(&self, node: &Node<'_>, mons: &Mons<'_>) -> Result<Condition, DocError> {
         match self.shape {
             Shape::Shorthand if node.as_text().is_some() => {}
-            Shape::Values if node.fields().is_ok() => return Err(node.expected(Phrase::DocText)),
+            Shape::Values if node.fields().is_ok() => return Err(node.expected_error(Phrase::DocText)),
             Shape::Values => {}
             _ => node.check_fields_of(self.name, &self.syntax.field_names())?,
         }
         let condition = (self.read)(node, mons)?;
         if node.get("from_ms").is_some() {
-            check_time_order(node, time(node, "from_ms")?, time(node, "to_ms")?)?;
+            check_time_order(node, read_time(node, "from_ms")?, read_time(node, "to_ms")?)?;
         }
         Ok(condition)
     }
@@ -118,12 +118,12 @@ pub fn read(node: &Node<'_>, mons: &Mons<'_>) -> Result<Vec<Condition>, DocError
     let mut conditions = Vec::new();
     for row in ROWS {
         let is_nullable = row.syntax.terms.iter().any(|(_, form)| form.is_nullable());
-        let value = node.get_or_null(row.field_name());
+        let value = node.get_including_null(row.field_name());
         let Some(value) = value.filter(|value| is_nullable || value.value.data != Data::Null) else {
             continue;
         };
         if row.shape != Shape::Once {
-            for item in value.items_or_one() {
+            for item in value.items_or_self() {
                 conditions.push(row.read_item(&item, mons)?);
             }
             continue;
@@ -138,15 +138,15 @@ pub fn read(node: &Node<'_>, mons: &Mons<'_>) -> Result<Vec<Condition>, DocError
 }
 
 pub fn parse_expect(line: &mut Line) -> Result<Vec<Field>, DocError> {
-    let name = if line.eat("at") {
+    let time_field = if line.eat("at") {
         "at_ms"
     } else if line.eat("by") {
         "by_ms"
     } else {
         return Err(line.expected(Phrase::DocWhen));
     };
-    let mut fields = vec![Field::new(name, line.time(Phrase::DocTime)?)];
-    let position = line.place();
+    let mut fields = vec![Field::new(time_field, line.parse_time(Phrase::DocTime)?)];
+    let position = line.position();
     if line.eat("never") {
         fields.push(Field::new("never", Value::new(position, Data::Bool(true))));
     }
@@ -158,12 +158,12 @@ pub fn parse_expect(line: &mut Line) -> Result<Vec<Field>, DocError> {
 }
 
 fn parse_condition(line: &mut Line, fields: &mut Vec<Field>) -> Result<(), DocError> {
-    let word = line.word(Phrase::DocConditionSuch)?;
+    let word = line.next_word(Phrase::DocConditionSuch)?;
     let (position, name) = (word.position, word.text.as_str());
-    let mut rows = ROWS.iter().filter(|row| keyword(row.name) == name);
-    let has_operator =
+    let mut candidate_rows = ROWS.iter().filter(|row| keyword(row.name) == name);
+    let matches_operator =
         |row: &&&Row<Condition>| row.syntax.form.split(' ').next() == line.peek().map(|token| &*token.text);
-    let Some(row) = rows.clone().find(has_operator).or_else(|| rows.next()) else {
+    let Some(row) = candidate_rows.clone().find(matches_operator).or_else(|| candidate_rows.next()) else {
         return Err(if word.kind == Kind::Bare {
             DocError::unknown(position, Phrase::DocCondition, name, CONDITIONS)
         } else {
@@ -222,7 +222,7 @@ fn format_condition(row: &Row<Condition>, value: &Value) -> String {
 
 pub fn to_field(condition: &Condition, names: &Names<'_>) -> Field {
     let (row, values) = values(condition, names);
-    let mut fields = row.fields(values);
+    let mut fields = row.named_fields(values);
     let value = match (row.shape, fields.len()) {
         (_, 0) => true.into(),
         (Shape::Once | Shape::Values | Shape::Shorthand, 1) => fields.remove(0).value,

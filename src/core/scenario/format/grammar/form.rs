@@ -45,31 +45,31 @@ impl Form {
     }
 
     pub fn parse(self, line: &mut Line) -> Result<Value, DocError> {
-        let position = line.place();
+        let position = line.position();
         let data = match self {
-            Self::Word(expected) | Self::Text(expected) => return Ok(line.word(expected)?.text_value()),
-            Self::Invariant => return Ok(line.word(Phrase::DocInvariantSuch)?.text_value()),
+            Self::Word(expected) | Self::Text(expected) => return Ok(line.next_word(expected)?.text_value()),
+            Self::Invariant => return Ok(line.next_word(Phrase::DocInvariantSuch)?.text_value()),
             Self::Quoted(expected) => {
-                let text = line.word(expected)?;
+                let text = line.next_word(expected)?;
                 return if text.kind == Kind::Quoted { Ok(text.text_value()) } else { Err(text.expected(expected)) };
             }
-            Self::Scalar(expected) => return Ok(line.word(expected)?.scalar()),
-            Self::Time(expected) => return line.time(expected),
-            Self::Offset => return line.offset(),
-            Self::Latency => match line.range(Phrase::DocLatency)? {
+            Self::Scalar(expected) => return Ok(line.next_word(expected)?.to_scalar()),
+            Self::Time(expected) => return line.parse_time(expected),
+            Self::Offset => return line.parse_offset(),
+            Self::Latency => match line.parse_time_range(Phrase::DocLatency)? {
                 (min, Some(max)) => Data::List(vec![min, max]),
                 (single, None) => return Ok(single),
             },
             Self::MonOrNone if line.eat("none") => Data::Null,
-            Self::Mon | Self::MonOrNone => return line.mon(),
-            Self::Mons(stop_words) => Data::List(line.non_empty_mons(stop_words)?),
-            Self::Words => Data::List(line.non_empty_mons(&[])?),
-            Self::MonsOrAll => match line.list(STOP_WORDS, Line::mon)? {
+            Self::Mon | Self::MonOrNone => return line.parse_mon(),
+            Self::Mons(stop_words) => Data::List(line.parse_non_empty_mons(stop_words)?),
+            Self::Words => Data::List(line.parse_non_empty_mons(&[])?),
+            Self::MonsOrAll => match line.parse_list(STOP_WORDS, Line::parse_mon)? {
                 mons if mons.is_empty() => Data::Null,
                 mons => Data::List(mons),
             },
             Self::Kinds => {
-                let kinds = line.list(STOP_WORDS, |line| Self::Word(Phrase::DocKindSuch).parse(line))?;
+                let kinds = line.parse_list(STOP_WORDS, |line| Self::Word(Phrase::DocKindSuch).parse(line))?;
                 if kinds.is_empty() {
                     return Err(line.expected(Phrase::DocKindSuch));
                 }
@@ -94,12 +94,12 @@ impl Form {
     pub fn format_field(self, name: &str, fields: &[Field]) -> Option<String> {
         match self {
             Self::Fields { format, .. } => format(fields),
-            _ => find(fields, name).map(|value| self.format(value)),
+            _ => find_field(fields, name).map(|value| self.format(value)),
         }
     }
 
     pub fn format(self, value: &Value) -> String {
-        let join = |form: Self, items: &[Value], separator| {
+        let format_list = |form: Self, items: &[Value], separator| {
             items.iter().map(|item| form.format(item)).collect::<Vec<_>>().join(separator)
         };
         match (self, &value.data) {
@@ -119,9 +119,9 @@ impl Form {
                 [sign, &format_duration(magnitude.scaled(1_000).unwrap_or_default())].concat()
             }
             (Self::Latency, Data::List(bounds)) if bounds[0].data == bounds[1].data => self.format(&bounds[0]),
-            (Self::Latency, Data::List(bounds)) => join(self, bounds, ".."),
-            (Self::Groups, Data::List(groups)) => join(Self::Mon, groups, " | "),
-            (_, Data::List(items)) => join(self, items, " "),
+            (Self::Latency, Data::List(bounds)) => format_list(self, bounds, ".."),
+            (Self::Groups, Data::List(groups)) => format_list(Self::Mon, groups, " | "),
+            (_, Data::List(items)) => format_list(self, items, " "),
             (Self::Text(_) | Self::Quoted(_), Data::Text(text)) => quote(text),
             (Self::Mon | Self::MonOrNone | Self::Mons(_) | Self::MonsOrAll, Data::Text(name)) => disambiguate(name),
             (_, Data::Text(text)) => text.clone(),
@@ -132,7 +132,7 @@ impl Form {
     }
 }
 
-pub fn find<'a>(fields: &'a [Field], name: &str) -> Option<&'a Value> {
+pub fn find_field<'a>(fields: &'a [Field], name: &str) -> Option<&'a Value> {
     let field = fields.iter().find(|field| field.name == name);
     field.map(|field| &field.value)
 }

@@ -1,7 +1,7 @@
 //! Grammar terms for links and messages, each of which maps to several JSON fields.
 
 use super::terms::{KIND, Term};
-use super::{Form, find};
+use super::{Form, find_field};
 use crate::mon::MonId;
 use crate::scenario::format::keywords::STOP_WORDS;
 use crate::scenario::format::read::Mons;
@@ -36,7 +36,7 @@ pub const OPTIONAL_LINK: Term<Option<HealLink>> = Term::new(
 
 /// An optional link that must be bidirectional. `None` means the whole network.
 pub const TWO_WAY_LINK: Term<Option<(MonId, MonId)>> = Term::new(
-    link_form(|line| if line.is_operator_second() { parse_link(line) } else { Ok(Vec::new()) }),
+    link_form(|line| if line.is_second_token_operator() { parse_link(line) } else { Ok(Vec::new()) }),
     |node, mons| {
         if let Some(both) = node.get("both")
             && !both.bool()?
@@ -56,24 +56,24 @@ const fn link_form(parse: ParseFn) -> Form {
         names: &["from", "to", "both"],
         parse,
         format: |fields| {
-            let mon = |name| Some(Form::Mon.format(find(fields, name)?));
-            let operator = if find(fields, "both")?.data == Data::Bool(true) { "-" } else { "->" };
-            Some(format!("{} {operator} {}", mon("from")?, mon("to")?))
+            let format_field = |name| Some(Form::Mon.format(find_field(fields, name)?));
+            let operator = if find_field(fields, "both")?.data == Data::Bool(true) { "-" } else { "->" };
+            Some(format!("{} {operator} {}", format_field("from")?, format_field("to")?))
         },
     }
 }
 
 fn parse_link(line: &mut Line) -> Result<Vec<Field>, DocError> {
-    let from = line.mon()?;
-    let position = line.place();
-    let both = line.eat("-");
-    if !both && !line.eat("->") {
+    let from = line.parse_mon()?;
+    let position = line.position();
+    let is_two_way = line.eat("-");
+    if !is_two_way && !line.eat("->") {
         return Err(line.expected(Phrase::DocLinkSign));
     }
     Ok(vec![
         Field::new("from", from),
-        Field::new("to", line.mon()?),
-        Field::new("both", Value::new(position, Data::Bool(both))),
+        Field::new("to", line.parse_mon()?),
+        Field::new("both", Value::new(position, Data::Bool(is_two_way))),
     ])
 }
 
@@ -81,11 +81,11 @@ fn read_link(node: &Node<'_>, mons: &Mons<'_>) -> Result<Option<HealLink>, DocEr
     if node.get("from").is_none() && node.get("to").is_none() {
         return node.get("both").map_or(Ok(None), |both| Err(both.error(Phrase::DocBoth)));
     }
-    let (from, to) = (mons.mon(&node.require("from")?)?, mons.mon(&node.require("to")?)?);
+    let (from, to) = (mons.resolve(&node.require("from")?)?, mons.resolve(&node.require("to")?)?);
     if from == to {
         return Err(node.require("to")?.error(Phrase::DocSelfLink));
     }
-    Ok(Some(HealLink { from, to, both: node.flag("both")? }))
+    Ok(Some(HealLink { from, to, both: node.read_flag("both")? }))
 }
 
 /// A reference to one message, such as `propose 2 -> 4 #3`.
@@ -94,9 +94,9 @@ pub const MESSAGE: Term<Address> = Term::new(
         names: &["message", "from", "to", "ordinal"],
         parse: parse_message,
         format: |fields| {
-            let mon = |name| Some(Form::Mon.format(find(fields, name)?));
-            let kind = KIND.form.format(find(fields, "message")?);
-            Some(format!("{kind} {} -> {} #{}", mon("from")?, mon("to")?, mon("ordinal")?))
+            let format_field = |name| Some(Form::Mon.format(find_field(fields, name)?));
+            let kind = KIND.form.format(find_field(fields, "message")?);
+            Some(format!("{kind} {} -> {} #{}", format_field("from")?, format_field("to")?, format_field("ordinal")?))
         },
     },
     |node, mons| {
@@ -117,10 +117,10 @@ pub const MESSAGE: Term<Address> = Term::new(
 );
 
 fn parse_message(line: &mut Line) -> Result<Vec<Field>, DocError> {
-    let (kind, from) = (KIND.form.parse(line)?, line.mon()?);
+    let (kind, from) = (KIND.form.parse(line)?, line.parse_mon()?);
     line.require("->")?;
-    let to = line.mon()?;
-    let token = line.word(Phrase::DocOrdinalSuch)?;
+    let to = line.parse_mon()?;
+    let token = line.next_word(Phrase::DocOrdinalSuch)?;
     let number = token.text.strip_prefix('#').and_then(Number::parse);
     let number = number.ok_or_else(|| token.expected(Phrase::DocOrdinalSuch))?;
     Ok(vec![

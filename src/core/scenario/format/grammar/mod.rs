@@ -8,7 +8,7 @@ mod form;
 mod links;
 mod terms;
 
-pub(super) use form::{Form, find};
+pub(super) use form::{Form, find_field};
 
 use super::read::Mons;
 use super::text::Line;
@@ -21,14 +21,14 @@ pub(super) struct Syntax {
     pub(super) terms: &'static [(&'static str, Form)],
 }
 
-enum Part {
-    Word(&'static str),
+enum TemplatePart {
+    Literal(&'static str),
     /// A field's introducing keyword, JSON name and syntax. The field is optional if it has a keyword.
     Field(Option<&'static str>, &'static str, Form),
 }
 
 impl Syntax {
-    fn parts(&self) -> impl Iterator<Item = Part> + use<> {
+    fn template_parts(&self) -> impl Iterator<Item = TemplatePart> + use<> {
         let terms = self.terms;
         let mut words = self.form.split_whitespace();
         std::iter::from_fn(move || {
@@ -38,22 +38,22 @@ impl Syntax {
                 None => (None, word),
             };
             let Some(name) = word.strip_prefix('{') else {
-                return Some(Part::Word(word));
+                return Some(TemplatePart::Literal(word));
             };
             let name = name.trim_end_matches(['}', ']']);
             let (_, form) = terms.iter().find(|(term, _)| *term == name)?;
-            Some(Part::Field(prefix, name, *form))
+            Some(TemplatePart::Field(prefix, name, *form))
         })
     }
 
     /// Returns the JSON field names, in template order.
     fn field_names(&self) -> Vec<&'static str> {
         let mut names = Vec::new();
-        for part in self.parts() {
+        for part in self.template_parts() {
             match part {
-                Part::Field(_, _, Form::Fields { names: nested, .. }) => names.extend(nested),
-                Part::Field(_, name, _) => names.push(name),
-                Part::Word(_) => {}
+                TemplatePart::Field(_, _, Form::Fields { names: nested_names, .. }) => names.extend(nested_names),
+                TemplatePart::Field(_, name, _) => names.push(name),
+                TemplatePart::Literal(_) => {}
             }
         }
         names
@@ -61,11 +61,11 @@ impl Syntax {
 
     pub(super) fn parse(&self, line: &mut Line) -> Result<Vec<Field>, DocError> {
         let mut fields = Vec::new();
-        for part in self.parts() {
+        for part in self.template_parts() {
             match part {
-                Part::Word(word) => line.require(word)?,
-                Part::Field(Some(word), ..) if !line.eat(word) => {}
-                Part::Field(_, name, form) => push_argument(&mut fields, name, form, form.parse(line)?),
+                TemplatePart::Literal(word) => line.require(word)?,
+                TemplatePart::Field(Some(word), ..) if !line.eat(word) => {}
+                TemplatePart::Field(_, name, form) => push_argument(&mut fields, name, form, form.parse(line)?),
             }
         }
         Ok(fields)
@@ -74,10 +74,10 @@ impl Syntax {
     /// Formats `keyword` followed by its arguments, which are taken from `fields`.
     pub(super) fn format(&self, keyword: &str, fields: &[Field]) -> String {
         let mut words = vec![keyword.to_owned()];
-        for part in self.parts() {
+        for part in self.template_parts() {
             match part {
-                Part::Word(word) => words.push(word.to_owned()),
-                Part::Field(prefix, name, form) => {
+                TemplatePart::Literal(word) => words.push(word.to_owned()),
+                TemplatePart::Field(prefix, name, form) => {
                     if let Some(text) = form.format_field(name, fields) {
                         words.extend(prefix.map(str::to_owned));
                         words.push(text);
@@ -111,14 +111,14 @@ struct Row<M: 'static> {
 }
 
 impl<M> Row<M> {
-    fn fields(&self, values: Vec<Value>) -> Vec<Field> {
-        let order = self.syntax.field_names();
+    fn named_fields(&self, values: Vec<Value>) -> Vec<Field> {
+        let field_order = self.syntax.field_names();
         let mut fields = Vec::new();
         for ((name, form), value) in self.syntax.terms.iter().zip(values) {
             push_argument(&mut fields, name, *form, value);
         }
         fields.sort_by_cached_key(|field| {
-            let index = order.iter().position(|name| *name == field.name);
+            let index = field_order.iter().position(|name| *name == field.name);
             index.map_or(0, |index| index as u64 + 1)
         });
         fields

@@ -6,7 +6,9 @@ use crate::mon::branches::BRANCHES;
 use crate::mon::{Branch, ClockOffset, Kind, LeaseState, MonId, RankSet, Span, Time};
 use crate::scenario::format::keywords::STOP_WORDS;
 use crate::scenario::format::print::Names;
-use crate::scenario::format::read::{Mons, check_location, is_null_or_none, latency_range, share, strategy};
+use crate::scenario::format::read::{
+    Mons, check_location, is_null_or_none, read_latency_range, read_share, read_strategy,
+};
 use crate::scenario::syntax::{Data, DocError, Node, Number, Value, closest_match};
 use crate::scenario::{How, Share, StateName, Strategy, limits};
 use crate::text::Phrase;
@@ -65,18 +67,18 @@ pub const MONMAP_EPOCH: Term<u32> = integer_term!(DocMonmapEpoch, DocMonmapEpoch
 pub const COMMITS: Term<u32> = integer_term!(DocCommits, DocCommits, 1, limits::COMMITS_MAX);
 pub const VERSION: Term<u64> = integer_term!(DocPaxosVersion, DocPaxosVersion, 0, limits::VERSION_MAX);
 
-pub const MON: Term<MonId> = Term::new(Form::Mon, |node, mons| mons.mon(node), |id, names| names.mon_value(*id));
+pub const MON: Term<MonId> = Term::new(Form::Mon, |node, mons| mons.resolve(node), |id, names| names.mon_value(*id));
 
 pub const OPTIONAL_MON: Term<Option<MonId>> = Term::new(
     Form::Mon,
-    |node, mons| mons.mon(node).map(Some),
+    |node, mons| mons.resolve(node).map(Some),
     |id, names| id.map_or(Data::Null.into(), |id| names.mon_value(id)),
 )
 .with_default(|| None);
 
 pub const MON_OR_NONE: Term<Option<MonId>> = Term::new(
     Form::MonOrNone,
-    |node, mons| (!is_null_or_none(node)).then(|| mons.mon(node)).transpose(),
+    |node, mons| (!is_null_or_none(node)).then(|| mons.resolve(node)).transpose(),
     OPTIONAL_MON.to_value,
 );
 
@@ -84,31 +86,31 @@ pub const LEADER: Term<Option<MonId>> = MON_OR_NONE.with_default(|| None);
 
 pub const MONS: Term<Vec<MonId>> = Term::new(
     Form::Mons(STOP_WORDS),
-    |node, mons| mons.mons(node),
-    |ids, names| one_or_list(ids.iter().map(|id| names.mon_value(*id))),
+    |node, mons| mons.resolve_list(node),
+    |ids, names| collapse_list(ids.iter().map(|id| names.mon_value(*id))),
 );
 
 pub const MONS_OR_ALL: Term<Vec<MonId>> = Term::new(Form::MonsOrAll, MONS.read, MONS.to_value).with_default(Vec::new);
 
 pub const RANKS: Term<RankSet> = Term::new(
     Form::Mons(CONDITIONS),
-    |node, mons| Ok(mons.mons(node)?.into_iter().map(|id| mons.rank(id)).collect()),
-    |ranks, names| ranks.iter().map(|rank| names.id(rank)).map(|id| names.mon_value(id)).collect(),
+    |node, mons| Ok(mons.resolve_list(node)?.into_iter().map(|id| mons.rank(id)).collect()),
+    |ranks, names| ranks.iter().map(|rank| names.mon_with_rank(rank)).map(|id| names.mon_value(id)).collect(),
 );
 
 pub const GROUPS: Term<Vec<Vec<MonId>>> = Term::new(
     Form::Groups,
     |node, mons| {
-        let (mut groups, mut seen) = (Vec::new(), Vec::new());
+        let (mut groups, mut seen_mons) = (Vec::new(), Vec::new());
         for group in node.items()? {
             for mon in group.items()? {
-                let id = mons.mon(&mon)?;
-                if seen.contains(&id) {
+                let id = mons.resolve(&mon)?;
+                if seen_mons.contains(&id) {
                     return Err(mon.error(Phrase::DocTwoSides));
                 }
-                seen.push(id);
+                seen_mons.push(id);
             }
-            groups.push(mons.mons(&group)?);
+            groups.push(mons.resolve_list(&group)?);
         }
         if groups.len() < 2 {
             return Err(node.error(Phrase::DocOneGroup));
@@ -133,17 +135,17 @@ pub const KIND: Term<Kind> = Term::new(
 pub const KINDS: Term<Vec<Kind>> = Term::new(
     Form::Kinds,
     |node, mons| {
-        let kinds: Vec<Kind> = node.items_or_one().map(|kind| (KIND.read)(&kind, mons)).collect::<Result<_, _>>()?;
+        let kinds: Vec<Kind> = node.items_or_self().map(|kind| (KIND.read)(&kind, mons)).collect::<Result<_, _>>()?;
         if kinds.is_empty() {
-            return Err(node.expected(Phrase::DocSomeKind));
+            return Err(node.expected_error(Phrase::DocSomeKind));
         }
         Ok(kinds)
     },
-    |kinds, _| one_or_list(kinds.iter().map(|kind| kind.name().into())),
+    |kinds, _| collapse_list(kinds.iter().map(|kind| kind.name().into())),
 );
 
 pub const STRATEGY: Term<Strategy> =
-    Term::new(Form::Word(Phrase::DocStrategy), |node, _| strategy(node), |strategy, _| strategy.name().into());
+    Term::new(Form::Word(Phrase::DocStrategy), |node, _| read_strategy(node), |strategy, _| strategy.name().into());
 
 pub const LOCATION: Term<String> = Term::new(
     Form::Word(Phrase::DocLocation),
@@ -157,19 +159,19 @@ pub const LOCATION: Term<String> = Term::new(
 
 pub const INSTANT: Term<Time> = Term::new(
     Form::Time(Phrase::DocTime),
-    |node, _| Ok(Time(node.micros(Phrase::DocTime, limits::TIME_MAX)?)),
+    |node, _| Ok(Time(node.read_micros(Phrase::DocTime, limits::TIME_MAX)?)),
     |at, _| (*at).into(),
 );
 
 pub const DURATION: Term<Span> = Term::new(
     Form::Time(Phrase::DocLength),
-    |node, _| Ok(Span(node.micros(Phrase::DocOutage, limits::TIME_MAX)?)),
+    |node, _| Ok(Span(node.read_micros(Phrase::DocOutage, limits::TIME_MAX)?)),
     |span, _| (*span).into(),
 );
 
 pub const DELAY: Term<Span> = Term::new(
     Form::Time(Phrase::DocHowMuchLater),
-    |node, _| Ok(Span(node.micros(Phrase::DocDelay, limits::LATENCY_MAX)?)),
+    |node, _| Ok(Span(node.read_micros(Phrase::DocDelay, limits::LATENCY_MAX)?)),
     |span, _| (*span).into(),
 );
 
@@ -177,10 +179,10 @@ pub const OFFSET: Term<ClockOffset> = Term::new(
     Form::Offset,
     |node, _| {
         let (is_negative, magnitude) =
-            node.as_number().ok_or_else(|| node.expected(Phrase::DocOffsetMillis))?.split_sign();
-        let ms = magnitude.as_whole().ok_or_else(|| node.expected(Phrase::DocOffsetMillis))?;
+            node.as_number().ok_or_else(|| node.expected_error(Phrase::DocOffsetMillis))?.split_sign();
+        let ms = magnitude.as_whole().ok_or_else(|| node.expected_error(Phrase::DocOffsetMillis))?;
         let ms = i32::try_from(ms).ok().filter(|ms| *ms <= ClockOffset::MAX.as_ms());
-        let ms = ms.ok_or_else(|| node.expected(Phrase::DocOffsetLimit))?;
+        let ms = ms.ok_or_else(|| node.expected_error(Phrase::DocOffsetLimit))?;
         Ok(ClockOffset::from_ms(if is_negative { -ms } else { ms }))
     },
     |offset, _| {
@@ -197,13 +199,13 @@ pub const LEASE: Term<LeaseState> = Term::new(
 
 pub const LATENCY: Term<(Span, Span)> = Term::new(
     Form::Latency,
-    |node, _| latency_range(node),
+    |node, _| read_latency_range(node),
     |(shortest, longest), _| [*shortest, *longest].into_iter().collect(),
 );
 
 pub const LOSS: Term<Share> = Term::new(
     Form::Scalar(Phrase::DocHowMuchLost),
-    |node, _| share(node),
+    |node, _| read_share(node),
     |share, _| Number::millionths(share.0.into()).into(),
 );
 
@@ -230,8 +232,8 @@ pub const BRANCH: Term<Branch> = Term::new(
         Branch::from_id(text).ok_or_else(|| {
             let ids: Vec<&str> = BRANCHES.iter().map(|branch| branch.id()).collect();
             match closest_match(text, &ids) {
-                Some(_) => node.unknown(Phrase::DocBranch, text, &ids),
-                None => node.expected(Phrase::DocBranchId),
+                Some(_) => node.unknown_word_error(Phrase::DocBranch, text, &ids),
+                None => node.expected_error(Phrase::DocBranchId),
             }
         })
     },
@@ -248,14 +250,14 @@ pub const INVARIANT: Term<Option<String>> = Term::new(
         let number = text.strip_prefix("SAFE-").map(|rest| rest.trim_end_matches(['a', 'b', 'c']));
         match number.and_then(|digits| digits.parse::<u8>().ok()) {
             Some(1..=11) if text.len() <= 8 => Ok(Some(text.to_owned())),
-            _ => Err(node.expected(Phrase::DocInvariant)),
+            _ => Err(node.expected_error(Phrase::DocInvariant)),
         }
     },
     |id, _| id.as_deref().unwrap_or("none").into(),
 );
 
 /// Returns null for no items, the item itself for one, and a list for more.
-fn one_or_list(items: impl Iterator<Item = Value>) -> Value {
+fn collapse_list(items: impl Iterator<Item = Value>) -> Value {
     let mut items: Vec<Value> = items.collect();
     match items.len() {
         0 => Data::Null.into(),

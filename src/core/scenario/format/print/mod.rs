@@ -13,19 +13,19 @@ use crate::scenario::{Action, Change, Expect, MonSpec, Scenario, default_name};
 impl Scenario {
     /// Formats the scenario in the text format.
     pub fn to_text(&self) -> String {
-        text::print(value::scenario(&Names { is_text_format: true, ..Names::new(self) }).fields(), self)
+        text::print(value::encode_scenario(&Names { is_text_format: true, ..Names::new(self) }).fields(), self)
     }
 
     /// Like [`Self::to_text`], but refers to monitors by name, as the page does.
     pub(crate) fn to_named_text(&self) -> String {
-        text::print(value::scenario(&Names::by_name(self)).fields(), self)
+        text::print(value::encode_scenario(&Names::by_name(self)).fields(), self)
     }
 
     /// Like [`Self::action_line`], but refers to monitors by name.
     pub(crate) fn named_action_line(&self, at: Time, action: &Action) -> String {
         text::format_statement(
             "at",
-            &[vec![Field::new("at_ms", at)], actions::fields(action, &Names::by_name(self))].concat(),
+            &[vec![Field::new("at_ms", at)], actions::to_fields(action, &Names::by_name(self))].concat(),
         )
     }
 
@@ -38,7 +38,7 @@ impl Scenario {
     /// Formats an action without its time, such as `kill 0`.
     #[doc(hidden)]
     pub fn action_words(&self, action: &Action) -> String {
-        actions::format(&actions::fields(action, &Names::new(self))).unwrap_or_default()
+        actions::format(&actions::to_fields(action, &Names::new(self))).unwrap_or_default()
     }
 
     /// Formats an action as a line of the text format, such as `at 12s kill 0`.
@@ -50,12 +50,12 @@ impl Scenario {
     /// Formats the arguments of a `compare` line, such as `option mon_lease 2s`.
     #[doc(hidden)]
     pub fn change_words(&self, change: &Change) -> String {
-        changes::format(&changes::fields(change, &Names::new(self))).unwrap_or_default()
+        changes::format(&changes::to_fields(change, &Names::new(self))).unwrap_or_default()
     }
 
     #[doc(hidden)]
     pub fn to_value(&self) -> Value {
-        value::scenario(&Names::new(self))
+        value::encode_scenario(&Names::new(self))
     }
 
     /// Formats the scenario as JSON.
@@ -66,14 +66,14 @@ impl Scenario {
 
 /// Like [`Scenario::action_words`], but refers to monitors by name.
 pub fn named_action_text(scenario: &Scenario, action: &Action) -> String {
-    actions::format(&actions::fields(action, &Names::by_name(scenario))).unwrap_or_default()
+    actions::format(&actions::to_fields(action, &Names::by_name(scenario))).unwrap_or_default()
 }
 
 /// Prints references to monitors: by initial rank if all members have default names, and by name otherwise. A monitor
 /// outside the initial monmap is always printed by name.
 pub struct Names<'a> {
     scenario: &'a Scenario,
-    by_rank: Vec<MonId>,
+    mons_by_rank: Vec<MonId>,
     uses_ranks: bool,
     is_text_format: bool,
 }
@@ -83,7 +83,7 @@ impl<'a> Names<'a> {
         let has_default_name = |(index, mon): (usize, &MonSpec)| !mon.seat || mon.name == default_name(index);
         Self {
             scenario,
-            by_rank: scenario.by_rank(),
+            mons_by_rank: scenario.by_rank(),
             uses_ranks: scenario.monitors.iter().enumerate().all(has_default_name),
             is_text_format: false,
         }
@@ -102,14 +102,15 @@ impl<'a> Names<'a> {
         mon.map_or("", |mon| mon.name.as_str())
     }
 
-    pub fn id(&self, rank: Rank) -> MonId {
-        self.by_rank.get(rank.index()).copied().unwrap_or(MonId(rank.0))
+    pub fn mon_with_rank(&self, rank: Rank) -> MonId {
+        self.mons_by_rank.get(rank.index()).copied().unwrap_or(MonId(rank.0))
     }
 
     pub fn mon_value(&self, id: MonId) -> Value {
         match self.name(id) {
             _ if self.uses_rank(id) => {
-                Number::whole(self.by_rank.iter().position(|other| *other == id).unwrap_or(id.index()) as u64).into()
+                Number::whole(self.mons_by_rank.iter().position(|other| *other == id).unwrap_or(id.index()) as u64)
+                    .into()
             }
             // A bare `none` would parse as "no monitor".
             "none" => "mon.none".into(),
@@ -126,17 +127,17 @@ impl<'a> Names<'a> {
         let monitors = &self.scenario.monitors;
         let is_marked = |index: usize| self.scenario.marked_down.contains(&MonId(index as u8));
         let is_fully_marked = |location: &String| {
-            let mut indexed = monitors.iter().enumerate();
-            indexed.all(|(index, mon)| mon.location.as_ref() != Some(location) || is_marked(index))
+            let mut indexed_monitors = monitors.iter().enumerate();
+            indexed_monitors.all(|(index, mon)| mon.location.as_ref() != Some(location) || is_marked(index))
         };
         let mut items: Vec<Value> = Vec::new();
         for (index, mon) in monitors.iter().enumerate().filter(|(index, _)| is_marked(*index)) {
             let id = MonId(index as u8);
-            let by_name = self.is_text_format || !self.uses_rank(id);
+            let uses_name = self.is_text_format || !self.uses_rank(id);
             let has_name_as_location = |other: &MonSpec| other.location.as_ref() == Some(&mon.name);
             let item: Value = match mon.location.as_ref().filter(|location| is_fully_marked(location)) {
                 Some(location) => location.as_str().into(),
-                None if by_name && monitors.iter().any(has_name_as_location) => ["mon.", &mon.name].concat().into(),
+                None if uses_name && monitors.iter().any(has_name_as_location) => ["mon.", &mon.name].concat().into(),
                 None if self.is_text_format && !self.uses_rank(id) => disambiguate(&escape_name(&mon.name)).into(),
                 None => self.mon_value(id),
             };
@@ -147,21 +148,21 @@ impl<'a> Names<'a> {
         items.into()
     }
 
-    fn options(&self) -> Vec<Field> {
+    fn changed_option_fields(&self) -> Vec<Field> {
         let defaults = Options::default();
         let values = OPTIONS.iter().map(|option| (option, option.get(&self.scenario.options)));
-        let changed = values.filter(|(option, stored)| *stored != option.get(&defaults));
-        changed.map(|(option, stored)| self.option(option, stored)).collect()
+        let changed_options = values.filter(|(option, raw_value)| *raw_value != option.get(&defaults));
+        changed_options.map(|(option, raw_value)| self.option(option, raw_value)).collect()
     }
 
-    pub fn option(&self, option: &OptionInfo, stored: u64) -> Field {
+    pub fn option(&self, option: &OptionInfo, raw_value: u64) -> Field {
         let value: Value = match option.unit {
-            Unit::Seconds | Unit::Margin => Number::millionths(stored).into(),
-            Unit::Factor => Number::thousandths(stored).into(),
-            Unit::Count | Unit::Strategy => stored.into(),
-            Unit::Flag => (stored != 0).into(),
+            Unit::Seconds | Unit::Margin => Number::millionths(raw_value).into(),
+            Unit::Factor => Number::thousandths(raw_value).into(),
+            Unit::Count | Unit::Strategy => raw_value.into(),
+            Unit::Flag => (raw_value != 0).into(),
             Unit::Names => {
-                let ids = RankSet(stored).iter().map(|bit| MonId(bit.0));
+                let ids = RankSet(raw_value).iter().map(|bit| MonId(bit.0));
                 ids.map(|id| disambiguate(&escape_name(self.name(id)))).collect::<Vec<_>>().join(",").into()
             }
         };
@@ -178,13 +179,13 @@ impl<'a> Names<'a> {
             // Collect repeated conditions into a list.
             match fields.iter_mut().find(|other| other.name == field.name) {
                 None => fields.push(field),
-                Some(other) => {
-                    let mut items = match other.value.items() {
-                        [] => vec![other.value.clone()],
+                Some(existing_field) => {
+                    let mut items = match existing_field.value.items() {
+                        [] => vec![existing_field.value.clone()],
                         items => items.to_vec(),
                     };
                     items.push(field.value);
-                    other.value = items.into();
+                    existing_field.value = items.into();
                 }
             }
         }

@@ -3,15 +3,15 @@
 use super::Names;
 use crate::mon::{Features, MonId, Release, State};
 use crate::scenario::format::grammar::{actions, changes};
-use crate::scenario::format::keywords::{NO_FEATURES, VERSION, escape_name, implies_quorum};
+use crate::scenario::format::keywords::{FORMAT_VERSION, NO_FEATURES, escape_name, implies_quorum};
 use crate::scenario::lesson_spec::{QuestionKind, Translations};
 use crate::scenario::syntax::{Data, Field, Number, Value};
 use crate::scenario::{Action, Answer, Ask, By, Led, MonSpec, Network, Origin, Overlay, Share, Starts, When};
 
 #[derive(Default)]
-struct Fields(Vec<Field>);
+struct ObjectBuilder(Vec<Field>);
 
-impl Fields {
+impl ObjectBuilder {
     fn push(&mut self, name: &str, value: impl Into<Value>) {
         self.0.push(Field::new(name, value));
     }
@@ -33,27 +33,27 @@ impl Fields {
     }
 }
 
-impl From<Fields> for Value {
-    fn from(fields: Fields) -> Self {
+impl From<ObjectBuilder> for Value {
+    fn from(fields: ObjectBuilder) -> Self {
         fields.0.into()
     }
 }
 
-pub fn scenario(names: &Names<'_>) -> Value {
+pub fn encode_scenario(names: &Names<'_>) -> Value {
     let scenario = names.scenario;
-    let mut doc = Fields::default();
-    doc.push("monscope", VERSION);
+    let mut doc = ObjectBuilder::default();
+    doc.push("monscope", FORMAT_VERSION);
     doc.push_some("engine", scenario.engine);
     doc.push_some("title", Some(scenario.title.as_str()).filter(|title| !title.is_empty()));
     doc.push_translations("title_in", Some(&scenario.lesson.title).filter(|_| !scenario.title.is_empty()));
-    doc.push("monitors", monitors(names));
-    doc.push_non_empty("mon", non_members(names));
-    let ranks = scenario.rank_order;
-    doc.push_some("ranks", (ranks != scenario.usual_rank_order()).then(|| ranks.name()));
+    doc.push("monitors", encode_members(names));
+    doc.push_non_empty("mon", encode_non_members(names));
+    let rank_order = scenario.rank_order;
+    doc.push_some("ranks", (rank_order != scenario.usual_rank_order()).then(|| rank_order.name()));
     doc.push_some("cluster", scenario.is_new().then_some("new"));
     doc.push_some("monmap_epoch", Some(scenario.monmap_epoch).filter(|epoch| *epoch > 1));
     doc.push_some("fsid", scenario.fsid.as_deref());
-    doc.push_some("imported", imported(names));
+    doc.push_some("imported", encode_origin(names));
     doc.push("edition", scenario.edition.name());
     doc.push("strategy", scenario.strategy.name());
     doc.push_non_empty("disallowed_leaders", names.mon_values(&scenario.disallowed));
@@ -64,35 +64,35 @@ pub fn scenario(names: &Names<'_>) -> Value {
     let seed = scenario.seed;
     doc.push("seed", if seed < 1 << 53 { Value::from(seed) } else { seed.to_string().into() });
     doc.push_non_empty("network", network(&scenario.network));
-    doc.push_non_empty("options", names.options());
+    doc.push_non_empty("options", names.changed_option_fields());
     doc.push_non_empty("overlays", scenario.overlays.iter().map(Overlay::name).collect::<Value>());
     doc.push_non_empty(
         "compare",
-        scenario.compare.iter().map(|change| changes::fields(change, names)).collect::<Value>(),
+        scenario.compare.iter().map(|change| changes::to_fields(change, names)).collect::<Value>(),
     );
     push_lists(names, &mut doc);
     doc.into()
 }
 
-fn push_lists(names: &Names<'_>, doc: &mut Fields) {
+fn push_lists(names: &Names<'_>, doc: &mut ObjectBuilder) {
     let scenario = names.scenario;
-    let action = |action: &Action| actions::fields(action, names);
+    let action = |action: &Action| actions::to_fields(action, names);
     let script = scenario.script.iter().map(|scripted| {
-        let mut fields = Fields(vec![Field::new("at_ms", scripted.at)]);
+        let mut fields = ObjectBuilder(vec![Field::new("at_ms", scripted.at)]);
         fields.0.extend(action(&scripted.action));
         fields.push_some("by", (scripted.by == By::User).then_some("user"));
         fields
     });
     doc.push_non_empty("script", script.collect::<Value>());
     let every = scenario.every.iter().map(|every| {
-        let mut fields = Fields::default();
+        let mut fields = ObjectBuilder::default();
         fields.push("every_ms", every.period);
         fields.push("from_ms", every.from);
         fields.push("to_ms", every.to);
         fields.0.extend(action(&every.action));
-        let follow_ups = every.then.iter().map(|next| {
-            let mut fields = action(&next.action);
-            fields.push(Field::new("after_ms", next.after));
+        let follow_ups = every.then.iter().map(|follow_up| {
+            let mut fields = action(&follow_up.action);
+            fields.push(Field::new("after_ms", follow_up.after));
             fields
         });
         fields.push_non_empty("then", follow_ups.collect::<Value>());
@@ -100,13 +100,13 @@ fn push_lists(names: &Names<'_>, doc: &mut Fields) {
     });
     doc.push_non_empty("every", every.collect::<Value>());
     let notes = scenario.notes.iter().enumerate().map(|(index, note)| {
-        let mut fields = Fields(vec![Field::new("at_ms", note.at), Field::new("text", note.text.as_str())]);
+        let mut fields = ObjectBuilder(vec![Field::new("at_ms", note.at), Field::new("text", note.text.as_str())]);
         fields.push_translations("text_in", scenario.lesson.notes.get(&index));
         fields
     });
     doc.push_non_empty("notes", notes.collect::<Value>());
     doc.push_non_empty("expect", scenario.expects.iter().map(|expect| names.expectation(expect)).collect::<Value>());
-    let questions = scenario.asks.iter().enumerate().map(|(index, ask)| question(names, index, ask));
+    let questions = scenario.asks.iter().enumerate().map(|(index, ask)| encode_question(names, index, ask));
     doc.push_non_empty("ask", questions.collect::<Value>());
     let loops =
         scenario.loops.iter().map(|range| vec![Field::new("from_ms", range.from), Field::new("to_ms", range.to)]);
@@ -120,9 +120,9 @@ pub fn timing(timing: When) -> Field {
     }
 }
 
-fn network(network: &Network) -> Fields {
+fn network(network: &Network) -> ObjectBuilder {
     let defaults = Network::default();
-    let mut fields = Fields::default();
+    let mut fields = ObjectBuilder::default();
     let (shortest, longest) = network.latency;
     let latency = || [shortest, longest].into_iter().collect::<Value>();
     fields.push_some("latency_ms", (network.latency != defaults.latency).then(latency));
@@ -133,16 +133,16 @@ fn network(network: &Network) -> Fields {
     fields
 }
 
-fn imported(names: &Names<'_>) -> Option<Fields> {
+fn encode_origin(names: &Names<'_>) -> Option<ObjectBuilder> {
     let Origin::Ceph { command, down, led } = &names.scenario.origin else {
         return None;
     };
-    let mut imported = Fields::default();
+    let mut imported = ObjectBuilder::default();
     imported.push("command", *command);
-    let is_implied = implies_quorum(command, !down.is_empty());
+    let is_quorum_implied = implies_quorum(command, !down.is_empty());
     match led {
-        Led::Unsaid if is_implied => imported.push("quorum", false),
-        Led::Unnamed if !is_implied => imported.push("quorum", true),
+        Led::Unsaid if is_quorum_implied => imported.push("quorum", false),
+        Led::Unnamed if !is_quorum_implied => imported.push("quorum", true),
         Led::Unsaid | Led::Unnamed => {}
         Led::Nobody => imported.push("leader", Data::Null),
         Led::Mon(mon) => imported.push("leader", names.mon_value(*mon)),
@@ -151,31 +151,31 @@ fn imported(names: &Names<'_>) -> Option<Fields> {
     Some(imported)
 }
 
-fn monitors(names: &Names<'_>) -> Value {
+fn encode_members(names: &Names<'_>) -> Value {
     let members = &names.scenario.monitors[..names.scenario.seats()];
     let is_default = |(index, mon): (usize, &MonSpec)| *mon == MonSpec::nth(index);
     if names.uses_ranks && members.iter().enumerate().all(is_default) {
         return (members.len() as u64).into();
     }
-    let monitor =
-        |(index, mon): (usize, &MonSpec)| monitor(names, mon, index, Field::new("name", escape_name(&mon.name)));
-    members.iter().enumerate().map(monitor).collect()
+    let encode_member =
+        |(index, mon): (usize, &MonSpec)| encode_monitor(names, mon, index, Field::new("name", escape_name(&mon.name)));
+    members.iter().enumerate().map(encode_member).collect()
 }
 
-fn non_members(names: &Names<'_>) -> Value {
-    let others = names.scenario.monitors.iter().enumerate().filter(|(_, mon)| !mon.seat);
-    let entries = others.map(|(index, mon)| {
+fn encode_non_members(names: &Names<'_>) -> Value {
+    let non_member_specs = names.scenario.monitors.iter().enumerate().filter(|(_, mon)| !mon.seat);
+    let entries = non_member_specs.map(|(index, mon)| {
         let name = names.mon_value(MonId(index as u8));
-        monitor(names, mon, index, Field::new("mon", name))
+        encode_monitor(names, mon, index, Field::new("mon", name))
     });
     entries.filter(|fields| fields.0.len() > 1).collect()
 }
 
-fn monitor(names: &Names<'_>, mon: &MonSpec, index: usize, name: Field) -> Fields {
+fn encode_monitor(names: &Names<'_>, mon: &MonSpec, index: usize, name_field: Field) -> ObjectBuilder {
     let feature_names = |features: Features| {
         features.names().chain((features == Features::NONE).then_some(NO_FEATURES)).collect::<Value>()
     };
-    let mut fields = Fields(vec![name]);
+    let mut fields = ObjectBuilder(vec![name_field]);
     let defaults = MonSpec::nth(index);
     fields.push_some("addr", Some(mon.addr.as_str()).filter(|addr| *addr != defaults.addr));
     fields.push_some("public_addr", mon.public_addr.as_deref());
@@ -198,23 +198,23 @@ fn monitor(names: &Names<'_>, mon: &MonSpec, index: usize, name: Field) -> Field
     fields
 }
 
-fn question(names: &Names<'_>, index: usize, ask: &Ask) -> Fields {
+fn encode_question(names: &Names<'_>, index: usize, ask: &Ask) -> ObjectBuilder {
     let spec = names.scenario.question_spec(index).cloned().unwrap_or_default();
     let answer = |(index, answer): (usize, &Answer)| {
         let spec = spec.answers.get(&index).cloned().unwrap_or_default();
-        let mut fields = Fields::default();
+        let mut fields = ObjectBuilder::default();
         fields.push("text", answer.text.as_str());
         fields.push_translations("text_in", Some(&spec.text));
         fields.push_some("right", answer.right.then_some(true));
         fields.push_some("because", answer.because.as_deref());
         fields.push_translations("because_in", Some(&spec.because));
         let script = spec.script.iter();
-        let script =
-            script.map(|entry| [vec![Field::new("at_ms", entry.at)], actions::fields(&entry.action, names)].concat());
+        let script = script
+            .map(|entry| [vec![Field::new("at_ms", entry.at)], actions::to_fields(&entry.action, names)].concat());
         fields.push_non_empty("script", script.collect::<Value>());
         fields
     };
-    let mut fields = Fields::default();
+    let mut fields = ObjectBuilder::default();
     fields.push("at_ms", ask.at);
     fields.push_some("id", spec.id.as_deref());
     fields.push_some("kind", spec.kind.map(QuestionKind::name));
@@ -228,7 +228,7 @@ fn question(names: &Names<'_>, index: usize, ask: &Ask) -> Fields {
     fields.push_some("limit", rules.limit);
     fields.push_non_empty(
         "require",
-        rules.require.iter().map(|action| actions::fields(action, names)).collect::<Value>(),
+        rules.require.iter().map(|action| actions::to_fields(action, names)).collect::<Value>(),
     );
     fields
 }

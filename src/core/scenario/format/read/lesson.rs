@@ -1,6 +1,6 @@
 //! Reads notes and questions, with their ids, translations, rules and actions.
 
-use super::{Mons, read_list, read_text, time};
+use super::{Mons, read_list, read_text, read_time};
 use crate::scenario::format::grammar::actions;
 use crate::scenario::lesson_spec::{AnswerSpec, QuestionKind, QuestionSpec, TaskRules, Translations};
 use crate::scenario::syntax::{DocError, Node};
@@ -12,44 +12,46 @@ const RULE_FIELDS: [&str; 4] = ["forbid", "only", "limit", "require"];
 /// Notes or questions, each paired with its lesson data.
 type WithSpec<T, S> = Vec<(T, S)>;
 
-pub(super) fn notes(doc: &Node<'_>) -> Result<WithSpec<Note, Translations>, DocError> {
+pub(super) fn read_notes(doc: &Node<'_>) -> Result<WithSpec<Note, Translations>, DocError> {
     let mut notes = read_list(doc, "notes", |node| {
         node.check_fields(Phrase::DocNoteField, &["at_ms", "text", "text_in"])?;
-        let at = time(node, "at_ms")?;
+        let at = read_time(node, "at_ms")?;
         let note = Note { at, text: read_text(&node.require("text")?, Phrase::DocNote, limits::NOTE_MAX)? };
-        Ok((note, translations(node, "text", Phrase::DocNote, limits::NOTE_MAX)?))
+        Ok((note, read_translations(node, "text", Phrase::DocNote, limits::NOTE_MAX)?))
     })?;
     notes.sort_by_cached_key(|(note, _)| note.at.0);
     Ok(notes)
 }
 
-pub(super) fn questions(
+pub(super) fn read_questions(
     doc: &Node<'_>,
     mons: &Mons<'_>,
     scenario: &Scenario,
 ) -> Result<WithSpec<Ask, QuestionSpec>, DocError> {
-    let mut reader = QuestionReader { mons, scenario, ids: Vec::new() };
-    let mut questions = read_list(doc, "ask", |node| reader.question(node))?;
+    let mut reader = QuestionReader { mons, scenario, seen_ids: Vec::new() };
+    let mut questions = read_list(doc, "ask", |node| reader.read_question(node))?;
     questions.sort_by_cached_key(|(ask, _)| ask.at.0);
     Ok(questions)
 }
 
 /// Splits pairs into a list of items and a map from item index to spec. Default specs are omitted.
-pub(super) fn split<T, S: Default + PartialEq, M: FromIterator<(usize, S)>>(pairs: WithSpec<T, S>) -> (Vec<T>, M) {
+pub(super) fn split_specs<T, S: Default + PartialEq, M: FromIterator<(usize, S)>>(
+    pairs: WithSpec<T, S>,
+) -> (Vec<T>, M) {
     let (items, specs): (Vec<T>, Vec<S>) = pairs.into_iter().unzip();
     (items, specs.into_iter().enumerate().filter(|(_, spec)| *spec != S::default()).collect())
 }
 
 /// Reads the translations of `field`, which are stored under its name plus `_in`, such as `title_in`.
-pub(super) fn translations(
+pub(super) fn read_translations(
     node: &Node<'_>,
     field: &str,
     label: Phrase,
     max_chars: usize,
 ) -> Result<Translations, DocError> {
-    let mut by_tag = Translations::new();
+    let mut text_by_language = Translations::new();
     let Some(texts) = node.get(&format!("{field}_in")) else {
-        return Ok(by_tag);
+        return Ok(text_by_language);
     };
     node.require(field)?;
     for entry in texts.fields()? {
@@ -57,28 +59,28 @@ pub(super) fn translations(
         if !(2..=3).contains(&tag.len()) || !tag.bytes().all(|byte| byte.is_ascii_lowercase()) {
             return Err(value.error(Phrase::DocLanguageTag.with("tag", tag)).at(entry.at));
         }
-        if by_tag.insert(tag.to_owned(), read_text(&value, label, max_chars)?).is_some() {
+        if text_by_language.insert(tag.to_owned(), read_text(&value, label, max_chars)?).is_some() {
             return Err(value.error(Phrase::DocTwice.with("name", tag)).at(entry.at));
         }
     }
-    Ok(by_tag)
+    Ok(text_by_language)
 }
 
 struct QuestionReader<'a> {
     mons: &'a Mons<'a>,
     scenario: &'a Scenario,
-    ids: Vec<String>,
+    seen_ids: Vec<String>,
 }
 
 impl QuestionReader<'_> {
-    fn question(&mut self, node: &Node<'_>) -> Result<(Ask, QuestionSpec), DocError> {
+    fn read_question(&mut self, node: &Node<'_>) -> Result<(Ask, QuestionSpec), DocError> {
         let fields = ["at_ms", "question", "answers", "id", "kind", "question_in", "replay_ms"];
         node.check_fields(Phrase::DocQuestionField, &[&fields[..], &RULE_FIELDS].concat())?;
-        let (answers, specs) = split(read_list(node, "answers", |answer| self.answer(answer, node))?);
+        let (answers, specs) = split_specs(read_list(node, "answers", |answer| self.read_answer(answer, node))?);
         if answers.is_empty() {
             return Err(node.error(Phrase::DocNoAnswers));
         }
-        let at = time(node, "at_ms")?;
+        let at = read_time(node, "at_ms")?;
         let ask = Ask {
             at,
             question: read_text(&node.require("question")?, Phrase::DocQuestion, limits::NOTE_MAX)?,
@@ -86,11 +88,11 @@ impl QuestionReader<'_> {
         };
         let kind = node.get("kind").map(|kind| kind.choice_index(Phrase::DocQuestionKind, &QuestionKind::NAMES));
         let spec = QuestionSpec {
-            id: node.get("id").map(|id| self.id(&id)).transpose()?,
+            id: node.get("id").map(|id| self.read_id(&id)).transpose()?,
             kind: kind.transpose()?.map(|index| QuestionKind::ALL[index]),
-            question: translations(node, "question", Phrase::DocQuestion, limits::NOTE_MAX)?,
-            replay: node.get("replay_ms").map(|_| time(node, "replay_ms")).transpose()?,
-            rules: self.rules(node)?,
+            question: read_translations(node, "question", Phrase::DocQuestion, limits::NOTE_MAX)?,
+            replay: node.get("replay_ms").map(|_| read_time(node, "replay_ms")).transpose()?,
+            rules: self.read_rules(node)?,
             answers: specs,
         };
         if spec.replay.is_some_and(|from| from < at) {
@@ -100,58 +102,58 @@ impl QuestionReader<'_> {
         Ok((ask, spec))
     }
 
-    fn id(&mut self, node: &Node<'_>) -> Result<String, DocError> {
+    fn read_id(&mut self, node: &Node<'_>) -> Result<String, DocError> {
         let id = node.text()?.to_owned();
         let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-_".contains(&byte);
         if id.len() > limits::NAME_MAX || !id.starts_with(char::is_alphanumeric) || !id.bytes().all(is_allowed) {
-            return Err(node.expected(Phrase::DocQuestionId));
+            return Err(node.expected_error(Phrase::DocQuestionId));
         }
-        if self.ids.contains(&id) {
+        if self.seen_ids.contains(&id) {
             return Err(node.error(Phrase::DocDuplicateId.with("id", id)));
         }
-        self.ids.push(id.clone());
+        self.seen_ids.push(id.clone());
         Ok(id)
     }
 
-    fn answer(&self, node: &Node<'_>, question: &Node<'_>) -> Result<(Answer, AnswerSpec), DocError> {
+    fn read_answer(&self, node: &Node<'_>, question: &Node<'_>) -> Result<(Answer, AnswerSpec), DocError> {
         node.check_fields(Phrase::DocAnswerField, &["text", "right", "because", "text_in", "because_in", "script"])?;
         let because = node.get("because").map(|node| read_text(&node, Phrase::DocNote, limits::NOTE_MAX));
         let answer = Answer {
             text: read_text(&node.require("text")?, Phrase::DocAnswer, limits::NOTE_MAX)?,
-            right: node.flag("right")?,
+            right: node.read_flag("right")?,
             because: because.transpose()?,
         };
         let mut script = read_list(node, "script", |line| {
-            let at = time(line, "at_ms")?;
+            let at = read_time(line, "at_ms")?;
             // An answer's actions must come after the question, so that they cannot change the state being asked about.
-            if at <= time(question, "at_ms")? {
+            if at <= read_time(question, "at_ms")? {
                 return Err(line.require("at_ms")?.error(Phrase::DocAnswerTooEarly));
             }
             Ok(Scripted { at, action: actions::read(line, self.mons, &["at_ms"])?, by: By::Author })
         })?;
         script.sort_by_cached_key(|scripted| scripted.at.0);
         let spec = AnswerSpec {
-            text: translations(node, "text", Phrase::DocAnswer, limits::NOTE_MAX)?,
-            because: translations(node, "because", Phrase::DocNote, limits::NOTE_MAX)?,
+            text: read_translations(node, "text", Phrase::DocAnswer, limits::NOTE_MAX)?,
+            because: read_translations(node, "because", Phrase::DocNote, limits::NOTE_MAX)?,
             script,
         };
         Ok((answer, spec))
     }
 
-    fn rules(&self, node: &Node<'_>) -> Result<TaskRules, DocError> {
-        let known = actions::names();
-        let name = |item: &Node<'_>| {
+    fn read_rules(&self, node: &Node<'_>) -> Result<TaskRules, DocError> {
+        let known_actions = actions::names();
+        let read_action_name = |item: &Node<'_>| {
             let word = item.text()?;
-            known
+            known_actions
                 .iter()
                 .copied()
                 .find(|name| *name == word)
-                .ok_or_else(|| item.unknown(Phrase::DocAction, word, &known))
+                .ok_or_else(|| item.unknown_word_error(Phrase::DocAction, word, &known_actions))
         };
         let limit = node.get("limit").map(|limit| limit.integer(Phrase::DocActionLimit, 1, limits::SCRIPT_MAX as u64));
         Ok(TaskRules {
-            forbid: read_list(node, "forbid", name)?,
-            only: read_list(node, "only", name)?,
+            forbid: read_list(node, "forbid", read_action_name)?,
+            only: read_list(node, "only", read_action_name)?,
             limit: limit.transpose()?.map(|limit| limit as u32),
             require: read_list(node, "require", |action| actions::read(action, self.mons, &[]))?,
         })
@@ -174,8 +176,9 @@ impl QuestionReader<'_> {
         }
         // Validate the goal only if `kind` is explicit, so that older documents without it still load. Goals in
         // breakpoint syntax are validated by the player instead.
-        let is_player_form = ["outage", "unwritable", "branch any"].iter().any(|form| goal.text.starts_with(form));
-        if spec.kind.is_some() && !is_player_form {
+        let is_breakpoint_syntax =
+            ["outage", "unwritable", "branch any"].iter().any(|form| goal.text.starts_with(form));
+        if spec.kind.is_some() && !is_breakpoint_syntax {
             read_conditions(&goal.text, self.scenario).map_err(|error| answer.error(error.said.clone()))?;
         }
         Ok(())

@@ -7,7 +7,7 @@ pub use mons::{Mons, check_location, check_name};
 
 use super::grammar::{actions, changes, conditions as grammar};
 use super::keywords;
-use super::keywords::{COMMANDS, MODERN_ACTIONS, implies_quorum};
+use super::keywords::{IMPORT_COMMANDS, MODERN_ACTIONS, implies_quorum};
 use crate::mon::release::options::{OPTIONS, OptionInfo, Unit};
 use crate::mon::{Options, Span, Time};
 use crate::scenario::syntax::{Data, DocError, Node, Number, Value, parse_time};
@@ -19,23 +19,23 @@ use crate::text::Phrase;
 
 pub fn scenario(value: &Value) -> Result<Scenario, DocError> {
     let doc = Node::root(value);
-    doc.check_fields(Phrase::DocScenarioField, &super::text::fields())?;
+    doc.check_fields(Phrase::DocScenarioField, &super::text::top_level_field_names())?;
     if let Some(node) = doc.get("monscope")
-        && node.as_number().and_then(Number::as_whole) != Some(keywords::VERSION)
+        && node.as_number().and_then(Number::as_whole) != Some(keywords::FORMAT_VERSION)
     {
-        return Err(node.expected(Phrase::DocVersion));
+        return Err(node.expected_error(Phrase::DocVersion));
     }
     let mut scenario = Scenario::of(0);
     if let Some(node) = doc.get("title") {
         scenario.title = read_text(&node, Phrase::DocTitle, limits::TITLE_MAX)?;
     }
-    scenario.lesson.title = lesson::translations(&doc, "title", Phrase::DocTitle, limits::TITLE_MAX)?;
-    scenario.monmap_epoch = monmap_epoch(&doc)?;
+    scenario.lesson.title = lesson::read_translations(&doc, "title", Phrase::DocTitle, limits::TITLE_MAX)?;
+    scenario.monmap_epoch = read_monmap_epoch(&doc)?;
     if let Some(node) = doc.get("edition") {
         scenario.edition = Edition::ALL[node.choice_index(Phrase::DocEdition, &Edition::NAMES)?];
     }
     if let Some(node) = doc.get("strategy") {
-        scenario.strategy = strategy(&node)?;
+        scenario.strategy = read_strategy(&node)?;
         if scenario.strategy != Strategy::Classic {
             require_modern(&node, scenario.edition)?;
         }
@@ -51,39 +51,42 @@ pub fn scenario(value: &Value) -> Result<Scenario, DocError> {
     }
     if let Some(node) = doc.get("seed") {
         // The seed may be a string, because JavaScript numbers cannot represent every `u64`.
-        let from_text = node.as_text().and_then(|text| text.parse().ok());
-        scenario.seed = from_text.map_or_else(|| node.integer(Phrase::DocSeed, 0, u64::MAX), Ok)?;
+        let parsed_seed = node.as_text().and_then(|text| text.parse().ok());
+        scenario.seed = parsed_seed.map_or_else(|| node.integer(Phrase::DocSeed, 0, u64::MAX), Ok)?;
     }
-    scenario.monitors = mons::monitors(&doc, scenario.rank_order)?;
-    let order = scenario.by_rank();
-    let mons = Mons::new(&scenario.monitors, &order);
+    scenario.monitors = mons::read_monitors(&doc, scenario.rank_order)?;
+    let mons_by_rank = scenario.by_rank();
+    let mons = Mons::new(&scenario.monitors, &mons_by_rank);
     if let Some(node) = doc.get("disallowed_leaders").filter(|node| !is_empty(node)) {
         require_modern(&node, scenario.edition)?;
-        scenario.disallowed = mons.mons(&node)?;
+        scenario.disallowed = mons.resolve_list(&node)?;
     }
     if let Some(node) = doc.get("tiebreaker").filter(|node| !is_empty(node)) {
         require_modern(&node, scenario.edition)?;
-        scenario.tiebreaker = Some(mons.mon(&node)?);
+        scenario.tiebreaker = Some(mons.resolve(&node)?);
     }
     if let Some(node) = doc.get("marked_down").filter(|node| !is_empty(node)) {
         require_modern(&node, scenario.edition)?;
-        scenario.marked_down = mons.mons_or_locations(&node)?;
+        scenario.marked_down = mons.resolve_mons_or_locations(&node)?;
     }
     if let Some(node) = doc.get("min_mon_release") {
         require_modern(&node, scenario.edition)?;
-        scenario.min_release = Some(mons::release(&node)?);
+        scenario.min_release = Some(mons::read_release(&node)?);
     }
-    scenario.network = doc.get("network").map(|node| network(&node)).transpose()?.unwrap_or_default();
+    scenario.network = doc.get("network").map(|node| read_network(&node)).transpose()?.unwrap_or_default();
     if let Some(node) = doc.get("options") {
         options(&node, &mons, &mut scenario.options)?;
-        let default = Strategy::ALL.into_iter().find(|s| *s as u64 == scenario.options.mon_election_default_strategy);
-        let is_new = scenario.is_new() && scenario.edition == Edition::Modern;
-        if let Some(default) = default.filter(|_| is_new && doc.get("strategy").is_none()) {
-            scenario.strategy = default;
+        let default_strategy =
+            Strategy::ALL.into_iter().find(|s| *s as u64 == scenario.options.mon_election_default_strategy);
+        let is_new_modern_cluster = scenario.is_new() && scenario.edition == Edition::Modern;
+        if let Some(default_strategy) =
+            default_strategy.filter(|_| is_new_modern_cluster && doc.get("strategy").is_none())
+        {
+            scenario.strategy = default_strategy;
         }
     }
-    scenario.overlays = read_list(&doc, "overlays", overlay)?.into_iter().collect();
-    scenario.script = script(&doc, &mons)?;
+    scenario.overlays = read_list(&doc, "overlays", read_overlay)?.into_iter().collect();
+    scenario.script = read_script(&doc, &mons)?;
     scenario.every = read_list(&doc, "every", |node| read_every(node, &mons))?;
     for_each_action(&doc, &mut |action| check_action(action, &scenario))?;
     if scenario.edition == Edition::Luminous {
@@ -99,23 +102,23 @@ pub fn scenario(value: &Value) -> Result<Scenario, DocError> {
     if total_count > limits::SCRIPT_MAX as u64
         && let Some(node) = doc.get("every").or_else(|| doc.get("script"))
     {
-        let longest = node.items_or_one().zip(&scenario.every).max_by_key(|(_, every)| every.count());
+        let longest_repetition = node.items_or_self().zip(&scenario.every).max_by_key(|(_, every)| every.count());
         let error =
             node.error(Phrase::DocLongScript.with("count", total_count).with("most", limits::SCRIPT_MAX as u64));
-        return Err(error.at(longest.map_or(node.value.at, |(item, _)| item.value.at)));
+        return Err(error.at(longest_repetition.map_or(node.value.at, |(item, _)| item.value.at)));
     }
-    (scenario.notes, scenario.lesson.notes) = lesson::split(lesson::notes(&doc)?);
+    (scenario.notes, scenario.lesson.notes) = lesson::split_specs(lesson::read_notes(&doc)?);
     scenario.expects = read_list(&doc, "expect", |node| read_expectation(node, &mons))?;
-    (scenario.asks, scenario.lesson.questions) = lesson::split(lesson::questions(&doc, &mons, &scenario)?);
+    (scenario.asks, scenario.lesson.questions) = lesson::split_specs(lesson::read_questions(&doc, &mons, &scenario)?);
     scenario.loops = read_list(&doc, "loop", |node| {
         node.check_fields(Phrase::DocLoopField, &["from_ms", "to_ms"])?;
-        let (from, to) = (time(node, "from_ms")?, time(node, "to_ms")?);
+        let (from, to) = (read_time(node, "from_ms")?, read_time(node, "to_ms")?);
         check_time_order(node, from, to)?;
         Ok(Loop { from, to })
     })?;
     scenario.script.sort_by_cached_key(|scripted| scripted.at.0);
     scenario.expects.sort_by_cached_key(|expect| expect.when.time().0);
-    scenario.origin = doc.get("imported").map(|node| origin(&node, &mons)).transpose()?.unwrap_or_default();
+    scenario.origin = doc.get("imported").map(|node| read_origin(&node, &mons)).transpose()?.unwrap_or_default();
     if let Some(node) = doc.get("as_now") {
         apply_as_now(node.bool()?, &mut scenario);
     }
@@ -126,13 +129,13 @@ pub fn scenario(value: &Value) -> Result<Scenario, DocError> {
 }
 
 fn read_comparison(list: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocError> {
-    let order = scenario.by_rank();
-    for node in list.items_or_one() {
+    let mons_by_rank = scenario.by_rank();
+    for node in list.items_or_self() {
         if scenario.compare.len() == limits::CHANGES_MAX {
             let too_many = Phrase::DocLongList.with("name", "compare").with("most", limits::CHANGES_MAX as u64);
             return Err(node.error(too_many));
         }
-        let change = changes::read(&node, &Mons::new(&scenario.monitors, &order))?;
+        let change = changes::read(&node, &Mons::new(&scenario.monitors, &mons_by_rank))?;
         changes::check(&node, &change, scenario)?;
         scenario.compare.push(change);
     }
@@ -143,7 +146,7 @@ fn read_comparison(list: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocEr
 pub fn change(value: &Value, scenario: &Scenario) -> Result<Change, DocError> {
     let doc = Node::root(value);
     let list = doc.require("compare")?;
-    let node = list.items_or_one().next().ok_or_else(|| list.error(Phrase::DocOneChange))?;
+    let node = list.items_or_self().next().ok_or_else(|| list.error(Phrase::DocOneChange))?;
     let change = changes::read(&node, &Mons::new(&scenario.monitors, &scenario.by_rank()))?;
     check_action(&node, scenario).map(|()| change)
 }
@@ -157,21 +160,21 @@ pub fn read_action(value: &Value, scenario: &Scenario) -> Result<Action, DocErro
 
 /// Reads the first `expect` line of a parsed text. Returns whether it has `never`, and its conditions.
 pub fn conditions(value: &Value, scenario: &Scenario) -> Result<(bool, Vec<Condition>), DocError> {
-    let order = scenario.by_rank();
+    let mons_by_rank = scenario.by_rank();
     let doc = Node::root(value);
     let mut expects = doc.get("expect").into_iter();
-    let line = expects.next().and_then(|list| {
-        list.items_or_one().next().map(|node| read_expectation(&node, &Mons::new(&scenario.monitors, &order)))
+    let first_expectation = expects.next().and_then(|list| {
+        list.items_or_self().next().map(|node| read_expectation(&node, &Mons::new(&scenario.monitors, &mons_by_rank)))
     });
-    let expect = line.unwrap_or_else(|| Err(doc.error(Phrase::DocNoCondition)))?;
+    let expect = first_expectation.unwrap_or_else(|| Err(doc.error(Phrase::DocNoCondition)))?;
     Ok((expect.never, expect.what))
 }
 
-pub fn strategy(node: &Node<'_>) -> Result<Strategy, DocError> {
+pub fn read_strategy(node: &Node<'_>) -> Result<Strategy, DocError> {
     Ok(Strategy::ALL[node.choice_index(Phrase::DocStrategy, &Strategy::NAMES)?])
 }
 
-fn overlay(node: &Node<'_>) -> Result<Overlay, DocError> {
+fn read_overlay(node: &Node<'_>) -> Result<Overlay, DocError> {
     Ok(Overlay::ALL[node.choice_index(Phrase::DocOverlay, &Overlay::NAMES)?])
 }
 
@@ -181,18 +184,18 @@ pub fn require_modern(node: &Node<'_>, edition: Edition) -> Result<(), DocError>
 
 fn for_each_action(doc: &Node<'_>, visit: &mut dyn FnMut(&Node<'_>) -> Result<(), DocError>) -> Result<(), DocError> {
     for list_name in ["script", "every"] {
-        for line in doc.get(list_name).iter().flat_map(Node::items_or_one) {
+        for line in doc.get(list_name).iter().flat_map(Node::items_or_self) {
             visit(&line)?;
-            for next in line.get("then").iter().flat_map(Node::items_or_one) {
-                visit(&next)?;
+            for follow_up in line.get("then").iter().flat_map(Node::items_or_self) {
+                visit(&follow_up)?;
             }
         }
     }
-    for question in doc.get("ask").iter().flat_map(Node::items_or_one) {
-        for answer in question.get("answers").iter().flat_map(Node::items_or_one) {
-            answer.get("script").iter().flat_map(Node::items_or_one).try_for_each(|line| visit(&line))?;
+    for question in doc.get("ask").iter().flat_map(Node::items_or_self) {
+        for answer in question.get("answers").iter().flat_map(Node::items_or_self) {
+            answer.get("script").iter().flat_map(Node::items_or_self).try_for_each(|line| visit(&line))?;
         }
-        question.get("require").iter().flat_map(Node::items_or_one).try_for_each(|action| visit(&action))?;
+        question.get("require").iter().flat_map(Node::items_or_self).try_for_each(|action| visit(&action))?;
     }
     Ok(())
 }
@@ -201,11 +204,11 @@ pub(super) fn check_action(action: &Node<'_>, scenario: &Scenario) -> Result<(),
     let Some(verb) = action.get("do") else {
         return Ok(());
     };
-    let word = verb.as_text().unwrap_or_default();
-    if MODERN_ACTIONS.contains(&word) {
+    let action_name = verb.as_text().unwrap_or_default();
+    if MODERN_ACTIONS.contains(&action_name) {
         require_modern(&verb, scenario.edition)?;
     }
-    let share = action.get("loss").filter(|_| word == "loss");
+    let share = action.get("loss").filter(|_| action_name == "loss");
     share.map_or(Ok(()), |share| check_loss(&share, scenario.network.session))
 }
 
@@ -230,10 +233,10 @@ fn apply_as_now(starts_down: bool, scenario: &mut Scenario) {
 }
 
 /// Reads the epoch of the initial monmap, which is 0 for a new cluster.
-fn monmap_epoch(doc: &Node<'_>) -> Result<u32, DocError> {
-    let kind =
+fn read_monmap_epoch(doc: &Node<'_>) -> Result<u32, DocError> {
+    let kind_index =
         doc.get("cluster").map(|node| node.choice_index(Phrase::DocClusterKind, &["existing", "new"])).transpose()?;
-    let is_new = kind == Some(1);
+    let is_new = kind_index == Some(1);
     let Some(node) = doc.get("monmap_epoch") else {
         return Ok(u32::from(!is_new));
     };
@@ -246,68 +249,69 @@ fn monmap_epoch(doc: &Node<'_>) -> Result<u32, DocError> {
 fn is_empty(node: &Node<'_>) -> bool {
     match node.as_text() {
         Some(text) => text.is_empty() || text == "{}",
-        None => node.is_list() && node.items_or_one().next().is_none() || node.fields().is_ok_and(<[_]>::is_empty),
+        None => node.is_list() && node.items_or_self().next().is_none() || node.fields().is_ok_and(<[_]>::is_empty),
     }
 }
 
-fn network(node: &Node<'_>) -> Result<Network, DocError> {
+fn read_network(node: &Node<'_>) -> Result<Network, DocError> {
     node.check_fields(Phrase::DocNetworkField, &["latency_ms", "loss", "duplicate", "session"])?;
     let mut network = Network::default();
     if let Some(session) = node.get("session") {
         network.session = Session::ALL[session.choice_index(Phrase::DocSession, &Session::NAMES)?];
     }
     if let Some(loss) = node.get("loss") {
-        network.loss = share(&loss)?;
+        network.loss = read_share(&loss)?;
         check_loss(&loss, network.session)?;
     }
     if let Some(duplicate) = node.get("duplicate") {
-        network.duplicate = share(&duplicate)?;
+        network.duplicate = read_share(&duplicate)?;
         if network.duplicate > Share::NONE && network.session != Session::Lossy {
             return Err(duplicate.error(Phrase::DocNoDuplicates));
         }
     }
     if let Some(latency) = node.get("latency_ms") {
-        network.latency = latency_range(&latency)?;
+        network.latency = read_latency_range(&latency)?;
     }
     Ok(network)
 }
 
-pub fn share(node: &Node<'_>) -> Result<Share, DocError> {
+pub fn read_share(node: &Node<'_>) -> Result<Share, DocError> {
     let millionths = node.as_number().and_then(|number| number.scaled(1_000_000));
     let share = millionths.filter(|share| *share <= Share::ALL.0.into()).map(|share| Share(share as u32));
-    share.ok_or_else(|| node.expected(Phrase::DocShare))
+    share.ok_or_else(|| node.expected_error(Phrase::DocShare))
 }
 
 /// Reads a latency in milliseconds: either one number, or a minimum and a maximum.
-pub fn latency_range(node: &Node<'_>) -> Result<(Span, Span), DocError> {
+pub fn read_latency_range(node: &Node<'_>) -> Result<(Span, Span), DocError> {
     let mut bounds = Vec::new();
-    for bound in node.items_or_one() {
-        bounds.push(Span(bound.micros(Phrase::DocLatency, limits::LATENCY_MAX)?));
+    for bound in node.items_or_self() {
+        bounds.push(Span(bound.read_micros(Phrase::DocLatency, limits::LATENCY_MAX)?));
     }
     match bounds[..] {
         [latency] => Ok((latency, latency)),
         [min, max] if min <= max => Ok((min, max)),
         [_, _] => Err(node.error(Phrase::DocLatencyOrder)),
-        _ => Err(node.expected(Phrase::DocLatencies)),
+        _ => Err(node.expected_error(Phrase::DocLatencies)),
     }
 }
 
 pub(super) fn options(node: &Node<'_>, mons: &Mons<'_>, options: &mut Options) -> Result<(), DocError> {
     let names: Vec<&str> = OPTIONS.iter().map(|option| option.name).collect();
     for field in node.fields()? {
-        let Some(value) = node.get_or_null(&field.name) else {
+        let Some(value) = node.get_including_null(&field.name) else {
             continue;
         };
         let Some(option) = OPTIONS.iter().find(|option| option.name == field.name) else {
-            return Err(value.unknown(Phrase::DocOptionHere, &field.name, &names).at(field.at));
+            return Err(value.unknown_word_error(Phrase::DocOptionHere, &field.name, &names).at(field.at));
         };
-        let stored = if option.unit == Unit::Names { mons.name_mask(&value) } else { option_value(&value, option) };
-        option.set(options, stored?);
+        let raw_value =
+            if option.unit == Unit::Names { mons.resolve_mask(&value) } else { read_option_value(&value, option) };
+        option.set(options, raw_value?);
     }
     node.check_fields(Phrase::DocOption, &names)
 }
 
-fn option_value(node: &Node<'_>, option: &OptionInfo) -> Result<u64, DocError> {
+fn read_option_value(node: &Node<'_>, option: &OptionInfo) -> Result<u64, DocError> {
     let expected = match option.unit {
         Unit::Seconds => Phrase::DocSeconds,
         Unit::Factor => Phrase::DocFactor,
@@ -317,21 +321,22 @@ fn option_value(node: &Node<'_>, option: &OptionInfo) -> Result<u64, DocError> {
         Unit::Flag | Unit::Names => return Ok(u64::from(node.bool()?)),
     };
     let (scale, (min, max)) = limits::option_scale_and_range(option.unit);
-    let time = || parse_time(node.as_text()?).filter(|_| option.unit == Unit::Seconds);
-    let value = node.as_number().and_then(|n| n.scaled(scale)).or_else(time);
-    let expected = || node.expected(Phrase::DocOptionValue.with("name", option.name).with("expected", expected));
-    value.filter(|value| (min..=max).contains(value)).ok_or_else(expected)
+    let parse_duration = || parse_time(node.as_text()?).filter(|_| option.unit == Unit::Seconds);
+    let value = node.as_number().and_then(|n| n.scaled(scale)).or_else(parse_duration);
+    let invalid_value_error =
+        || node.expected_error(Phrase::DocOptionValue.with("name", option.name).with("expected", expected));
+    value.filter(|value| (min..=max).contains(value)).ok_or_else(invalid_value_error)
 }
 
-fn script(doc: &Node<'_>, mons: &Mons<'_>) -> Result<Vec<Scripted>, DocError> {
-    let max_time = if doc.get("engine").is_some() { crate::scenario::MAX_SAVED_TIME_US } else { limits::TIME_MAX };
+fn read_script(doc: &Node<'_>, mons: &Mons<'_>) -> Result<Vec<Scripted>, DocError> {
+    let max_time_us = if doc.get("engine").is_some() { crate::scenario::MAX_SAVED_TIME_US } else { limits::TIME_MAX };
     read_list(doc, "script", |node| {
         let by = match node.get("by") {
             Some(by) => By::ALL[by.choice_index(Phrase::DocActor, &By::NAMES)?],
             None => By::Author,
         };
         Ok(Scripted {
-            at: Time(node.require("at_ms")?.micros(Phrase::DocTime, max_time)?),
+            at: Time(node.require("at_ms")?.read_micros(Phrase::DocTime, max_time_us)?),
             action: actions::read(node, mons, &["at_ms", "by"])?,
             by,
         })
@@ -341,50 +346,50 @@ fn script(doc: &Node<'_>, mons: &Mons<'_>) -> Result<Vec<Scripted>, DocError> {
 fn read_every(node: &Node<'_>, mons: &Mons<'_>) -> Result<Every, DocError> {
     let period = node.require("every_ms")?;
     let every = Every {
-        period: Span(period.micros(Phrase::DocPeriod, limits::TIME_MAX)?),
-        from: time(node, "from_ms")?,
-        to: time(node, "to_ms")?,
+        period: Span(period.read_micros(Phrase::DocPeriod, limits::TIME_MAX)?),
+        from: read_time(node, "from_ms")?,
+        to: read_time(node, "to_ms")?,
         action: actions::read(node, mons, &["every_ms", "from_ms", "to_ms", "then"])?,
         then: read_list(node, "then", |follow_up| {
             let after = follow_up.require("after_ms")?;
             Ok(Then {
-                after: Span(after.micros(Phrase::DocWait, limits::TIME_MAX)?),
+                after: Span(after.read_micros(Phrase::DocWait, limits::TIME_MAX)?),
                 action: actions::read(follow_up, mons, &["after_ms"])?,
             })
         })?,
     };
     if every.period.0 < limits::PERIOD_MIN {
-        return Err(period.expected(Phrase::DocPeriodLeast));
+        return Err(period.expected_error(Phrase::DocPeriodLeast));
     }
     check_time_order(node, every.from, every.to)?;
     Ok(every)
 }
 
-fn origin(node: &Node<'_>, mons: &Mons<'_>) -> Result<Origin, DocError> {
+fn read_origin(node: &Node<'_>, mons: &Mons<'_>) -> Result<Origin, DocError> {
     node.check_fields_of("imported", &["command", "modern", "quorum", "leader", "outside"])?;
-    let command = node.require("command")?.choice_index(Phrase::DocCommand, COMMANDS)?;
+    let command_index = node.require("command")?.choice_index(Phrase::DocCommand, IMPORT_COMMANDS)?;
     // `modern` is accepted for older documents, but `edition` replaces it.
     if let Some(modern) = node.get("modern") {
         modern.bool()?;
     }
-    let down = read_list(node, "outside", |mon| mons.mon(mon))?;
+    let down = read_list(node, "outside", |mon| mons.resolve(mon))?;
     let shows_quorum = match node.get("quorum") {
         Some(quorum) => quorum.bool()?,
-        None => implies_quorum(COMMANDS[command], !down.is_empty()),
+        None => implies_quorum(IMPORT_COMMANDS[command_index], !down.is_empty()),
     };
-    let leadership = match node.get_or_null("leader") {
+    let leadership = match node.get_including_null("leader") {
         None if shows_quorum => Led::Unnamed,
         None => Led::Unsaid,
         Some(leader) if is_null_or_none(&leader) => Led::Nobody,
-        Some(leader) => Led::Mon(mons.mon(&leader)?),
+        Some(leader) => Led::Mon(mons.resolve(&leader)?),
     };
-    Ok(Origin::Ceph { command: COMMANDS[command], down, led: leadership })
+    Ok(Origin::Ceph { command: IMPORT_COMMANDS[command_index], down, led: leadership })
 }
 
 fn read_list<T>(
     doc: &Node<'_>,
     name: &str,
-    mut read: impl FnMut(&Node<'_>) -> Result<T, DocError>,
+    mut read_item: impl FnMut(&Node<'_>) -> Result<T, DocError>,
 ) -> Result<Vec<T>, DocError> {
     let mut items = Vec::new();
     let node = doc.get(name);
@@ -393,13 +398,13 @@ fn read_list<T>(
         if items.len() == limits::LINES_MAX && name != "script" {
             return Err(item.error(Phrase::DocLongList.with("name", name).with("most", limits::LINES_MAX as u64)));
         }
-        items.push(read(&item)?);
+        items.push(read_item(&item)?);
     }
     Ok(items)
 }
 
-pub fn time(node: &Node<'_>, name: &str) -> Result<Time, DocError> {
-    Ok(Time(node.require(name)?.micros(Phrase::DocTime, limits::TIME_MAX)?))
+pub fn read_time(node: &Node<'_>, name: &str) -> Result<Time, DocError> {
+    Ok(Time(node.require(name)?.read_micros(Phrase::DocTime, limits::TIME_MAX)?))
 }
 
 pub fn check_time_order(node: &Node<'_>, from: Time, to: Time) -> Result<(), DocError> {
@@ -424,11 +429,11 @@ pub fn read_expectation(node: &Node<'_>, mons: &Mons<'_>) -> Result<Expect, DocE
         &["at_ms", "by_ms", "never"].into_iter().chain(grammar::field_names()).collect::<Vec<_>>(),
     )?;
     let when = match (node.get("at_ms"), node.get("by_ms")) {
-        (Some(_), None) => When::At(time(node, "at_ms")?),
-        (None, Some(_)) => When::By(time(node, "by_ms")?),
+        (Some(_), None) => When::At(read_time(node, "at_ms")?),
+        (None, Some(_)) => When::By(read_time(node, "by_ms")?),
         _ => return Err(node.error(Phrase::DocWhenMissing)),
     };
-    let never = node.flag("never")?;
+    let never = node.read_flag("never")?;
     let conditions = grammar::read(node, mons)?;
     if conditions.is_empty() {
         return Err(node.error(Phrase::DocNoCondition));

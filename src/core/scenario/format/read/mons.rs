@@ -3,28 +3,28 @@
 use super::{for_each_action, is_empty, read_text, require_modern};
 use crate::mon::release::feature::{FEATURES, RELEASES};
 use crate::mon::{Features, MonId, Rank, Release, State};
-use crate::scenario::format::keywords::{MON_FIELDS, NAMING_ACTIONS, NO_FEATURES, strip_mon};
+use crate::scenario::format::keywords::{MON_FIELDS, MON_INTRODUCING_ACTIONS, NO_FEATURES, strip_mon_prefix};
 use crate::scenario::syntax::{DocError, Node, Number, shorten};
 use crate::scenario::{Edition, MonSpec, RankOrder, Starts, addr_key, limits, rank_order};
 use crate::text::{Phrase, Said};
 
 /// Resolves monitor names and initial ranks to ids.
 pub struct Mons<'a> {
-    list: &'a [MonSpec],
+    specs: &'a [MonSpec],
     by_rank: &'a [MonId],
 }
 
 impl<'a> Mons<'a> {
-    pub const fn new(list: &'a [MonSpec], by_rank: &'a [MonId]) -> Self {
-        Self { list, by_rank }
+    pub const fn new(specs: &'a [MonSpec], by_rank: &'a [MonId]) -> Self {
+        Self { specs, by_rank }
     }
 
     fn names(&self) -> Vec<&'a str> {
-        self.list.iter().map(|mon| mon.name.as_str()).collect()
+        self.specs.iter().map(|mon| mon.name.as_str()).collect()
     }
 
     /// Resolves a number as an initial rank, or a string as a name.
-    pub fn mon(&self, node: &Node<'_>) -> Result<MonId, DocError> {
+    pub fn resolve(&self, node: &Node<'_>) -> Result<MonId, DocError> {
         if let Some(number) = node.as_number() {
             let rank = number.as_whole().and_then(|n| usize::try_from(n).ok());
             return rank.and_then(|rank| self.by_rank.get(rank).copied()).ok_or_else(|| {
@@ -33,11 +33,13 @@ impl<'a> Mons<'a> {
             });
         }
         let Some(name) = node.as_text() else {
-            return Err(node.expected(Phrase::DocMon));
+            return Err(node.expected_error(Phrase::DocMon));
         };
-        let name = strip_mon(name);
-        let index = self.list.iter().position(|mon| mon.name == name);
-        index.map(|index| MonId(index as u8)).ok_or_else(|| node.unknown(Phrase::DocMonHere, name, &self.names()))
+        let name = strip_mon_prefix(name);
+        let index = self.specs.iter().position(|mon| mon.name == name);
+        index
+            .map(|index| MonId(index as u8))
+            .ok_or_else(|| node.unknown_word_error(Phrase::DocMonHere, name, &self.names()))
     }
 
     pub fn rank(&self, id: MonId) -> Rank {
@@ -45,40 +47,40 @@ impl<'a> Mons<'a> {
     }
 
     /// Resolves a list of monitors and locations to sorted ids. A location selects all of its monitors.
-    pub fn mons_or_locations(&self, node: &Node<'_>) -> Result<Vec<MonId>, DocError> {
-        let mut marked = vec![false; self.list.len()];
-        for item in node.items_or_one() {
+    pub fn resolve_mons_or_locations(&self, node: &Node<'_>) -> Result<Vec<MonId>, DocError> {
+        let mut selected_by_id = vec![false; self.specs.len()];
+        for item in node.items_or_self() {
             let is_at_location = |mon: &MonSpec| mon.location.is_some() && mon.location.as_deref() == item.as_text();
-            if self.list.iter().any(is_at_location) {
-                for (mark, mon) in marked.iter_mut().zip(self.list) {
-                    *mark |= is_at_location(mon);
+            if self.specs.iter().any(is_at_location) {
+                for (is_selected, mon) in selected_by_id.iter_mut().zip(self.specs) {
+                    *is_selected |= is_at_location(mon);
                 }
             } else {
-                let has_name = |mon: &MonSpec| item.as_text().map(strip_mon) == Some(mon.name.as_str());
-                if let Some(word) = item.as_text().filter(|_| !self.list.iter().any(has_name)) {
-                    let locations = self.list.iter().filter_map(|mon| mon.location.as_deref());
+                let has_name = |mon: &MonSpec| item.as_text().map(strip_mon_prefix) == Some(mon.name.as_str());
+                if let Some(word) = item.as_text().filter(|_| !self.specs.iter().any(has_name)) {
+                    let locations = self.specs.iter().filter_map(|mon| mon.location.as_deref());
                     let candidates: Vec<&str> = locations.chain(self.names()).collect();
-                    return Err(item.unknown(Phrase::DocMonOrLocation, word, &candidates));
+                    return Err(item.unknown_word_error(Phrase::DocMonOrLocation, word, &candidates));
                 }
-                marked[self.mon(&item)?.index()] = true;
+                selected_by_id[self.resolve(&item)?.index()] = true;
             }
         }
-        let ids = (0..self.list.len()).map(|index| MonId(index as u8));
-        Ok(ids.zip(marked).filter_map(|(id, mark)| mark.then_some(id)).collect())
+        let ids = (0..self.specs.len()).map(|index| MonId(index as u8));
+        Ok(ids.zip(selected_by_id).filter_map(|(id, is_selected)| is_selected.then_some(id)).collect())
     }
 
     /// Resolves a list of monitors, or names separated by commas or spaces, to a bit mask indexed by `MonId`.
-    pub fn name_mask(&self, node: &Node<'_>) -> Result<u64, DocError> {
+    pub fn resolve_mask(&self, node: &Node<'_>) -> Result<u64, DocError> {
         let mut mask = 0;
-        for item in node.items_or_one() {
+        for item in node.items_or_self() {
             let Some(text) = item.as_text() else {
-                mask |= 1 << self.mon(&item)?.0;
+                mask |= 1 << self.resolve(&item)?.0;
                 continue;
             };
-            for name in text.split([',', ' ']).map(strip_mon).filter(|name| !name.is_empty()) {
-                let index = self.list.iter().position(|mon| mon.name == name);
+            for name in text.split([',', ' ']).map(strip_mon_prefix).filter(|name| !name.is_empty()) {
+                let index = self.specs.iter().position(|mon| mon.name == name);
                 let Some(index) = index else {
-                    return Err(item.unknown(Phrase::DocMonHere, name, &self.names()));
+                    return Err(item.unknown_word_error(Phrase::DocMonHere, name, &self.names()));
                 };
                 mask |= 1 << index;
             }
@@ -86,10 +88,10 @@ impl<'a> Mons<'a> {
         Ok(mask)
     }
 
-    pub fn mons(&self, node: &Node<'_>) -> Result<Vec<MonId>, DocError> {
-        let ids: Vec<MonId> = node.items_or_one().map(|mon| self.mon(&mon)).collect::<Result<_, _>>()?;
+    pub fn resolve_list(&self, node: &Node<'_>) -> Result<Vec<MonId>, DocError> {
+        let ids: Vec<MonId> = node.items_or_self().map(|mon| self.resolve(&mon)).collect::<Result<_, _>>()?;
         if ids.is_empty() {
-            return Err(node.expected(Phrase::DocSomeMon));
+            return Err(node.expected_error(Phrase::DocSomeMon));
         }
         Ok(ids)
     }
@@ -114,13 +116,13 @@ fn check_word(name: &str, label: Phrase) -> Result<(), Said> {
 
 /// Validates a location. Rejects a number or a `mon.` prefix, which would parse as a reference to a monitor.
 pub fn check_location(location: &str) -> Result<(), Said> {
-    if Number::parse(location).is_some() || strip_mon(location) != location {
+    if Number::parse(location).is_some() || strip_mon_prefix(location) != location {
         return Err(Phrase::DocMonAsLocation.with("name", shorten(location)));
     }
     check_word(location, Phrase::DocLocation)
 }
 
-pub fn release(node: &Node<'_>) -> Result<Release, DocError> {
+pub fn read_release(node: &Node<'_>) -> Result<Release, DocError> {
     let number = node.as_number().and_then(Number::as_whole);
     let release = match (number, node.as_text()) {
         (Some(number), _) => Release::find(&number.to_string()),
@@ -128,14 +130,14 @@ pub fn release(node: &Node<'_>) -> Result<Release, DocError> {
     };
     match (release, node.as_text()) {
         (Some(release), _) => Ok(release),
-        (None, Some(word)) => Err(node.unknown(Phrase::DocRelease, word, RELEASES)),
-        (None, None) => Err(node.expected(Phrase::DocReleaseSuch)),
+        (None, Some(word)) => Err(node.unknown_word_error(Phrase::DocRelease, word, RELEASES)),
+        (None, None) => Err(node.expected_error(Phrase::DocReleaseSuch)),
     }
 }
 
 pub fn reject_releases(doc: &Node<'_>) -> Result<(), DocError> {
     for list in ["monitors", "mon"].into_iter().filter_map(|list| doc.get(list)) {
-        for item in list.items_or_one() {
+        for item in list.items_or_self() {
             if let Some(release) = item.get("release") {
                 return require_modern(&release, Edition::Luminous);
             }
@@ -145,33 +147,33 @@ pub fn reject_releases(doc: &Node<'_>) -> Result<(), DocError> {
 }
 
 /// Reads the `monitors` field, adds the monitors that are introduced elsewhere, and applies the overrides in `mon`.
-pub fn monitors(doc: &Node<'_>, order: RankOrder) -> Result<Vec<MonSpec>, DocError> {
+pub fn read_monitors(doc: &Node<'_>, order: RankOrder) -> Result<Vec<MonSpec>, DocError> {
     let node = doc.require("monitors")?;
-    let mut list = Vec::new();
+    let mut specs = Vec::new();
     if node.is_list() {
         for (index, item) in node.items()?.enumerate() {
             if index as u64 >= limits::MONS_MAX {
                 return Err(item.error(Phrase::DocManyMons.with("most", limits::MONS_MAX)));
             }
             let monitor = read_monitor(&item, index)?;
-            if list.iter().any(|other: &MonSpec| other.name == monitor.name) {
+            if specs.iter().any(|other: &MonSpec| other.name == monitor.name) {
                 return Err(item.error(Phrase::DocTwoNamed.with("name", monitor.name)));
             }
-            list.push(monitor);
+            specs.push(monitor);
         }
-        if list.is_empty() {
+        if specs.is_empty() {
             return Err(node.error(Phrase::DocNoMons));
         }
     } else {
         let count = node.integer(Phrase::DocMonsOrList, 1, limits::MONS_MAX)?;
-        list.extend((0..count as usize).map(MonSpec::nth));
+        specs.extend((0..count as usize).map(MonSpec::nth));
     }
-    add_non_members(doc, &mut list)?;
+    add_non_members(doc, &mut specs)?;
     if let Some(overrides) = doc.get("mon") {
-        apply_overrides(&overrides, &mut list, order)?;
+        apply_overrides(&overrides, &mut specs, order)?;
     }
-    read_own_maps(doc, &mut list, order)?;
-    let mut addresses: Vec<_> = list.iter().map(|mon| (addr_key(&mon.addr), &mon.name)).collect();
+    read_own_maps(doc, &mut specs, order)?;
+    let mut addresses: Vec<_> = specs.iter().map(|mon| (addr_key(&mon.addr), &mon.name)).collect();
     let unsorted = addresses.clone();
     addresses.sort_by_cached_key(|key| unsorted.iter().filter(|other| *other < key).count() as u64);
     if let Some(pair) = addresses.windows(2).find(|pair| pair[0].0 == pair[1].0) {
@@ -181,37 +183,37 @@ pub fn monitors(doc: &Node<'_>, order: RankOrder) -> Result<Vec<MonSpec>, DocErr
             .unwrap_or(node)
             .error(Phrase::DocSameAddress.with("one", first).with("other", second)));
     }
-    Ok(list)
+    Ok(specs)
 }
 
 /// Adds the monitors outside the initial monmap: those introduced by `add`, `boot` or a per-monitor `monmap`.
-fn add_non_members(doc: &Node<'_>, list: &mut Vec<MonSpec>) -> Result<(), DocError> {
+fn add_non_members(doc: &Node<'_>, specs: &mut Vec<MonSpec>) -> Result<(), DocError> {
     for_each_action(doc, &mut |action| {
         let verb = action.get("do").and_then(|verb| verb.as_text());
-        let mons = action.get("mon").filter(|_| verb.is_some_and(|verb| NAMING_ACTIONS.contains(&verb)));
-        add_if_new(mons, list)
+        let mons = action.get("mon").filter(|_| verb.is_some_and(|verb| MON_INTRODUCING_ACTIONS.contains(&verb)));
+        add_if_new(mons, specs)
     })?;
     for field in ["monitors", "mon"].into_iter().filter_map(|field| doc.get(field)) {
-        for entry in field.items_or_one() {
+        for entry in field.items_or_self() {
             if let Some(map) = entry.get("monmap") {
-                add_if_new(entry.get("mon"), list)?;
-                add_if_new(Some(map), list)?;
+                add_if_new(entry.get("mon"), specs)?;
+                add_if_new(Some(map), specs)?;
             }
         }
     }
     Ok(())
 }
 
-fn add_if_new(mons: Option<Node<'_>>, list: &mut Vec<MonSpec>) -> Result<(), DocError> {
-    for mon in mons.iter().flat_map(Node::items_or_one).filter(|mon| mon.as_text().is_some()) {
-        let name = name(&mon)?;
-        if list.iter().any(|other| other.name == name) {
+fn add_if_new(mons: Option<Node<'_>>, specs: &mut Vec<MonSpec>) -> Result<(), DocError> {
+    for mon in mons.iter().flat_map(Node::items_or_self).filter(|mon| mon.as_text().is_some()) {
+        let name = read_name(&mon)?;
+        if specs.iter().any(|other| other.name == name) {
             continue;
         }
-        if list.len() as u64 >= limits::MONS_MAX {
+        if specs.len() as u64 >= limits::MONS_MAX {
             return Err(mon.error(Phrase::DocManyWith.with("name", name).with("most", limits::MONS_MAX)));
         }
-        list.push(MonSpec { name, seat: false, ..MonSpec::nth(list.len()) });
+        specs.push(MonSpec { name, seat: false, ..MonSpec::nth(specs.len()) });
     }
     Ok(())
 }
@@ -219,33 +221,33 @@ fn add_if_new(mons: Option<Node<'_>>, list: &mut Vec<MonSpec>) -> Result<(), Doc
 fn read_monitor(node: &Node<'_>, index: usize) -> Result<MonSpec, DocError> {
     let mut monitor = MonSpec::nth(index);
     if node.as_text().is_some() {
-        monitor.name = name(node)?;
+        monitor.name = read_name(node)?;
         return Ok(monitor);
     }
     if node.as_number().is_some() {
         return Err(node.error(Phrase::DocNumberAsName));
     }
     node.check_fields(Phrase::DocMonField, &allowed_fields("name"))?;
-    monitor.name = name(&node.require("name")?)?;
+    monitor.name = read_name(&node.require("name")?)?;
     read_fields(node, &mut monitor)?;
     Ok(monitor)
 }
 
-fn name(node: &Node<'_>) -> Result<String, DocError> {
-    let name = strip_mon(node.text()?);
+fn read_name(node: &Node<'_>) -> Result<String, DocError> {
+    let name = strip_mon_prefix(node.text()?);
     check_name(name).map_err(|message| node.error(message))?;
     Ok(name.to_owned())
 }
 
-fn allowed_fields(first: &'static str) -> Vec<&'static str> {
-    std::iter::once(first).chain(MON_FIELDS.iter().copied()).collect()
+fn allowed_fields(identifying_field: &'static str) -> Vec<&'static str> {
+    std::iter::once(identifying_field).chain(MON_FIELDS.iter().copied()).collect()
 }
 
 fn read_fields(node: &Node<'_>, monitor: &mut MonSpec) -> Result<(), DocError> {
     if let Some(addr) = node.get("addr") {
         let text = addr.text()?;
         if addr_key(text).1 == u128::MAX || text.contains('/') {
-            return Err(addr.expected(Phrase::DocAddress));
+            return Err(addr.expected_error(Phrase::DocAddress));
         }
         text.clone_into(&mut monitor.addr);
     }
@@ -273,18 +275,18 @@ fn read_fields(node: &Node<'_>, monitor: &mut MonSpec) -> Result<(), DocError> {
     if let Some(joined) = node.get("joined") {
         monitor.joined = Some(joined.bool()?);
     }
-    if let Some(last) = node.get("last_committed") {
-        monitor.last_committed = Some(last.integer(Phrase::DocPaxosVersion, 0, limits::VERSION_MAX)?);
+    if let Some(last_committed) = node.get("last_committed") {
+        monitor.last_committed = Some(last_committed.integer(Phrase::DocPaxosVersion, 0, limits::VERSION_MAX)?);
     }
     if let Some(names) = node.get("features") {
-        monitor.features = features(&names)?.or(monitor.features);
+        monitor.features = read_features(&names)?.or(monitor.features);
     }
     if let Some(names) = node.get("required_features") {
-        monitor.required_features = features(&names)?.or(monitor.required_features);
+        monitor.required_features = read_features(&names)?.or(monitor.required_features);
     }
     if let Some(location) = node.get("location").filter(|field| !is_empty(field)) {
         let Some(text) = location.as_text() else {
-            return Err(location.expected(Phrase::DocNumberAsLocation));
+            return Err(location.expected_error(Phrase::DocNumberAsLocation));
         };
         check_location(text).map_err(|message| location.error(message))?;
         monitor.location = Some(text.to_owned());
@@ -300,20 +302,20 @@ fn read_fields(node: &Node<'_>, monitor: &mut MonSpec) -> Result<(), DocError> {
         monitor.state = Some(State::ALL[state.choice_index(Phrase::DocState, &State::NAMES)?]);
     }
     if let Some(node) = node.get("release") {
-        monitor.release = Some(release(&node)?);
+        monitor.release = Some(read_release(&node)?);
     }
     Ok(())
 }
 
 /// Reads a list of feature names. Returns `None` if the list is empty, which leaves the features unspecified.
-fn features(node: &Node<'_>) -> Result<Option<Features>, DocError> {
+fn read_features(node: &Node<'_>) -> Result<Option<Features>, DocError> {
     if is_empty(node) {
         return Ok(None);
     }
-    let known: Vec<&str> = FEATURES.iter().map(|feature| feature.name).chain([NO_FEATURES]).collect();
+    let known_names: Vec<&str> = FEATURES.iter().map(|feature| feature.name).chain([NO_FEATURES]).collect();
     let mut combined = Features::NONE;
-    for name in node.items_or_one() {
-        if let Some(feature) = FEATURES.get(name.choice_index(Phrase::DocFeature, &known)?) {
+    for name in node.items_or_self() {
+        if let Some(feature) = FEATURES.get(name.choice_index(Phrase::DocFeature, &known_names)?) {
             combined = combined.or(feature.bit);
         }
     }
@@ -321,57 +323,57 @@ fn features(node: &Node<'_>) -> Result<Option<Features>, DocError> {
 }
 
 /// Reads the per-monitor monmaps. They are read last, because they can refer to any monitor.
-fn read_own_maps(doc: &Node<'_>, list: &mut [MonSpec], order: RankOrder) -> Result<(), DocError> {
-    let by_rank = rank_order(list, order);
+fn read_own_maps(doc: &Node<'_>, specs: &mut [MonSpec], order: RankOrder) -> Result<(), DocError> {
+    let by_rank = rank_order(specs, order);
     let mut maps: Vec<(MonId, Vec<MonId>)> = Vec::new();
-    let mons = Mons::new(list, &by_rank);
-    let mut read = |owner: MonId, node: &Node<'_>| {
+    let mons = Mons::new(specs, &by_rank);
+    let mut read_map = |owner: MonId, node: &Node<'_>| {
         for name in ["seed_map", "monmap"] {
             if let Some(map) = node.get(name)
                 && !is_empty(&map)
             {
-                maps.push((owner, mons.mons(&map)?));
+                maps.push((owner, mons.resolve_list(&map)?));
             }
         }
         Ok(())
     };
     if let Some(entries) = doc.get("monitors").filter(Node::is_list) {
         for (index, node) in entries.items()?.enumerate() {
-            read(MonId(index as u8), &node)?;
+            read_map(MonId(index as u8), &node)?;
         }
     }
     if let Some(overrides) = doc.get("mon") {
         for node in overrides.items()? {
-            read(mons.mon(&node.require("mon")?)?, &node)?;
+            read_map(mons.resolve(&node.require("mon")?)?, &node)?;
         }
     }
     for (owner, map) in maps {
-        list[owner.index()].own_map = map;
+        specs[owner.index()].own_map = map;
     }
     Ok(())
 }
 
 /// Applies the per-monitor fields of `mon` lines. Entries with an address are applied first, because addresses
 /// determine the ranks that the other entries refer to.
-fn apply_overrides(overrides: &Node<'_>, list: &mut [MonSpec], order: RankOrder) -> Result<(), DocError> {
-    let list_order: Vec<MonId> = (0..list.len()).map(|index| MonId(index as u8)).collect();
-    for with_addr in [true, false] {
-        let by_rank = if with_addr { list_order.clone() } else { rank_order(list, order) };
+fn apply_overrides(overrides: &Node<'_>, specs: &mut [MonSpec], order: RankOrder) -> Result<(), DocError> {
+    let list_order: Vec<MonId> = (0..specs.len()).map(|index| MonId(index as u8)).collect();
+    for is_address_pass in [true, false] {
+        let by_rank = if is_address_pass { list_order.clone() } else { rank_order(specs, order) };
         for item in overrides.items()? {
             item.check_fields(Phrase::DocMonField, &allowed_fields("mon"))?;
-            if item.get("addr").is_some() == with_addr {
-                let id = Mons::new(list, &by_rank).mon(&item.require("mon")?)?;
-                read_fields(&item, &mut list[id.index()])?;
+            if item.get("addr").is_some() == is_address_pass {
+                let id = Mons::new(specs, &by_rank).resolve(&item.require("mon")?)?;
+                read_fields(&item, &mut specs[id.index()])?;
             }
         }
     }
-    let by_rank = rank_order(list, order);
+    let by_rank = rank_order(specs, order);
     for item in overrides.items()? {
         let mon = item.require("mon")?;
         if item.get("addr").is_some() && mon.as_number().is_some() {
-            let id = Mons::new(list, &list_order).mon(&mon)?;
+            let id = Mons::new(specs, &list_order).resolve(&mon)?;
             if by_rank[id.index()] != id {
-                let name = list[id.index()].name.as_str();
+                let name = specs[id.index()].name.as_str();
                 return Err(mon.error(Phrase::DocOtherRank.with("name", name)));
             }
         }

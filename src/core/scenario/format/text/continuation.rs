@@ -1,7 +1,7 @@
 //! Lines that extend an earlier statement: translations, explanations, answer scripts and task rules.
 
 use super::{format_statement, object, push_field, quote};
-use crate::scenario::format::grammar::{Form, find};
+use crate::scenario::format::grammar::{Form, find_field};
 use crate::scenario::syntax::{Data, DocError, Field, Place, Value};
 use crate::text::Phrase;
 
@@ -19,43 +19,44 @@ pub(super) enum Translatable {
 /// the next line would apply to.
 pub(super) fn attach(
     document: &mut Vec<Field>,
-    word: &str,
+    keyword: &str,
     position: Place,
     mut fields: Vec<Field>,
     last_text: Option<Translatable>,
 ) -> Result<Option<Translatable>, DocError> {
-    if word == "in" {
-        let (owner, name) =
-            last_text.and_then(|last_text| owner_of(document, last_text)).ok_or_else(|| orphan_error(position))?;
+    if keyword == "in" {
+        let (owner, name) = last_text
+            .and_then(|last_text| find_translation_target(document, last_text))
+            .ok_or_else(|| nothing_to_translate_error(position))?;
         add_translation(owner, name, position, &fields);
         return Ok(last_text);
     }
-    if !matches!(word, "because" | "label" | "on") {
-        let no_question = || DocError::new(position, Phrase::DocNoQuestionAbove.with("word", word));
-        let question = last_item(document, "ask").ok_or_else(no_question)?;
-        match word {
-            "require" => push_item(question, word, object(position, fields)),
+    if !matches!(keyword, "because" | "label" | "on") {
+        let no_question_error = || DocError::new(position, Phrase::DocNoQuestionAbove.with("word", keyword));
+        let question = last_item(document, "ask").ok_or_else(no_question_error)?;
+        match keyword {
+            "require" => push_item(question, keyword, object(position, fields)),
             _ => question.extend(fields),
         }
         return Ok(None);
     }
-    let text = fields.remove(0).value.data;
-    let (index, answer) =
-        find_answer(document, &text).ok_or_else(|| DocError::new(position, Phrase::DocNoSuchAnswer))?;
-    match word {
+    let answer_text = fields.remove(0).value.data;
+    let (answer_index, answer) =
+        find_answer(document, &answer_text).ok_or_else(|| DocError::new(position, Phrase::DocNoSuchAnswer))?;
+    match keyword {
         "label" => add_translation(answer, "text_in", position, &fields),
         "on" => push_item(answer, "script", object(position, fields)),
         _ => answer.extend(fields),
     }
-    Ok((word == "because").then_some(Translatable::Because(index)))
+    Ok((keyword == "because").then_some(Translatable::Because(answer_index)))
 }
 
-fn orphan_error(position: Place) -> DocError {
+fn nothing_to_translate_error(position: Place) -> DocError {
     DocError::new(position, Phrase::DocNothingToTranslate)
 }
 
 /// Returns the object that holds a text, and the name of the field for its translations.
-fn owner_of(document: &mut Vec<Field>, text: Translatable) -> Option<(&mut Vec<Field>, &'static str)> {
+fn find_translation_target(document: &mut Vec<Field>, text: Translatable) -> Option<(&mut Vec<Field>, &'static str)> {
     Some(match text {
         Translatable::Title => (document, "title_in"),
         Translatable::Note => (last_item(document, "notes")?, "text_in"),
@@ -66,9 +67,11 @@ fn owner_of(document: &mut Vec<Field>, text: Translatable) -> Option<(&mut Vec<F
     })
 }
 
-fn add_translation(owner: &mut Vec<Field>, name: &str, position: Place, line: &[Field]) {
-    let (Some(tag), Some(text)) = (find(line, "language"), find(line, "translation")) else { return };
-    if find(owner, name).is_none() {
+fn add_translation(owner: &mut Vec<Field>, name: &str, position: Place, line_fields: &[Field]) {
+    let (Some(tag), Some(text)) = (find_field(line_fields, "language"), find_field(line_fields, "translation")) else {
+        return;
+    };
+    if find_field(owner, name).is_none() {
         push_field(owner, name, position, object(position, Vec::new()));
     }
     if let Some(texts) =
@@ -87,13 +90,14 @@ fn push_item(owner: &mut Vec<Field>, name: &str, item: Value) {
 
 fn find_answer<'a>(document: &'a mut [Field], text: &Data) -> Option<(usize, &'a mut Vec<Field>)> {
     let answers = items_mut(last_item(document, "ask")?, "answers")?;
-    let index =
-        answers.iter().position(|answer| find(answer.fields(), "text").is_some_and(|value| value.data == *text))?;
+    let index = answers
+        .iter()
+        .position(|answer| find_field(answer.fields(), "text").is_some_and(|value| value.data == *text))?;
     Some((index, fields_mut(&mut answers[index])?))
 }
 
-fn last_item<'a>(fields: &'a mut [Field], list: &str) -> Option<&'a mut Vec<Field>> {
-    fields_mut(items_mut(fields, list)?.last_mut()?)
+fn last_item<'a>(fields: &'a mut [Field], list_name: &str) -> Option<&'a mut Vec<Field>> {
+    fields_mut(items_mut(fields, list_name)?.last_mut()?)
 }
 
 fn fields_mut(value: &mut Value) -> Option<&mut Vec<Field>> {
@@ -115,28 +119,28 @@ pub(super) fn format_answer(text: &Value) -> String {
 }
 
 /// Formats the continuation lines of the statement with this `keyword` and these `fields`.
-pub(super) fn lines(word: &str, fields: &[Field]) -> Vec<String> {
-    match word {
-        "title" => translations("in", fields, "title_in"),
-        "note" => translations("in", fields, "text_in"),
+pub(super) fn format_lines(keyword: &str, fields: &[Field]) -> Vec<String> {
+    match keyword {
+        "title" => format_translations("in", fields, "title_in"),
+        "note" => format_translations("in", fields, "text_in"),
         "ask" => question_lines(fields),
         _ => Vec::new(),
     }
 }
 
 fn question_lines(question: &[Field]) -> Vec<String> {
-    let items = |fields, name| find(fields, name).map_or(&[][..], Value::items);
-    let mut lines = translations("in", question, "question_in");
-    lines.extend(find(question, "replay_ms").map(|_| format_statement("replay", question)));
-    let rules = ["forbid", "only", "limit"].into_iter().filter(|rule| find(question, rule).is_some());
+    let items = |fields, name| find_field(fields, name).map_or(&[][..], Value::items);
+    let mut lines = format_translations("in", question, "question_in");
+    lines.extend(find_field(question, "replay_ms").map(|_| format_statement("replay", question)));
+    let rules = ["forbid", "only", "limit"].into_iter().filter(|rule| find_field(question, rule).is_some());
     lines.extend(rules.map(|rule| format_statement(rule, question)));
     lines.extend(items(question, "require").iter().map(|action| format_statement("require", action.fields())));
     for answer in items(question, "answers").iter().map(Value::fields) {
-        let name = find(answer, "text").map(format_answer).unwrap_or_default();
-        lines.extend(translations(&format!("label {name} in"), answer, "text_in"));
-        if let Some(because) = find(answer, "because") {
+        let name = find_field(answer, "text").map(format_answer).unwrap_or_default();
+        lines.extend(format_translations(&format!("label {name} in"), answer, "text_in"));
+        if let Some(because) = find_field(answer, "because") {
             lines.push(format!("because {name} {}", quote(&Form::Words.format(because))));
-            lines.extend(translations("in", answer, "because_in"));
+            lines.extend(format_translations("in", answer, "because_in"));
         }
         lines.extend(
             items(answer, "script").iter().map(|line| format!("on {name} {}", format_statement("at", line.fields()))),
@@ -145,7 +149,7 @@ fn question_lines(question: &[Field]) -> Vec<String> {
     lines
 }
 
-fn translations(prefix: &str, owner: &[Field], name: &str) -> Vec<String> {
-    let texts = find(owner, name).map_or(&[][..], Value::fields);
+fn format_translations(prefix: &str, owner: &[Field], name: &str) -> Vec<String> {
+    let texts = find_field(owner, name).map_or(&[][..], Value::fields);
     texts.iter().map(|text| format!("{prefix} {} {}", text.name, quote(&Form::Words.format(&text.value)))).collect()
 }

@@ -23,7 +23,7 @@ pub struct Token {
 
 /// The token that the parser expects at a position in a line.
 #[derive(Clone, Copy)]
-pub(super) enum Request {
+pub(super) enum ExpectedToken {
     Literal(&'static str),
     /// Any word of the kind that the phrase describes.
     Word(Phrase),
@@ -32,13 +32,13 @@ pub(super) enum Request {
 #[derive(Default)]
 pub struct Line {
     tokens: Vec<Token>,
-    next: usize,
-    end: Place,
+    next_index: usize,
+    end_position: Place,
     /// Monitor names that do not end a list, even though they are also keywords.
     monitor_names: Vec<String>,
     /// The tokens that the parser looked for, each with the token index at which it looked. `None` unless recording is
     /// enabled.
-    requests: Option<Vec<(usize, Request)>>,
+    expected_tokens: Option<Vec<(usize, ExpectedToken)>>,
 }
 
 const OPERATORS: &[&str] = &["->", ">=", "<=", "==", "|", "*"];
@@ -69,28 +69,28 @@ impl Line {
             };
             tokens.push(Token { position, end_column: cursor.position.column, kind, text });
         }
-        Ok(Self { tokens, end: cursor.position, ..Self::default() })
+        Ok(Self { tokens, end_position: cursor.position, ..Self::default() })
     }
 
     pub(super) fn with_recording(self) -> Self {
-        Self { requests: Some(Vec::new()), ..self }
+        Self { expected_tokens: Some(Vec::new()), ..self }
     }
 
     pub(super) fn tokens(&self) -> &[Token] {
         &self.tokens
     }
 
-    pub(super) fn requests_at(&self, index: usize) -> impl Iterator<Item = Request> {
-        let requests = self.requests.as_deref().unwrap_or_default();
-        requests[requests.partition_point(|(i, _)| *i < index)..]
+    pub(super) fn expected_tokens_at(&self, index: usize) -> impl Iterator<Item = ExpectedToken> {
+        let expected_tokens = self.expected_tokens.as_deref().unwrap_or_default();
+        expected_tokens[expected_tokens.partition_point(|(i, _)| *i < index)..]
             .iter()
             .take_while(move |(i, _)| *i == index)
-            .map(|(_, request)| *request)
+            .map(|(_, expected)| *expected)
     }
 
-    fn record(&mut self, request: Request) {
-        if let Some(requests) = &mut self.requests {
-            requests.push((self.next, request));
+    fn record(&mut self, expected: ExpectedToken) {
+        if let Some(expected_tokens) = &mut self.expected_tokens {
+            expected_tokens.push((self.next_index, expected));
         }
     }
 
@@ -99,43 +99,43 @@ impl Line {
         self.monitor_names = names;
     }
 
-    pub fn place(&self) -> Place {
-        self.peek().map_or(self.end, |token| token.position)
+    pub fn position(&self) -> Place {
+        self.peek().map_or(self.end_position, |token| token.position)
     }
 
     pub fn peek(&self) -> Option<&Token> {
-        self.tokens.get(self.next)
+        self.tokens.get(self.next_index)
     }
 
-    pub fn is_operator_second(&self) -> bool {
-        self.tokens.get(self.next + 1).is_some_and(|token| token.kind == Kind::Operator)
+    pub fn is_second_token_operator(&self) -> bool {
+        self.tokens.get(self.next_index + 1).is_some_and(|token| token.kind == Kind::Operator)
     }
 
     pub fn at_end(&self) -> bool {
         self.peek().is_none()
     }
 
-    pub fn word(&mut self, expected: Phrase) -> Result<Token, DocError> {
-        self.record(Request::Word(expected));
+    pub fn next_word(&mut self, expected: Phrase) -> Result<Token, DocError> {
+        self.record(ExpectedToken::Word(expected));
         self.advance().ok_or_else(|| self.expected(expected))
     }
 
     pub(super) fn advance(&mut self) -> Option<Token> {
         let token = self.peek().cloned()?;
-        self.next += 1;
+        self.next_index += 1;
         Some(token)
     }
 
     /// Consumes the next token if it is `literal` and is not quoted.
     pub fn eat(&mut self, literal: &'static str) -> bool {
-        self.record(Request::Literal(literal));
-        self.skip(literal)
+        self.record(ExpectedToken::Literal(literal));
+        self.eat_unrecorded(literal)
     }
 
     /// Like [`Self::eat`], but does not record `literal` as a candidate for editor completion.
-    pub fn skip(&mut self, literal: &str) -> bool {
+    pub fn eat_unrecorded(&mut self, literal: &str) -> bool {
         let is_match = self.peek().is_some_and(|token| token.kind != Kind::Quoted && token.text == literal);
-        self.next += usize::from(is_match);
+        self.next_index += usize::from(is_match);
         is_match
     }
 
@@ -150,21 +150,21 @@ impl Line {
     pub fn expected(&self, label: impl Into<Said>) -> DocError {
         match self.peek() {
             Some(token) => token.expected(label),
-            None => DocError::expected(self.end, Phrase::DocLineEnd, label),
+            None => DocError::expected(self.end_position, Phrase::DocLineEnd, label),
         }
     }
 
     /// Parses a time into a value in milliseconds.
-    pub fn time(&mut self, label: Phrase) -> Result<Value, DocError> {
-        let time = self.peek().and_then(|token| token.time(&token.text, 0));
+    pub fn parse_time(&mut self, label: Phrase) -> Result<Value, DocError> {
+        let time = self.peek().and_then(|token| token.parse_time(&token.text, 0));
         let time = time.ok_or_else(|| self.expected(Phrase::DocTimeSuch.with("what", label)))?;
-        self.next += 1;
+        self.next_index += 1;
         Ok(time)
     }
 
     /// Parses a time with an optional sign (`+8s`, `-200ms`) into a value in milliseconds.
-    pub fn offset(&mut self) -> Result<Value, DocError> {
-        let token = self.word(Phrase::DocOffsetSuch)?;
+    pub fn parse_offset(&mut self) -> Result<Value, DocError> {
+        let token = self.next_word(Phrase::DocOffsetSuch)?;
         let micros = parse_time(token.text.strip_prefix(['+', '-']).unwrap_or(&token.text));
         let micros = micros.filter(|_| token.kind == Kind::Bare);
         let magnitude = Number::thousandths(micros.ok_or_else(|| token.expected(Phrase::DocOffsetSuch))?);
@@ -173,12 +173,12 @@ impl Line {
     }
 
     /// Parses a time range (`20ms..60ms`) or a single time into values in milliseconds.
-    pub fn range(&mut self, label: Phrase) -> Result<(Value, Option<Value>), DocError> {
+    pub fn parse_time_range(&mut self, label: Phrase) -> Result<(Value, Option<Value>), DocError> {
         let error = || self.expected(Phrase::DocRangeSuch.with("what", label));
         let token = self.peek().ok_or_else(error)?;
         let parse_bound = |text: &str, offset: usize| {
-            let position = token.place_at(offset);
-            token.time(text, offset).ok_or_else(|| error().at(position))
+            let position = token.position_at(offset);
+            token.parse_time(text, offset).ok_or_else(|| error().at(position))
         };
         let bounds = match token.text.split_once("..") {
             Some((from, to)) => {
@@ -187,27 +187,27 @@ impl Line {
             }
             None => (parse_bound(&token.text, 0)?, None),
         };
-        self.next += 1;
+        self.next_index += 1;
         Ok(bounds)
     }
 
     /// Parses a monitor reference. An unquoted number is an initial rank, and anything else is a name.
-    pub fn mon(&mut self) -> Result<Value, DocError> {
-        self.mon_expecting(Phrase::DocMonSuch)
+    pub fn parse_mon(&mut self) -> Result<Value, DocError> {
+        self.parse_mon_expecting(Phrase::DocMonSuch)
     }
 
     /// Like [`Self::parse_mon`], but error messages use `expected` to describe the valid input.
-    pub fn mon_expecting(&mut self, expected: Phrase) -> Result<Value, DocError> {
-        let token = self.word(expected)?;
+    pub fn parse_mon_expecting(&mut self, expected: Phrase) -> Result<Value, DocError> {
+        let token = self.next_word(expected)?;
         match token.kind {
             Kind::Operator => Err(token.expected(expected)),
-            Kind::Bare if Number::parse(&token.text).is_some() => Ok(token.scalar()),
+            Kind::Bare if Number::parse(&token.text).is_some() => Ok(token.to_scalar()),
             _ => Ok(token.text_value()),
         }
     }
 
     /// Parses zero or more items, up to an operator or one of `stop_words`.
-    pub fn list(
+    pub fn parse_list(
         &mut self,
         stop_words: &[&str],
         parse_item: fn(&mut Self) -> Result<Value, DocError>,
@@ -226,8 +226,8 @@ impl Line {
     }
 
     /// Parses one or more monitors.
-    pub fn non_empty_mons(&mut self, stop_words: &[&str]) -> Result<Vec<Value>, DocError> {
-        let mons = self.list(stop_words, Self::mon)?;
+    pub fn parse_non_empty_mons(&mut self, stop_words: &[&str]) -> Result<Vec<Value>, DocError> {
+        let mons = self.parse_list(stop_words, Self::parse_mon)?;
         if mons.is_empty() {
             return Err(self.expected(Phrase::DocMonSuch));
         }
@@ -249,7 +249,7 @@ impl Token {
     }
 
     /// Converts the token to a number, a boolean or a string.
-    pub fn scalar(&self) -> Value {
+    pub fn to_scalar(&self) -> Value {
         let data = match (self.kind, self.text.as_str()) {
             (Kind::Bare, "true") => Data::Bool(true),
             (Kind::Bare, "false") => Data::Bool(false),
@@ -260,12 +260,12 @@ impl Token {
     }
 
     /// Parses `part`, which starts `offset` characters into the token, as a time.
-    fn time(&self, part: &str, offset: usize) -> Option<Value> {
+    fn parse_time(&self, part: &str, offset: usize) -> Option<Value> {
         let micros = parse_time(part).filter(|_| self.kind == Kind::Bare)?;
-        Some(Value::new(self.place_at(offset), Data::Number(Number::thousandths(micros))).with_source_text(part))
+        Some(Value::new(self.position_at(offset), Data::Number(Number::thousandths(micros))).with_source_text(part))
     }
 
-    const fn place_at(&self, offset: usize) -> Place {
+    const fn position_at(&self, offset: usize) -> Place {
         Place { line: self.position.line, column: self.position.column + offset as u32 }
     }
 }
@@ -284,8 +284,8 @@ fn starts_ordinal(tokens: &[Token], rest: &str) -> bool {
 fn parse_bare(cursor: &mut Cursor<'_>) -> (Kind, String) {
     let mut text = String::new();
     while let Some(c) = cursor.peek() {
-        let operator = OPERATORS.iter().any(|operator| cursor.rest.starts_with(operator));
-        if c.is_whitespace() || matches!(c, '"' | '#') || operator {
+        let is_at_operator = OPERATORS.iter().any(|is_at_operator| cursor.rest.starts_with(is_at_operator));
+        if c.is_whitespace() || matches!(c, '"' | '#') || is_at_operator {
             break;
         }
         text.push(c);

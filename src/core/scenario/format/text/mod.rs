@@ -127,12 +127,12 @@ const STATEMENTS: &[Statement] = &[
     line("monscope", Target::Document, "{monscope}", &[("monscope", VALUE)]),
 ];
 
-pub fn statements() -> Vec<&'static str> {
+pub fn statement_keywords() -> Vec<&'static str> {
     STATEMENTS.iter().map(|statement| statement.keyword).collect()
 }
 
 /// Returns the top-level field names of the JSON form.
-pub fn fields() -> Vec<&'static str> {
+pub fn top_level_field_names() -> Vec<&'static str> {
     let fields = STATEMENTS.iter().map(|statement| match statement.target {
         Target::Document => statement.syntax.terms[0].0,
         Target::Object(name) | Target::List(name) => name,
@@ -145,37 +145,37 @@ pub fn fields() -> Vec<&'static str> {
 }
 
 /// Whether a statement extends the line above it, as a translation does.
-pub fn is_continuation(word: &str) -> bool {
-    STATEMENTS.iter().any(|statement| statement.keyword == word && matches!(statement.target, Target::Above))
+pub fn is_continuation(keyword: &str) -> bool {
+    STATEMENTS.iter().any(|statement| statement.keyword == keyword && matches!(statement.target, Target::Above))
 }
 
 /// Whether a statement configures the cluster, its network or its display.
-pub fn is_setting(word: &str) -> bool {
+pub fn is_setting(keyword: &str) -> bool {
     let is_setting_target = |target| matches!(target, Target::Document | Target::Object(_) | Target::List("mon"));
-    !["title", "engine"].contains(&word)
-        && STATEMENTS.iter().any(|statement| statement.keyword == word && is_setting_target(statement.target))
+    !["title", "engine"].contains(&keyword)
+        && STATEMENTS.iter().any(|statement| statement.keyword == keyword && is_setting_target(statement.target))
 }
 
 /// Parses a document, and stops at the first error.
 pub fn parse(text: &str) -> Result<Value, DocError> {
     let mut parser = Parser::default();
-    (1..).zip(text.split('\n')).try_for_each(|(number, line)| parser.add_line(number, line))?;
+    (1..).zip(text.split('\n')).try_for_each(|(line_number, line)| parser.add_line(line_number, line))?;
     Ok(parser.finish())
 }
 
 /// Parses a document, continuing after errors and ignoring the line numbers in `skipped_lines`. Each invalid line is
 /// added to that set along with its continuation lines, which would otherwise attach to the wrong statement.
-pub fn parse_lines(text: &str, skipped: &mut BTreeSet<u32>, max_errors: usize) -> (Value, Vec<DocError>) {
+pub fn parse_lines(text: &str, skipped_lines: &mut BTreeSet<u32>, max_errors: usize) -> (Value, Vec<DocError>) {
     let (mut parser, mut errors) = (Parser::default(), Vec::new());
     let (mut is_text_skipped, mut is_question_skipped) = (false, false);
-    for (number, line) in (1..).zip(text.split('\n')) {
+    for (line_number, line) in (1..).zip(text.split('\n')) {
         let Some(word) = line.split_whitespace().next().filter(|word| !word.starts_with('#')) else { continue };
         let is_orphan = if word == "in" { is_text_skipped } else { is_question_skipped && is_continuation(word) };
         let is_skipped = is_orphan
-            || skipped.contains(&number)
-            || parser.add_line(number, line).map_err(|error| errors.push(error)).is_err();
+            || skipped_lines.contains(&line_number)
+            || parser.add_line(line_number, line).map_err(|error| errors.push(error)).is_err();
         if is_skipped {
-            skipped.insert(number);
+            skipped_lines.insert(line_number);
         }
         if word != "in" {
             is_text_skipped = is_skipped;
@@ -193,13 +193,13 @@ pub fn parse_lines(text: &str, skipped: &mut BTreeSet<u32>, max_errors: usize) -
 #[derive(Default)]
 struct Parser {
     document: Vec<Field>,
-    last_text: Option<Translatable>,
+    last_translatable: Option<Translatable>,
 }
 
 impl Parser {
     /// Parses one line. An invalid line leaves the document unchanged.
-    fn add_line(&mut self, number: u32, text: &str) -> Result<(), DocError> {
-        let mut cursor = Cursor { rest: text, position: Place { line: number, column: 1 } };
+    fn add_line(&mut self, line_number: u32, text: &str) -> Result<(), DocError> {
+        let mut cursor = Cursor { rest: text, position: Place { line: line_number, column: 1 } };
         cursor.skip_whitespace();
         let position = cursor.position;
         let title = parse_title(&mut cursor)?;
@@ -207,9 +207,9 @@ impl Parser {
         if let Some(title) = title {
             line.finish()?;
             push_field(&mut self.document, "title", position, title);
-            self.last_text = Some(Translatable::Title);
+            self.last_translatable = Some(Translatable::Title);
         } else if !line.at_end() {
-            self.last_text = parse_statement(&mut line, &mut self.document, self.last_text)?;
+            self.last_translatable = parse_statement(&mut line, &mut self.document, self.last_translatable)?;
         }
         Ok(())
     }
@@ -254,17 +254,18 @@ fn parse_statement(
     document: &mut Vec<Field>,
     last_text: Option<Translatable>,
 ) -> Result<Option<Translatable>, DocError> {
-    let word = line.word(Phrase::DocStatement)?;
+    let word = line.next_word(Phrase::DocStatement)?;
     if word.kind != Kind::Bare {
         return Err(word.expected(Phrase::DocStatementSuch));
     }
     let Some(statement) = STATEMENTS.iter().find(|statement| statement.keyword == word.text) else {
-        return Err(suggest::unknown_statement(&word, line));
+        return Err(suggest::unknown_statement_error(&word, line));
     };
     if word.text == "expect" {
         line.set_monitor_names(names_shadowing_conditions(document));
     }
-    let mut fields = statement.syntax.parse(line).map_err(|error| suggest::misplaced_keyword(line).unwrap_or(error))?;
+    let mut fields =
+        statement.syntax.parse(line).map_err(|error| suggest::misplaced_keyword_error(line).unwrap_or(error))?;
     line.finish()?;
     // Report a duplicate field at the statement's keyword. A duplicate option is reported at its name instead.
     if !matches!(statement.target, Target::List(_)) && !["option", "on", "require"].contains(&statement.keyword) {

@@ -4,8 +4,8 @@
 
 use std::ops::Range;
 
-use super::line::Request;
-use super::{Kind, Line, STATEMENTS, parse_title, statements};
+use super::line::ExpectedToken;
+use super::{Kind, Line, STATEMENTS, parse_title, statement_keywords};
 use crate::mon::release::feature::RELEASES;
 use crate::mon::release::options::OPTIONS;
 use crate::mon::{Kind as MessageKind, LeaseState};
@@ -32,7 +32,7 @@ pub enum TokenRole {
 }
 
 /// Returns the byte range and role of each word of a line, even if the line is invalid.
-pub(crate) fn tokens(text: &str) -> Vec<(Range<usize>, TokenRole)> {
+pub(crate) fn highlight_tokens(text: &str) -> Vec<(Range<usize>, TokenRole)> {
     let mut cursor = Cursor::new(text);
     cursor.skip_whitespace();
     let indent = text.len() - cursor.rest.len();
@@ -42,18 +42,21 @@ pub(crate) fn tokens(text: &str) -> Vec<(Range<usize>, TokenRole)> {
         tokens.push((indent..after_keyword, TokenRole::Keyword));
         tokens.push((after_keyword..text.len() - cursor.rest.len(), TokenRole::Text));
     } else {
-        let line = record_requests(text);
-        let offsets: Vec<usize> = text.char_indices().map(|(offset, _)| offset).chain([text.len()]).collect();
+        let line = record_expected_tokens(text);
+        let byte_offsets: Vec<usize> = text.char_indices().map(|(offset, _)| offset).chain([text.len()]).collect();
         for (index, token) in line.tokens().iter().enumerate() {
-            let role = match line.requests_at(index).last() {
+            let role = match line.expected_tokens_at(index).last() {
                 _ if token.kind == Kind::Quoted => TokenRole::Text,
-                Some(Request::Literal(word)) if word == token.text => TokenRole::Keyword,
-                Some(Request::Word(Phrase::DocStatement)) => TokenRole::Keyword,
-                Some(Request::Word(Phrase::DocMonSuch)) => TokenRole::Monitor,
-                Some(Request::Word(expected)) if !names(expected).is_empty() => TokenRole::Name,
+                Some(ExpectedToken::Literal(word)) if word == token.text => TokenRole::Keyword,
+                Some(ExpectedToken::Word(Phrase::DocStatement)) => TokenRole::Keyword,
+                Some(ExpectedToken::Word(Phrase::DocMonSuch)) => TokenRole::Monitor,
+                Some(ExpectedToken::Word(expected)) if !name_candidates(expected).is_empty() => TokenRole::Name,
                 _ => TokenRole::Value,
             };
-            tokens.push((offsets[token.position.column as usize - 1]..offsets[token.end_column as usize - 1], role));
+            tokens.push((
+                byte_offsets[token.position.column as usize - 1]..byte_offsets[token.end_column as usize - 1],
+                role,
+            ));
         }
     }
     let rest = text[tokens.last().map_or(0, |(range, _)| range.end)..].trim_start();
@@ -63,29 +66,34 @@ pub(crate) fn tokens(text: &str) -> Vec<(Range<usize>, TokenRole)> {
 }
 
 /// Returns the words that can follow `line_prefix`, for completion.
-pub(crate) fn next_words(start: &str, scenario: &Scenario) -> Vec<String> {
+pub(crate) fn next_words(line_prefix: &str, scenario: &Scenario) -> Vec<String> {
     // Parse with and without a trailing dummy word. With it, a list parser looks for another item; without it, the
     // parser moves on to the next argument. Both are valid completions.
-    let (line, extended_line) = (record_requests(start), record_requests(&format!("{start} x")));
+    let (line, extended_line) =
+        (record_expected_tokens(line_prefix), record_expected_tokens(&format!("{line_prefix} x")));
     let index = line.tokens().len();
     if extended_line.tokens().len() == index {
         // The position is in a comment or between quotes.
         return Vec::new();
     }
-    let previous = line.tokens().last().map_or("", |token| &token.text);
+    let previous_word = line.tokens().last().map_or("", |token| &token.text);
     let mut words = Vec::new();
-    for request in extended_line.requests_at(index).chain(line.requests_at(index)) {
-        let options: Vec<String> = match request {
-            Request::Literal(word) => vec![word.to_owned()],
-            Request::Word(Phrase::DocMonSuch) => {
+    for expected_token in extended_line.expected_tokens_at(index).chain(line.expected_tokens_at(index)) {
+        let candidates: Vec<String> = match expected_token {
+            ExpectedToken::Literal(word) => vec![word.to_owned()],
+            ExpectedToken::Word(Phrase::DocMonSuch) => {
                 scenario.monitors.iter().map(|mon| disambiguate(&escape_name(&mon.name))).collect()
             }
-            Request::Word(Phrase::DocActionSuch) => actions::names().into_iter().map(actions::text_name).collect(),
-            Request::Word(expected) => {
-                names(expected).iter().chain(values(expected, previous)).map(|word| (*word).into()).collect()
+            ExpectedToken::Word(Phrase::DocActionSuch) => {
+                actions::names().into_iter().map(actions::text_name).collect()
             }
+            ExpectedToken::Word(expected) => name_candidates(expected)
+                .iter()
+                .chain(value_candidates(expected, previous_word))
+                .map(|word| (*word).into())
+                .collect(),
         };
-        for word in options {
+        for word in candidates {
             if !words.contains(&word) {
                 words.push(word);
             }
@@ -94,11 +102,11 @@ pub(crate) fn next_words(start: &str, scenario: &Scenario) -> Vec<String> {
     words
 }
 
-fn record_requests(text: &str) -> Line {
-    let split = |text| Line::tokenize(&mut Cursor::new(text));
+fn record_expected_tokens(text: &str) -> Line {
+    let tokenize = |text| Line::tokenize(&mut Cursor::new(text));
     let before_quote = text.split('"').next().unwrap_or_default();
-    let mut line = split(text).or_else(|_| split(before_quote)).unwrap_or_default().with_recording();
-    let keyword = line.word(Phrase::DocStatement).map(|word| word.text).unwrap_or_default();
+    let mut line = tokenize(text).or_else(|_| tokenize(before_quote)).unwrap_or_default().with_recording();
+    let keyword = line.next_word(Phrase::DocStatement).map(|word| word.text).unwrap_or_default();
     if let Some(statement) = STATEMENTS.iter().find(|statement| statement.keyword == keyword) {
         // Ignore parse errors: the expected tokens recorded before an error are still valid.
         let _ = statement.syntax.parse(&mut line);
@@ -106,9 +114,11 @@ fn record_requests(text: &str) -> Line {
     line
 }
 
-fn names(expected: Phrase) -> Vec<&'static str> {
+fn name_candidates(expected: Phrase) -> Vec<&'static str> {
     match expected {
-        Phrase::DocStatement => statements().into_iter().filter(|word| !GENERATED_STATEMENTS.contains(word)).collect(),
+        Phrase::DocStatement => {
+            statement_keywords().into_iter().filter(|word| !GENERATED_STATEMENTS.contains(word)).collect()
+        }
         Phrase::DocAction | Phrase::DocActionSuch => actions::names(),
         Phrase::DocExitOrEnter => actions::names().iter().filter_map(|name| name.strip_prefix("quorum_")).collect(),
         Phrase::DocConditionSuch => CONDITIONS.to_vec(),
@@ -119,8 +129,8 @@ fn names(expected: Phrase) -> Vec<&'static str> {
     }
 }
 
-fn values(expected: Phrase, previous: &str) -> &'static [&'static str] {
-    match (expected, previous) {
+fn value_candidates(expected: Phrase, previous_word: &str) -> &'static [&'static str] {
+    match (expected, previous_word) {
         (Phrase::DocStateSuch, _) => &StateName::NAMES,
         (Phrase::DocKindSuch, _) => &MessageKind::NAMES,
         (Phrase::DocLeaseStateSuch, _) => &LeaseState::NAMES,

@@ -4,7 +4,7 @@ use super::continuation::format_answer;
 use super::{Kind, Line, object, push_field, quote};
 use crate::mon::release::options::{OPTIONS, Unit};
 use crate::scenario::default_name;
-use crate::scenario::format::grammar::{Form, actions, find};
+use crate::scenario::format::grammar::{Form, actions, find_field};
 use crate::scenario::format::keywords;
 use crate::scenario::syntax::{Data, DocError, Field, Value, format_duration};
 use crate::text::Phrase;
@@ -13,11 +13,11 @@ use crate::text::Phrase;
 pub const TITLE: Form = Form::Fields {
     names: &["title"],
     parse: |line| {
-        let title = line.word(Phrase::DocTitle)?.text_value();
+        let title = line.next_word(Phrase::DocTitle)?.text_value();
         Ok(vec![Field::new("title", title)])
     },
     format: |fields| {
-        let title = Form::Words.format(find(fields, "title")?);
+        let title = Form::Words.format(find_field(fields, "title")?);
         let is_plain = title.trim() == title && !title.contains(['#', '"', '\n']);
         Some(if is_plain { title } else { quote(&title) })
     },
@@ -26,7 +26,7 @@ pub const TITLE: Form = Form::Fields {
 /// The `modern` flag of `imported`, which takes no value and is never printed.
 pub const MODERN_FLAG: Form = Form::Fields {
     names: &["modern"],
-    parse: |line| Ok(vec![Field::new("modern", Value::new(line.place(), Data::Bool(true)))]),
+    parse: |line| Ok(vec![Field::new("modern", Value::new(line.position(), Data::Bool(true)))]),
     format: |_| None,
 };
 
@@ -36,7 +36,7 @@ pub const MONITORS: Form = Form::Fields {
     parse: |line| {
         let mut names = Vec::new();
         while names.is_empty() || !line.at_end() {
-            names.push(line.mon_expecting(Phrase::DocMonsOrNames)?);
+            names.push(line.parse_mon_expecting(Phrase::DocMonsOrNames)?);
         }
         let first = names[0].clone();
         let value = match &first.data {
@@ -50,8 +50,8 @@ pub const MONITORS: Form = Form::Fields {
         Ok(vec![Field::new("monitors", value)])
     },
     format: |fields| {
-        let monitors = find(fields, "monitors")?;
-        let names = monitors.items().iter().filter_map(|mon| find(mon.fields(), "name"));
+        let monitors = find_field(fields, "monitors")?;
+        let names = monitors.items().iter().filter_map(|mon| find_field(mon.fields(), "name"));
         let names: Vec<String> = names.map(|name| Form::Mon.format(name)).collect();
         let is_default = |(index, name): (usize, &String)| *name == default_name(index);
         Some(if names.is_empty() {
@@ -70,13 +70,13 @@ pub const MON_FIELDS: Form = Form::Fields {
     parse: |line| {
         let mut fields = Vec::new();
         while fields.is_empty() || !line.at_end() {
-            let name = line.word(Phrase::DocMonFieldSuch)?;
+            let name = line.next_word(Phrase::DocMonFieldSuch)?;
             let value = match name.text.as_str() {
                 "monmap" => Form::Mons(keywords::MON_FIELDS).parse(line)?,
                 "seed_map" | "features" | "required_features" => {
                     Form::Mons(&keywords::MON_FIELDS[..keywords::LEGACY_FIELD_COUNT]).parse(line)?
                 }
-                _ => line.word(Phrase::DocItsValue)?.scalar(),
+                _ => line.next_word(Phrase::DocItsValue)?.to_scalar(),
             };
             push_field(&mut fields, &name.text, name.position, value);
         }
@@ -99,8 +99,8 @@ pub const MON_FIELDS: Form = Form::Fields {
 pub const OPTION: Form = Form::Fields {
     names: &[],
     parse: |line| {
-        let name = line.word(Phrase::DocOptionSuch)?;
-        let value = line.word(Phrase::DocOptionValueSuch)?.scalar();
+        let name = line.next_word(Phrase::DocOptionSuch)?;
+        let value = line.next_word(Phrase::DocOptionValueSuch)?.to_scalar();
         let mut fields = Vec::new();
         push_field(&mut fields, &name.text, name.position, value);
         Ok(fields)
@@ -120,13 +120,13 @@ pub const OPTION: Form = Form::Fields {
 pub const FOLLOW_UPS: Form = Form::Fields {
     names: &["then"],
     parse: |line| {
-        let position = line.place();
+        let position = line.position();
         let mut follow_ups = Vec::new();
         while line.eat("then") {
-            let start = line.place();
+            let start = line.position();
             let mut action = actions::parse(line)?;
             line.require("after")?;
-            action.push(Field::new("after_ms", line.time(Phrase::DocWait)?));
+            action.push(Field::new("after_ms", line.parse_time(Phrase::DocWait)?));
             follow_ups.push(object(start, action));
         }
         Ok((!follow_ups.is_empty())
@@ -135,8 +135,8 @@ pub const FOLLOW_UPS: Form = Form::Fields {
             .collect())
     },
     format: |fields| {
-        let clauses = find(fields, "then")?.items().iter().map(|action| {
-            let delay = super::TIME.format(find(action.fields(), "after_ms")?);
+        let clauses = find_field(fields, "then")?.items().iter().map(|action| {
+            let delay = super::TIME.format(find_field(action.fields(), "after_ms")?);
             Some(format!("then {} after {delay}", actions::format(action.fields())?))
         });
         Some(clauses.collect::<Option<Vec<_>>>()?.join(" "))
@@ -147,7 +147,7 @@ pub const FOLLOW_UPS: Form = Form::Fields {
 pub const ANSWERS: Form = Form::Fields {
     names: &["answers"],
     parse: |line| {
-        let position = line.place();
+        let position = line.position();
         let mut answers = Vec::new();
         while answers.is_empty() || !line.at_end() {
             answers.push(parse_answer(line)?);
@@ -156,20 +156,23 @@ pub const ANSWERS: Form = Form::Fields {
         Ok(vec![Field::new("answers", answers)])
     },
     format: |fields| {
-        let answers = find(fields, "answers")?.items().iter().map(|answer| {
-            Some(format_answer(find(answer.fields(), "text")?) + find(answer.fields(), "right").map_or("", |_| "*"))
+        let answers = find_field(fields, "answers")?.items().iter().map(|answer| {
+            Some(
+                format_answer(find_field(answer.fields(), "text")?)
+                    + find_field(answer.fields(), "right").map_or("", |_| "*"),
+            )
         });
         Some(answers.collect::<Option<Vec<_>>>()?.join(" "))
     },
 };
 
 fn parse_answer(line: &mut Line) -> Result<Value, DocError> {
-    let answer = line.word(Phrase::DocAnswer)?;
+    let answer = line.next_word(Phrase::DocAnswer)?;
     if answer.kind == Kind::Operator {
         return Err(answer.expected(Phrase::DocAnswer));
     }
     let mut fields = vec![Field::new("text", answer.text_value())];
-    let star_position = line.place();
+    let star_position = line.position();
     if line.eat("*") {
         fields.push(Field::new("right", Value::new(star_position, Data::Bool(true))));
     }
@@ -179,42 +182,42 @@ fn parse_answer(line: &mut Line) -> Result<Value, DocError> {
 /// The actions that a task forbids, such as `kill quorum_exit`.
 pub const FORBID: Form = Form::Fields {
     names: &["forbid"],
-    parse: |line| word_list(line, "forbid", Phrase::DocAction),
-    format: |fields| Some(Form::Words.format(find(fields, "forbid")?)),
+    parse: |line| parse_word_list(line, "forbid", Phrase::DocAction),
+    format: |fields| Some(Form::Words.format(find_field(fields, "forbid")?)),
 };
 
 pub const ONLY: Form = Form::Fields {
     names: &["only"],
-    parse: |line| word_list(line, "only", Phrase::DocAction),
-    format: |fields| Some(Form::Words.format(find(fields, "only")?)),
+    parse: |line| parse_word_list(line, "only", Phrase::DocAction),
+    format: |fields| Some(Form::Words.format(find_field(fields, "only")?)),
 };
 
 pub const OVERLAYS: Form = Form::Fields {
     names: &["overlays"],
-    parse: |line| word_list(line, "overlays", Phrase::DocOverlay),
-    format: |fields| Some(Form::Words.format(find(fields, "overlays")?)),
+    parse: |line| parse_word_list(line, "overlays", Phrase::DocOverlay),
+    format: |fields| Some(Form::Words.format(find_field(fields, "overlays")?)),
 };
 
 /// Reads the rest of the line as one or more words.
-fn word_list(line: &mut Line, field: &str, expected: Phrase) -> Result<Vec<Field>, DocError> {
-    let position = line.place();
+fn parse_word_list(line: &mut Line, field_name: &str, expected: Phrase) -> Result<Vec<Field>, DocError> {
+    let position = line.position();
     let mut names = Vec::new();
     while names.is_empty() || !line.at_end() {
-        names.push(line.word(expected)?.text_value());
+        names.push(line.next_word(expected)?.text_value());
     }
-    Ok(vec![Field::new(field, Value::new(position, Data::List(names)))])
+    Ok(vec![Field::new(field_name, Value::new(position, Data::List(names)))])
 }
 
 /// The time range of a `loop` line, such as `12s..30s`.
 pub const TIME_RANGE: Form = Form::Fields {
     names: &["from_ms", "to_ms"],
     parse: |line| {
-        let (from, to) = line.range(Phrase::DocStretch)?;
+        let (from, to) = line.parse_time_range(Phrase::DocStretch)?;
         let to = to.ok_or_else(|| DocError::expected(from.at, Phrase::DocOneTime, Phrase::DocTwoTimes))?;
         Ok(vec![Field::new("from_ms", from), Field::new("to_ms", to)])
     },
     format: |fields| {
-        let time = |name| Some(super::TIME.format(find(fields, name)?));
-        Some([time("from_ms")?, time("to_ms")?].join(".."))
+        let format_time = |name| Some(super::TIME.format(find_field(fields, name)?));
+        Some([format_time("from_ms")?, format_time("to_ms")?].join(".."))
     },
 };

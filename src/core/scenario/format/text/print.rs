@@ -1,7 +1,7 @@
 //! Prints a value tree in the text format.
 
 use super::{STATEMENTS, Target, continuation};
-use crate::scenario::format::grammar::find;
+use crate::scenario::format::grammar::find_field;
 use crate::scenario::syntax::{Data, Field};
 use crate::scenario::{Edition, Scenario, Strategy};
 
@@ -11,7 +11,7 @@ pub fn print(document: &[Field], scenario: &Scenario) -> String {
     let mut lines: Vec<((u8, u64), String)> = Vec::new();
     for statement in STATEMENTS {
         let mut emit = |fields: &[Field]| {
-            let time = find(fields, "at_ms").or_else(|| find(fields, "by_ms"));
+            let time = find_field(fields, "at_ms").or_else(|| find_field(fields, "by_ms"));
             let sort_key = match (time.map(|time| &time.data), statement.target) {
                 (_, Target::List("compare")) => (0, 0),
                 (Some(Data::Number(time)), _) => (1, time.scaled(1_000).unwrap_or_default()),
@@ -19,31 +19,37 @@ pub fn print(document: &[Field], scenario: &Scenario) -> String {
                 _ => (0, 0),
             };
             lines.push((sort_key, statement.syntax.format(statement.keyword, fields)));
-            lines.extend(continuation::lines(statement.keyword, fields).into_iter().map(|line| (sort_key, line)));
+            lines
+                .extend(continuation::format_lines(statement.keyword, fields).into_iter().map(|line| (sort_key, line)));
         };
         match statement.target {
             Target::List("mon") => {
-                let lists = ["monitors", "mon"].into_iter().filter_map(|list| find(document, list));
+                let lists = ["monitors", "mon"].into_iter().filter_map(|list| find_field(document, list));
                 for mon in lists.flat_map(|list| list.items()) {
                     split_mon_lines(mon.fields()).iter().for_each(|fields| emit(fields));
                 }
             }
             Target::List(name) => {
-                find(document, name).map_or(&[][..], |list| list.items()).iter().for_each(|item| emit(item.fields()));
+                find_field(document, name)
+                    .map_or(&[][..], |list| list.items())
+                    .iter()
+                    .for_each(|item| emit(item.fields()));
             }
             Target::Object("options") => {
-                find(document, "options").map_or(&[][..], |object| object.fields()).chunks(1).for_each(emit);
+                find_field(document, "options").map_or(&[][..], |object| object.fields()).chunks(1).for_each(emit);
             }
             Target::Object(name) => {
-                let fields = find(document, name).map_or(&[][..], |object| object.fields());
-                if find(fields, statement.syntax.terms[0].0).is_some() {
+                let fields = find_field(document, name).map_or(&[][..], |object| object.fields());
+                if find_field(fields, statement.syntax.terms[0].0).is_some() {
                     emit(fields);
                 }
             }
             // Continuation lines are printed together with the statement that they extend.
             Target::Above => {}
             Target::Document => {
-                if find(document, statement.syntax.terms[0].0).is_some() && !is_default(statement.keyword, scenario) {
+                if find_field(document, statement.syntax.terms[0].0).is_some()
+                    && !has_default_value(statement.keyword, scenario)
+                {
                     emit(document);
                 }
             }
@@ -57,21 +63,21 @@ pub fn print(document: &[Field], scenario: &Scenario) -> String {
     text
 }
 
-pub fn format_statement(word: &str, fields: &[Field]) -> String {
-    let statement = STATEMENTS.iter().find(|statement| statement.keyword == word);
-    statement.map_or_else(String::new, |statement| statement.syntax.format(word, fields))
+pub fn format_statement(keyword: &str, fields: &[Field]) -> String {
+    let statement = STATEMENTS.iter().find(|statement| statement.keyword == keyword);
+    statement.map_or_else(String::new, |statement| statement.syntax.format(keyword, fields))
 }
 
-fn is_default(word: &str, scenario: &Scenario) -> bool {
-    match word {
+fn has_default_value(keyword: &str, scenario: &Scenario) -> bool {
+    match keyword {
         "monscope" => true,
         "edition" => scenario.edition == Edition::default(),
         "strategy" => {
-            let default = match scenario.options.mon_election_default_strategy {
+            let default_strategy = match scenario.options.mon_election_default_strategy {
                 number if scenario.is_new() && scenario.edition == Edition::Modern => number,
                 _ => Strategy::default() as u64,
             };
-            scenario.strategy as u64 == default
+            scenario.strategy as u64 == default_strategy
         }
         "seed" => scenario.seed == 0,
         _ => false,

@@ -4,7 +4,7 @@
 //! it or reports the error. The first word alone is not enough, because many keywords also begin sentences.
 
 use super::suggest::{has_valid_syntax, is_action, is_time, similar_action};
-use super::{Kind, Line, STATEMENTS, is_continuation, statements};
+use super::{Kind, Line, STATEMENTS, is_continuation, statement_keywords};
 use crate::mon::Kind as MessageKind;
 use crate::mon::release::feature::RELEASES;
 use crate::mon::release::options::OPTIONS;
@@ -30,7 +30,7 @@ pub(crate) enum LineKind {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Class {
+enum WordClass {
     /// A number, a time, a monitor, an operator or a quoted text.
     Value,
     /// A word of the grammar, or an identifier such as `dc1`.
@@ -42,18 +42,18 @@ enum Class {
 
 pub(crate) struct Recognizer {
     keywords: Vec<&'static str>,
-    terms: Vec<&'static str>,
+    grammar_words: Vec<&'static str>,
     /// The names in the text's `monitors` line.
-    monitors: Vec<String>,
+    monitor_names: Vec<String>,
     has_question: bool,
 }
 
 /// A line's words, capitalization and punctuation.
-struct Features {
+struct LineFeatures {
     words: Vec<String>,
     /// The class of each word after the first.
-    classes: Vec<Class>,
-    first_class: Class,
+    classes: Vec<WordClass>,
+    first_class: WordClass,
     is_capitalized: bool,
     /// Whether a colon follows the first word, as in `Monitors: 5`.
     is_labeled: bool,
@@ -61,35 +61,35 @@ struct Features {
     is_sentence: bool,
 }
 
-impl Features {
-    fn unknown_words(&self) -> usize {
+impl LineFeatures {
+    fn unknown_word_count(&self) -> usize {
         count_unknown(&self.classes)
     }
 
     /// Whether a value comes before any unknown word, as in `expect by 35s …`.
     fn begins_with_value(&self) -> bool {
-        self.classes.iter().find(|class| **class != Class::Term) == Some(&Class::Value)
+        self.classes.iter().find(|class| **class != WordClass::Term) == Some(&WordClass::Value)
     }
 
     fn has_only_known_words(&self) -> bool {
-        !self.classes.is_empty() && self.unknown_words() == 0
+        !self.classes.is_empty() && self.unknown_word_count() == 0
     }
 
     /// Returns whether the line would parse if `keyword` replaced its first word.
-    fn parses_with_keyword(&self, start: &str) -> bool {
-        has_valid_syntax(&[start, &self.words[1..].join(" ")].join(" "))
+    fn parses_with_keyword(&self, keyword: &str) -> bool {
+        has_valid_syntax(&[keyword, &self.words[1..].join(" ")].join(" "))
     }
 }
 
-fn count_unknown(classes: &[Class]) -> usize {
-    classes.iter().filter(|class| matches!(class, Class::Prose | Class::Other)).count()
+fn count_unknown(classes: &[WordClass]) -> usize {
+    classes.iter().filter(|class| matches!(class, WordClass::Prose | WordClass::Other)).count()
 }
 
 impl Recognizer {
     /// Creates a recognizer from the lines that begin with a keyword, each in its raw and normalized form.
     pub fn new(lines: &[(&str, String)]) -> Self {
-        let mut terms = keywords::words();
-        terms.extend(OPTIONS.iter().map(|option| option.name));
+        let mut grammar_words = keywords::words();
+        grammar_words.extend(OPTIONS.iter().map(|option| option.name));
         let names: [&[&str]; 10] = [
             &Edition::NAMES,
             &How::NAMES,
@@ -102,25 +102,27 @@ impl Recognizer {
             RELEASES,
             &["existing", "true", "false"],
         ];
-        terms.extend(names.into_iter().flatten());
-        let mut recognizer = Self { keywords: statements(), terms, monitors: Vec::new(), has_question: false };
-        let lines: Vec<Features> = lines.iter().filter_map(|(raw, line)| recognizer.features(raw, line)).collect();
+        grammar_words.extend(names.into_iter().flatten());
+        let mut recognizer =
+            Self { keywords: statement_keywords(), grammar_words, monitor_names: Vec::new(), has_question: false };
+        let lines: Vec<LineFeatures> =
+            lines.iter().filter_map(|(raw, line)| recognizer.extract_features(raw, line)).collect();
         recognizer.has_question =
             lines.iter().any(|line| matches!(&line.words[..], [ask, time, ..] if ask == "ask" && is_time(time)));
         // Any word can be a monitor name, so use a line such as "Monitors keep flapping" as the monitor list only if
         // there is no more plausible one.
-        let lists = lines.into_iter().filter(|line| line.words[0] == "monitors" && !line.is_sentence);
-        let best = lists.min_by_key(|line| line.is_capitalized && line.unknown_words() > 0);
-        recognizer.monitors = best.map(|mut line| line.words.split_off(1)).unwrap_or_default();
+        let monitors_lines = lines.into_iter().filter(|line| line.words[0] == "monitors" && !line.is_sentence);
+        let likeliest_line = monitors_lines.min_by_key(|line| line.is_capitalized && line.unknown_word_count() > 0);
+        recognizer.monitor_names = likeliest_line.map(|mut line| line.words.split_off(1)).unwrap_or_default();
         recognizer
     }
 
     /// Classifies a line, given its `raw` text and its `normalized` spelling.
     pub fn classify(&self, raw: &str, normalized: &str) -> LineKind {
-        let Some(line) = self.features(raw, normalized) else { return LineKind::Prose };
-        let first = line.words[0].as_str();
-        let is_command = self.keywords.contains(&first) || is_action(&line.words);
-        let is_statement = if strsim::osa_distance(first, "title") <= 1 {
+        let Some(line) = self.extract_features(raw, normalized) else { return LineKind::Prose };
+        let first_word = line.words[0].as_str();
+        let is_command = self.keywords.contains(&first_word) || is_action(&line.words);
+        let is_statement = if strsim::osa_distance(first_word, "title") <= 1 {
             // Any text can follow `title`, so only a complete sentence such as "Title says it all." is prose.
             let continues_lowercase =
                 raw.split_whitespace().nth(1).is_some_and(|word| word.starts_with(char::is_lowercase));
@@ -132,13 +134,13 @@ impl Recognizer {
                 || !line.has_final_punctuation && ends_with_action(&line, 1)
                 || !line.is_sentence && (self.is_misspelled(&line) || lacks_keyword(&line))
         };
-        let is_typed_as_prose = line.is_capitalized || line.has_final_punctuation;
+        let has_prose_style = line.is_capitalized || line.has_final_punctuation;
         let is_prose = if line.is_sentence {
-            is_typed_as_prose || !is_command
-        } else if is_command && !self.is_orphan_keyword(first) {
+            has_prose_style || !is_command
+        } else if is_command && !self.is_orphan_keyword(first_word) {
             false
         } else {
-            is_typed_as_prose && (line.unknown_words() > 0 || !line.classes.contains(&Class::Value))
+            has_prose_style && (line.unknown_word_count() > 0 || !line.classes.contains(&WordClass::Value))
         };
         match (is_statement, is_prose) {
             (true, _) => LineKind::Statement,
@@ -152,29 +154,30 @@ impl Recognizer {
         !self.has_question && is_continuation(word)
     }
 
-    fn features(&self, raw: &str, normalized: &str) -> Option<Features> {
-        let words = split(normalized);
+    fn extract_features(&self, raw: &str, normalized: &str) -> Option<LineFeatures> {
+        let words = split_words(normalized);
         let raw = raw.split(" #").next().unwrap_or(raw).trim_end();
-        let first = raw.split_whitespace().next()?;
-        let is_capitalized = first.starts_with(char::is_uppercase) && raw.contains(char::is_lowercase);
+        let first_word = raw.split_whitespace().next()?;
+        let is_capitalized = first_word.starts_with(char::is_uppercase) && raw.contains(char::is_lowercase);
         let is_intro_or_question = raw.ends_with([':', '?', '：', '？']);
         let has_final_punctuation = is_intro_or_question || raw.ends_with(['.', '!', ',', '。', '！', '，']);
         let has_sentence_form = is_capitalized && has_final_punctuation;
-        let mut classes: Vec<Class> = words.iter().map(|word| self.class(word)).collect();
+        let mut classes: Vec<WordClass> = words.iter().map(|word| self.classify_word(word)).collect();
         for (index, pair) in words.windows(2).enumerate() {
             // In "Expect a delay.", `a` is not a monitor.
-            let is_noun = classes[index + 1] == Class::Other || has_sentence_form && classes[index + 1] != Class::Value;
+            let is_noun =
+                classes[index + 1] == WordClass::Other || has_sentence_form && classes[index + 1] != WordClass::Value;
             if pair[0] == "a" && is_noun && (is_capitalized || has_final_punctuation) {
-                classes[index] = Class::Prose;
+                classes[index] = WordClass::Prose;
             }
         }
-        let has_prose_word = classes.contains(&Class::Prose);
+        let has_prose_word = classes.contains(&WordClass::Prose);
         let first_class = *classes.first()?;
         classes.remove(0);
         // `Monitors: alpha, beta, gamma.` is a list.
-        let is_labeled = first.contains([':', '：']);
+        let is_labeled = first_word.contains([':', '：']);
         let has_several_unknown = count_unknown(&classes) >= 2 && !(is_labeled && words[0] == "monitors");
-        Some(Features {
+        Some(LineFeatures {
             is_sentence: has_prose_word || is_intro_or_question || has_sentence_form && has_several_unknown,
             is_labeled,
             words,
@@ -185,26 +188,27 @@ impl Recognizer {
         })
     }
 
-    fn class(&self, word: &str) -> Class {
-        let is_monitor = word.len() == 1 || word.starts_with("mon.") || self.monitors.iter().any(|name| name == word);
+    fn classify_word(&self, word: &str) -> WordClass {
+        let is_monitor =
+            word.len() == 1 || word.starts_with("mon.") || self.monitor_names.iter().any(|name| name == word);
         let is_number = Number::parse(word.trim_start_matches(['#', '+', '-'])).is_some();
         let is_literal = word.starts_with('"') || word.chars().all(|c| "-<>=|*".contains(c));
         if is_monitor || is_number || is_literal || word.split("..").all(is_time) {
-            Class::Value
+            WordClass::Value
         } else if is_prose_word(word) {
-            Class::Prose
-        } else if self.terms.contains(&word) || word.contains(|c: char| c.is_ascii_digit() || c == '_') {
-            Class::Term
+            WordClass::Prose
+        } else if self.grammar_words.contains(&word) || word.contains(|c: char| c.is_ascii_digit() || c == '_') {
+            WordClass::Term
         } else {
-            Class::Other
+            WordClass::Other
         }
     }
 
     /// Whether the words after a keyword or action look like its arguments.
-    fn has_arguments(&self, line: &Features) -> bool {
-        let first = line.words[0].as_str();
-        let statement = STATEMENTS.iter().find(|statement| statement.keyword == first);
-        if self.is_orphan_keyword(first) {
+    fn has_arguments(&self, line: &LineFeatures) -> bool {
+        let first_word = line.words[0].as_str();
+        let statement = STATEMENTS.iter().find(|statement| statement.keyword == first_word);
+        if self.is_orphan_keyword(first_word) {
             let has_text = line.words.iter().any(|word| word.starts_with('"'));
             return !line.is_sentence && (has_text || line.has_only_known_words());
         }
@@ -213,33 +217,33 @@ impl Recognizer {
         if takes_text && line.words.get(1).is_some_and(|word| is_time(word)) {
             return true;
         }
-        let is_typed_as_code = !line.is_capitalized && !line.has_final_punctuation;
+        let has_code_style = !line.is_capitalized && !line.has_final_punctuation;
         if line.is_sentence {
-            return is_typed_as_code && line.begins_with_value();
+            return has_code_style && line.begins_with_value();
         }
         let is_complete = match statement {
-            Some(_) if first == "monitors" && line.is_capitalized => false,
-            Some(_) => line.parses_with_keyword(first) && (line.is_labeled || !line.has_final_punctuation),
+            Some(_) if first_word == "monitors" && line.is_capitalized => false,
+            Some(_) => line.parses_with_keyword(first_word) && (line.is_labeled || !line.has_final_punctuation),
             None => line.classes.is_empty(),
         };
         is_complete
             || line.begins_with_value()
             || line.has_only_known_words()
-            || is_typed_as_code && line.unknown_words() <= 1
+            || has_code_style && line.unknown_word_count() <= 1
     }
 
     /// Whether the first word is a mistyped keyword or action: `sede 42`, `monitors5`, `kil 0`, `kill(0)`.
-    fn is_misspelled(&self, line: &Features) -> bool {
-        let first = line.words[0].as_str();
-        let stem = first.split(|c: char| c.is_ascii_digit() || c == '(').next().unwrap_or(first);
-        if stem != first && (self.keywords.contains(&stem) || is_action(&[stem.to_owned()])) {
-            return line.unknown_words() == 0;
+    fn is_misspelled(&self, line: &LineFeatures) -> bool {
+        let first_word = line.words[0].as_str();
+        let stem = first_word.split(|c: char| c.is_ascii_digit() || c == '(').next().unwrap_or(first_word);
+        if stem != first_word && (self.keywords.contains(&stem) || is_action(&[stem.to_owned()])) {
+            return line.unknown_word_count() == 0;
         }
-        if first.starts_with("mon.") {
+        if first_word.starts_with("mon.") {
             return line.has_only_known_words();
         }
-        let keyword = closest_match(first, &self.keywords).map(str::to_owned);
-        let action = similar_action(first).map(|action| format!("at 1s {action}"));
+        let keyword = closest_match(first_word, &self.keywords).map(str::to_owned);
+        let action = similar_action(first_word).map(|action| format!("at 1s {action}"));
         keyword.iter().chain(&action).any(|start| {
             if line.is_capitalized || line.has_final_punctuation {
                 line.has_only_known_words() && line.parses_with_keyword(start)
@@ -252,36 +256,36 @@ impl Recognizer {
 
 /// Whether the line has a time followed by an action: `12s kill 0`, `at12s kill 0`, `Then at 12s kil 0`,
 /// `at 12s kill the leader`.
-fn has_timed_action(line: &Features) -> bool {
-    let Some(time) = line.words.iter().take(3).position(|word| is_time(word)) else { return false };
-    let action = &line.words[time + 1..];
-    if line.classes.get(time + 1) == Some(&Class::Value) {
-        is_action(action) || similar_action(&action[0]).is_some()
+fn has_timed_action(line: &LineFeatures) -> bool {
+    let Some(time_index) = line.words.iter().take(3).position(|word| is_time(word)) else { return false };
+    let action_words = &line.words[time_index + 1..];
+    if line.classes.get(time_index + 1) == Some(&WordClass::Value) {
+        is_action(action_words) || similar_action(&action_words[0]).is_some()
     } else {
-        is_action(action) && (!line.is_sentence || time == 0 || line.words[0] == "at")
+        is_action(action_words) && (!line.is_sentence || time_index == 0 || line.words[0] == "at")
     }
 }
 
 /// Whether the line looks like a statement without its keyword: `Step 2: kill 0`, `leader 1`, `mon_lease 2s`, `stop 0`,
 /// or the rest of a wrapped line such as `3 4`.
-fn lacks_keyword(line: &Features) -> bool {
-    let first = line.words[0].as_str();
+fn lacks_keyword(line: &LineFeatures) -> bool {
+    let first_word = line.words[0].as_str();
     let is_rank = |word: &String| word.parse::<u64>().is_ok_and(|number| number < limits::MONS_MAX);
     let may_be_keyword = match line.first_class {
-        Class::Value => is_time(first) || is_rank(&line.words[0]) && line.words.last().is_some_and(is_rank),
-        Class::Term => first.starts_with(|c: char| c.is_ascii_alphabetic()),
-        Class::Other => !line.is_capitalized && !line.is_labeled,
-        Class::Prose => false,
+        WordClass::Value => is_time(first_word) || is_rank(&line.words[0]) && line.words.last().is_some_and(is_rank),
+        WordClass::Term => first_word.starts_with(|c: char| c.is_ascii_alphabetic()),
+        WordClass::Other => !line.is_capitalized && !line.is_labeled,
+        WordClass::Prose => false,
     };
-    may_be_keyword && line.has_only_known_words() && line.classes.contains(&Class::Value)
+    may_be_keyword && line.has_only_known_words() && line.classes.contains(&WordClass::Value)
         || (1..line.words.len()).any(|start| ends_with_action(line, start))
-        || line.classes.is_empty() && !line.is_capitalized && CONDITIONS.contains(&first)
+        || line.classes.is_empty() && !line.is_capitalized && CONDITIONS.contains(&first_word)
 }
 
 /// Whether the words from `start` on are an action and its arguments.
-fn ends_with_action(line: &Features, start: usize) -> bool {
+fn ends_with_action(line: &LineFeatures, start: usize) -> bool {
     let arguments = line.classes.get(start..).unwrap_or_default();
-    arguments.first() == Some(&Class::Value) && is_action(&line.words[start..]) && count_unknown(arguments) == 0
+    arguments.first() == Some(&WordClass::Value) && is_action(&line.words[start..]) && count_unknown(arguments) == 0
 }
 
 /// Whether `word` occurs only in prose. This includes unquoted Chinese and Japanese, which the grammar never uses.
@@ -292,15 +296,19 @@ pub(super) fn is_prose_word(word: &str) -> bool {
 }
 
 /// Returns the first words of a line, in lowercase. A quoted string becomes `""`, even if it is not closed.
-fn split(line: &str) -> Vec<String> {
+fn split_words(line: &str) -> Vec<String> {
     const MAX_WORDS: usize = 64;
     let before_quote = line.split('"').next().unwrap_or(line);
     let Ok(mut tokens) = Line::tokenize(&mut Cursor::new(line)) else {
-        return split(before_quote).into_iter().chain(["\"\"".to_owned()]).collect();
+        return split_words(before_quote).into_iter().chain(["\"\"".to_owned()]).collect();
     };
-    let word = |token: super::line::Token| match token.kind {
+    let normalize_token = |token: super::line::Token| match token.kind {
         Kind::Quoted => "\"\"".to_owned(),
         _ => token.text.trim_matches(['(', ')', '`', ',', ':', '!', '?']).to_lowercase(),
     };
-    std::iter::from_fn(|| tokens.advance()).map(word).filter(|word| !word.is_empty()).take(MAX_WORDS).collect()
+    std::iter::from_fn(|| tokens.advance())
+        .map(normalize_token)
+        .filter(|word| !word.is_empty())
+        .take(MAX_WORDS)
+        .collect()
 }

@@ -2,88 +2,90 @@
 
 use super::line::Token;
 use super::recognize::is_prose_word;
-use super::{Kind, Line, STATEMENTS, quote, statements};
+use super::{Kind, Line, STATEMENTS, quote, statement_keywords};
 use crate::mon::release::options::OPTIONS;
 use crate::scenario::format::grammar::actions;
 use crate::scenario::format::grammar::conditions::CONDITIONS;
 use crate::scenario::syntax::{Cursor, DocError, closest_match, parse_time, shorten};
 use crate::text::{Phrase, Said, Strings};
 
-fn words(line: &Line) -> Vec<String> {
+fn source_words(line: &Line) -> Vec<String> {
     let to_source = |token: &Token| if token.kind == Kind::Quoted { quote(&token.text) } else { token.text.clone() };
     line.tokens().iter().map(to_source).collect()
 }
 
 /// Builds a "did you mean" message. Its `near` argument is `replacement`, shortened for display. If `replacement` is a
 /// whole line, the `statement` argument holds it in full.
-fn suggest(phrase: Phrase, replacement: String) -> Said {
+fn suggestion_message(phrase: Phrase, replacement: String) -> Said {
     let message = phrase.with("near", shorten(&replacement));
     if replacement.contains(' ') { message.with("statement", replacement) } else { message }
 }
 
 /// Returns the keyword that a line begins with, even if it is misspelled.
 pub(crate) fn intended_keyword(line: &str) -> Option<&'static str> {
-    closest_match(line.split_whitespace().next().filter(|word| !word.starts_with('#'))?, &statements())
+    closest_match(line.split_whitespace().next().filter(|word| !word.starts_with('#'))?, &statement_keywords())
 }
 
 /// Returns the error for a keyword in the position of an action, as in `at 12s note "…"`.
-pub(super) fn misplaced_keyword(line: &Line) -> Option<DocError> {
-    let words = words(line);
+pub(super) fn misplaced_keyword_error(line: &Line) -> Option<DocError> {
+    let words = source_words(line);
     let [at, time, keyword, rest @ ..] = &words[..] else { return None };
-    let start = match (at.as_str(), keyword.as_str()) {
+    let corrected_prefix = match (at.as_str(), keyword.as_str()) {
         ("at", "note" | "ask") => keyword,
         ("at", "expect") => "expect at",
         _ => return None,
     };
-    let message = suggest(Phrase::DocUnknownNear, [start, time, &rest.join(" ")].join(" "));
+    let message = suggestion_message(Phrase::DocUnknownNear, [corrected_prefix, time, &rest.join(" ")].join(" "));
     is_time(time).then(|| {
         DocError::new(line.tokens()[2].position, message.with("word", keyword).with("kind", Phrase::DocAction))
     })
 }
 
 /// Returns the error for a line whose `first` word is not a keyword.
-pub(super) fn unknown_statement(first: &Token, line: &Line) -> DocError {
-    let message = match suggestion(&words(line)) {
-        Some((phrase, replacement)) => suggest(phrase, replacement),
+pub(super) fn unknown_statement_error(first: &Token, line: &Line) -> DocError {
+    let message = match find_suggestion(&source_words(line)) {
+        Some((phrase, replacement)) => suggestion_message(phrase, replacement),
         None => Strings::DocNoStatement.into(),
     };
     DocError::new(first.position, message.with("word", shorten(&first.text)).with("kind", Phrase::DocStatement))
 }
 
-fn suggestion(words: &[String]) -> Option<(Phrase, String)> {
-    let (first, line) = (words[0].as_str(), words.join(" "));
+fn find_suggestion(words: &[String]) -> Option<(Phrase, String)> {
+    let (first_word, line) = (words[0].as_str(), words.join(" "));
     let replace_with = |statement: String| Some((Phrase::DocUnknownNear, statement));
-    if let Some(time) = extract_time(first) {
+    if let Some(time) = extract_time(first_word) {
         let keyword = if words.get(1).is_some_and(|word| word.starts_with('"')) { "note" } else { "at" };
         return replace_with([keyword, time, &words[1..].join(" ")].join(" ").trim_end().to_owned());
     }
     if is_action(words) {
-        return Some((Strings::DocNeedsTime, timed_action(words, 0)));
+        return Some((Strings::DocNeedsTime, format_at_statement(words, 0)));
     }
-    if CONDITIONS.contains(&first) {
+    if CONDITIONS.contains(&first_word) {
         return Some((Strings::DocNeedsExpect, format!("expect by 30s {line}")));
     }
-    if OPTIONS.iter().any(|option| option.name == first) {
+    if OPTIONS.iter().any(|option| option.name == first_word) {
         return replace_with(format!("option {line}"));
     }
     if has_valid_syntax(&format!("expect {line}")) {
         return replace_with(format!("expect {line}"));
     }
-    if let Some(keyword) = closest_match(first, &statements()).filter(|_| !is_prose_word(&first.to_lowercase())) {
+    if let Some(keyword) =
+        closest_match(first_word, &statement_keywords()).filter(|_| !is_prose_word(&first_word.to_lowercase()))
+    {
         return replace_with(keyword.to_owned());
     }
     if let Some(start) = (1..words.len().min(8)).find(|start| is_action(&words[*start..])) {
-        return replace_with(timed_action(words, start));
+        return replace_with(format_at_statement(words, start));
     }
-    let action = similar_action(first)?;
+    let action = similar_action(first_word)?;
     // The rank may be attached to the action, as in `kill0`.
-    let attached_rank = first.strip_prefix(action).filter(|rest| rest.parse::<u8>().is_ok());
+    let attached_rank = first_word.strip_prefix(action).filter(|rest| rest.parse::<u8>().is_ok());
     let words = [action].into_iter().chain(attached_rank).map(str::to_owned).chain(words[1..].iter().cloned());
-    replace_with(timed_action(&words.collect::<Vec<_>>(), 0))
+    replace_with(format_at_statement(&words.collect::<Vec<_>>(), 0))
 }
 
 /// Builds an `at` statement for the action that begins at `start`, using the line's time or else an example time.
-fn timed_action(words: &[String], start: usize) -> String {
+fn format_at_statement(words: &[String], start: usize) -> String {
     let (time, action) = match &words[start..] {
         [action @ .., at, time] if at == "at" && is_time(time) => (extract_time(time), action),
         action => (words[..start].iter().find_map(|word| extract_time(word)), action),

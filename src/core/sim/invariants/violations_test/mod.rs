@@ -29,9 +29,9 @@ const C: MonId = MonId(2);
 /// A test cluster with a fixed latency of 20 ms, and its script.
 #[derive(Clone, Copy)]
 struct Setup<'a> {
-    monitors: usize,
+    monitor_count: usize,
     /// The monitors to boot at time zero, or empty for all of them.
-    boot: &'a [u8],
+    boot_mons: &'a [u8],
     /// The rules for the modern elector, or `None` for Luminous.
     rules: Option<Rules>,
     /// Later actions, with their times in seconds.
@@ -39,15 +39,15 @@ struct Setup<'a> {
 }
 
 /// A stable quorum of three, led by mon.a.
-const SETTLED: Setup<'_> = setup_with(3, &[]);
+const STABLE_QUORUM: Setup<'_> = setup_with(3, &[]);
 /// An election in which mon.a has three of five votes and is waiting for its election timer.
-const CANDIDATE: Setup<'_> = setup_with(5, &[0, 1, 2]);
+const WAITING_CANDIDATE: Setup<'_> = setup_with(5, &[0, 1, 2]);
 /// An election in which mon.c has voted for mon.b, which is waiting for mon.a's vote.
-const VOTED: Setup<'_> = setup_with(3, &[1, 2]);
-const CONNECTIVITY: Setup<'_> = SETTLED.with_strategy(Strategy::Connectivity);
+const VOTED_FOR_B: Setup<'_> = setup_with(3, &[1, 2]);
+const CONNECTIVITY: Setup<'_> = STABLE_QUORUM.with_strategy(Strategy::Connectivity);
 
-const fn setup_with(monitors: usize, boot: &[u8]) -> Setup<'_> {
-    Setup { monitors, boot, rules: None, actions: &[] }
+const fn setup_with(monitor_count: usize, boot_mons: &[u8]) -> Setup<'_> {
+    Setup { monitor_count, boot_mons, rules: None, actions: &[] }
 }
 
 impl<'a> Setup<'a> {
@@ -76,8 +76,8 @@ struct Run {
     outcome: Outcome,
 }
 
-fn run(setup: Setup<'_>, ms: u64, mon: MonId) -> Run {
-    let (world, trace) = simulate(setup, ms);
+fn run(setup: Setup<'_>, until_ms: u64, mon: MonId) -> Run {
+    let (world, trace) = simulate(setup, until_ms);
     assert_eq!(world.violations(), []);
     let next_id = NonZeroU32::new(world.last_event() + 1).expect("more than none");
     let draft = world.draft_event(EventKind::Timer, Some(mon));
@@ -90,19 +90,19 @@ fn run(setup: Setup<'_>, ms: u64, mon: MonId) -> Run {
     }
 }
 
-fn simulate(setup: Setup<'_>, ms: u64) -> (World, Trace) {
+fn simulate(setup: Setup<'_>, until_ms: u64) -> (World, Trace) {
     let mut cluster =
-        Cluster::with_monitors(setup.monitors, setup.rules.map_or(Edition::Luminous, |_| Edition::Modern));
+        Cluster::with_monitors(setup.monitor_count, setup.rules.map_or(Edition::Luminous, |_| Edition::Modern));
     cluster.rules = setup.rules.unwrap_or(cluster.rules);
     cluster.network.latency = (Span::from_ms(20), Span::from_ms(20));
     let (mut world, mut trace) = (World::new(&cluster), Trace::default());
-    let boot = Action::Boot(setup.boot.iter().copied().map(MonId).collect());
-    for ((second, action), index) in [(0, boot)].iter().chain(setup.actions).zip(0..) {
-        world.run_until(Time::from_ms(second * 1_000), &mut trace);
+    let boot = Action::Boot(setup.boot_mons.iter().copied().map(MonId).collect());
+    for ((at_secs, action), index) in [(0, boot)].iter().chain(setup.actions).zip(0..) {
+        world.run_until(Time::from_ms(at_secs * 1_000), &mut trace);
         let result = world.act(action, index, &mut trace);
         result.expect("what is written can be done");
     }
-    world.run_until(Time::from_ms(ms), &mut trace);
+    world.run_until(Time::from_ms(until_ms), &mut trace);
     (world, trace)
 }
 
@@ -172,16 +172,18 @@ impl Run {
 
 #[test]
 fn normal_runs_have_no_violations() {
-    for (setup, ms) in [(SETTLED, 9_000), (CANDIDATE, 2_000), (VOTED, 2_000), (CONNECTIVITY, 9_000)] {
+    for (setup, until_ms) in
+        [(STABLE_QUORUM, 9_000), (WAITING_CANDIDATE, 2_000), (VOTED_FOR_B, 2_000), (CONNECTIVITY, 9_000)]
+    {
         for mon in [A, B, C] {
-            run(setup, ms, mon).assert_no_violations();
+            run(setup, until_ms, mon).assert_no_violations();
         }
     }
 }
 
 #[test]
 fn an_unexpected_abort_is_a_violation() {
-    let mut run = run(SETTLED, 9_000, C);
+    let mut run = run(STABLE_QUORUM, 9_000, C);
     run.elector().epoch -= 1;
     run.effect(Effect::Abort(Branch::Bump1));
     let violations = run.violations();
@@ -190,22 +192,22 @@ fn an_unexpected_abort_is_a_violation() {
     let violations = run.violations();
     let is_assertion = |violation: &Broken| violation.property == Property::Assertion;
     assert!(!violations.iter().any(is_assertion), "a message may be doubled");
-    run = self::run(SETTLED, 9_000, C);
+    run = self::run(STABLE_QUORUM, 9_000, C);
     run.effect(Effect::Abort(Branch::C3));
     run.assert_no_violations();
 }
 
 #[test]
 fn a_violation_event_links_the_conflicting_events() {
-    let (mut world, mut trace) = simulate(SETTLED, 9_000);
+    let (mut world, mut trace) = simulate(STABLE_QUORUM, 9_000);
     world.monitors[2].leader = Some(Rank(1));
     let input_event =
-        world.handle(C, Input::Timer(Timer::Ping), world.draft_event(EventKind::Timer, Some(C)), &mut trace);
+        world.handle_input(C, Input::Timer(Timer::Ping), world.draft_event(EventKind::Timer, Some(C)), &mut trace);
     let [(event, Property::OneLeaderFollowed)] = *world.violations() else {
         panic!("one is broken: {:?}", world.violations());
     };
     let event = trace.get(event).expect("it is recorded");
     assert_eq!((event.kind, event.mon, event.cause), (EventKind::Violation, Some(C), Some(input_event)));
-    let against = event.missing.and_then(|id| trace.get(id)).expect("it names the other one");
-    assert_eq!((against.mon, against.message), (Some(C), Some(Kind::Victory)));
+    let conflicting_event = event.missing.and_then(|id| trace.get(id)).expect("it names the other one");
+    assert_eq!((conflicting_event.mon, conflicting_event.message), (Some(C), Some(Kind::Victory)));
 }

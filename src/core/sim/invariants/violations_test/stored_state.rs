@@ -12,7 +12,7 @@ fn push_commit(run: &mut Run, version: u64, value: Value) {
 #[test]
 fn safe_8_detects_unaccepted_changed_and_lost_commits() {
     let actions = [(5, COMMIT)];
-    let setup = SETTLED.actions(&actions);
+    let setup = STABLE_QUORUM.actions(&actions);
     let mut unaccepted_run = run(setup, 9_000, A);
     let last_committed = unaccepted_run.monitor.store.paxos.last_committed;
     let last_commit = |run: &Run, mon| {
@@ -23,9 +23,9 @@ fn safe_8_detects_unaccepted_changed_and_lost_commits() {
     let against = |against| Broken { property: Property::Committed, against };
     assert_eq!(unaccepted_run.violations(), [against(commit_b), against(commit_c)]);
     let mut changed_run = run(setup, 9_000, A);
-    let first = changed_run.last_event(|e| e.kind == EventKind::Write);
+    let original_commit = changed_run.last_event(|e| e.kind == EventKind::Write);
     push_commit(&mut changed_run, last_committed, Value::Plain(7));
-    changed_run.assert_violation(Property::Committed, first);
+    changed_run.assert_violation(Property::Committed, original_commit);
     let mut rollback_run = run(setup, 9_000, C);
     rollback_run.monitor.store.paxos.last_committed -= 1;
     rollback_run.assert_violation(Property::Committed, commit_c);
@@ -46,15 +46,15 @@ fn safe_8_detects_diverging_monmaps() {
 
 #[test]
 fn safe_9_detects_invalid_proposal_numbers() {
-    let mut leader_run = run(SETTLED, 9_000, A);
+    let mut leader_run = run(STABLE_QUORUM, 9_000, A);
     let pn_event = leader_run.last_event(|e| e.mon == Some(A) && e.kind.is_handled() && e.epoch != e.epoch_before);
     leader_run.monitor.store.paxos.last_pn -= 100;
     leader_run.assert_violation(Property::ProposalNumbers, pn_event);
-    let mut peon_run = run(SETTLED, 9_000, C);
+    let mut peon_run = run(STABLE_QUORUM, 9_000, C);
     peon_run.monitor.store.paxos.accepted_pn -= 100;
     peon_run.assert_violation(Property::ProposalNumbers, None);
     for increment in [1, 100] {
-        let mut proposer_run = run(SETTLED, 9_000, A);
+        let mut proposer_run = run(STABLE_QUORUM, 9_000, A);
         let (old_pn, pn) =
             (proposer_run.monitor.store.paxos.last_pn, proposer_run.monitor.store.paxos.last_pn + increment);
         proposer_run.monitor.store.paxos.last_pn = pn;
@@ -65,9 +65,9 @@ fn safe_9_detects_invalid_proposal_numbers() {
 
 #[test]
 fn safe_10_detects_disjoint_quorums() {
-    let mut run = run(CANDIDATE, 9_000, MonId(3));
-    let first = run.last_event(|e| e.kind == EventKind::Victory);
-    let cause = first.and_then(|id| run.trace.get(id)).and_then(|e| e.cause);
+    let mut run = run(WAITING_CANDIDATE, 9_000, MonId(3));
+    let first_victory = run.last_event(|e| e.kind == EventKind::Victory);
+    let cause = first_victory.and_then(|id| run.trace.get(id)).and_then(|e| e.cause);
     run.push_victory(run.monitor.elector.epoch() + 1, &[3, 4]);
     assert!(run.violations().contains(&Broken { property: Property::QuorumsMeet, against: cause }));
 }
@@ -83,8 +83,8 @@ fn with_report(tracker: &ConnectionTracker, rank: u8, change: impl Fn(&mut Conne
 
 #[test]
 fn safe_11_detects_stale_and_overwritten_reports() {
-    type Change = fn(&mut ConnectionReport);
-    let changes: [(u8, Change); 4] = [
+    type ReportChange = fn(&mut ConnectionReport);
+    let changes: [(u8, ReportChange); 4] = [
         (1, |report| report.version -= 1),
         (1, |report| report.epoch -= 1),
         // mon.a's own report, which peers must not change.

@@ -4,32 +4,32 @@ use super::*;
 
 #[test]
 fn safe_1_detects_a_decreasing_epoch() {
-    let mut memory = run(SETTLED, 9_000, C);
-    let epoch_event = memory.last_epoch_change(C);
-    memory.elector().epoch -= 2;
-    memory.assert_violation(Property::EpochMonotone, epoch_event);
-    let mut disk = run(SETTLED, 9_000, C);
-    disk.monitor.store.election_epoch -= 2;
-    disk.assert_violation(Property::EpochMonotone, epoch_event);
+    let mut live_epoch_run = run(STABLE_QUORUM, 9_000, C);
+    let epoch_event = live_epoch_run.last_epoch_change(C);
+    live_epoch_run.elector().epoch -= 2;
+    live_epoch_run.assert_violation(Property::EpochMonotone, epoch_event);
+    let mut stored_epoch_run = run(STABLE_QUORUM, 9_000, C);
+    stored_epoch_run.monitor.store.election_epoch -= 2;
+    stored_epoch_run.assert_violation(Property::EpochMonotone, epoch_event);
 }
 
 #[test]
 fn safe_2_detects_the_wrong_parity() {
-    let mut leader_run = run(SETTLED, 9_000, A);
+    let mut leader_run = run(STABLE_QUORUM, 9_000, A);
     let epoch_event = leader_run.last_epoch_change(A);
     leader_run.elector().epoch += 1;
     leader_run.assert_violation(Property::Parity, epoch_event);
-    let mut electing_run = run(SETTLED, 9_000, A);
+    let mut electing_run = run(STABLE_QUORUM, 9_000, A);
     electing_run.monitor.state = State::Electing;
     electing_run.assert_violation(Property::Parity, epoch_event);
     electing_run.elector().participating = false;
     electing_run.assert_no_violations();
-    for (op, even) in [(ElectionOp::Propose, true), (ElectionOp::Ack, true), (victory(), false)] {
-        let mut sender_run = run(SETTLED, 9_000, A);
-        sender_run.push_election_message(op, sender_run.monitor.elector.epoch() + u32::from(!even));
+    for (op, use_even_epoch) in [(ElectionOp::Propose, true), (ElectionOp::Ack, true), (victory_op(), false)] {
+        let mut sender_run = run(STABLE_QUORUM, 9_000, A);
+        sender_run.push_election_message(op, sender_run.monitor.elector.epoch() + u32::from(!use_even_epoch));
         sender_run.assert_violation(Property::Parity, epoch_event);
     }
-    let mut fallthrough_run = run(SETTLED, 9_000, A);
+    let mut fallthrough_run = run(STABLE_QUORUM, 9_000, A);
     fallthrough_run.push_election_message(ElectionOp::Ack, fallthrough_run.monitor.elector.epoch());
     fallthrough_run.outcome.path.take(Branch::Propose3);
     fallthrough_run.assert_no_violations();
@@ -43,13 +43,13 @@ fn safe_2_detects_a_victory_in_the_wrong_round() {
     assert!(violations.contains(&Broken { property: Property::Parity, against: epoch_event }), "{violations:?}");
 }
 
-fn victory() -> ElectionOp {
+fn victory_op() -> ElectionOp {
     ElectionOp::Victory { quorum: RankSet::below(3), quorum_features: 1, commands: true }
 }
 
 /// Makes mon.a, which has three of five acks, declare victory with `quorum` when its timer fires.
 fn declare_victory(skipped_epochs: u32, quorum: &[u8]) -> Run {
-    let mut run = run(CANDIDATE, 2_000, A);
+    let mut run = run(WAITING_CANDIDATE, 2_000, A);
     assert_eq!(run.elector().voters(), RankSet::below(3));
     let epoch = run.elector().epoch + 1 + skipped_epochs;
     let elector = run.elector();
@@ -83,7 +83,7 @@ fn safe_3_detects_a_quorum_that_differs_from_the_voters() {
 
 #[test]
 fn safe_4_detects_a_vote_without_an_ack() {
-    let mut missing_ack = run(CANDIDATE, 2_000, A);
+    let mut missing_ack = run(WAITING_CANDIDATE, 2_000, A);
     let features = missing_ack.monitor.supported;
     missing_ack.elector().acked_me.push((Rank(3), features));
     missing_ack.assert_violation(Property::AcksOfTheRound, None);
@@ -95,42 +95,42 @@ fn safe_4_detects_a_vote_without_an_ack() {
 
 #[test]
 fn safe_5_detects_a_candidate_that_acked_a_peer() {
-    let mut run = run(VOTED, 2_000, C);
-    let vote = run.last_event(|e| e.kind == EventKind::Deliver && e.branches().any(|b| b == Branch::Propose7a));
+    let mut run = run(VOTED_FOR_B, 2_000, C);
+    let vote_event = run.last_event(|e| e.kind == EventKind::Deliver && e.branches().any(|b| b == Branch::Propose7a));
     let features = run.monitor.supported;
     run.elector().electing_me = true;
     run.elector().acked_me.push((Rank(2), features));
-    run.assert_violation(Property::OneVote, vote);
+    run.assert_violation(Property::OneVote, vote_event);
     // A monitor may only become a candidate again by starting an election.
     run.elector().leader_acked = None;
-    run.assert_violation(Property::OneVote, vote);
+    run.assert_violation(Property::OneVote, vote_event);
     run.outcome.path.take(Branch::Start5);
     run.assert_no_violations();
 }
 
 #[test]
 fn safe_5_detects_a_switch_to_a_worse_candidate() {
-    let vote =
+    let find_vote_event =
         |run: &Run, branch| run.last_event(|e| e.kind == EventKind::Deliver && e.branches().any(|b| b == branch));
-    let mut classic = run(setup_with(4, &[1, 3]), 1_000, MonId(3));
-    assert_eq!(classic.elector().leader_acked, None, "two of four are no majority");
-    let mut classic_voted = run(setup_with(4, &[1, 2, 3]), 2_000, MonId(3));
-    assert_eq!(classic_voted.elector().leader_acked, Some(Rank(1)));
-    let vote_event = vote(&classic_voted, Branch::Propose7a);
-    classic_voted.elector().leader_acked = Some(Rank(0));
-    classic_voted.assert_no_violations();
-    classic_voted.elector().leader_acked = Some(Rank(2));
-    classic_voted.assert_violation(Property::OneVote, vote_event);
-    classic.assert_no_violations();
+    let mut minority_run = run(setup_with(4, &[1, 3]), 1_000, MonId(3));
+    assert_eq!(minority_run.elector().leader_acked, None, "two of four are no majority");
+    let mut classic_run = run(setup_with(4, &[1, 2, 3]), 2_000, MonId(3));
+    assert_eq!(classic_run.elector().leader_acked, Some(Rank(1)));
+    let vote_event = find_vote_event(&classic_run, Branch::Propose7a);
+    classic_run.elector().leader_acked = Some(Rank(0));
+    classic_run.assert_no_violations();
+    classic_run.elector().leader_acked = Some(Rank(2));
+    classic_run.assert_violation(Property::OneVote, vote_event);
+    minority_run.assert_no_violations();
     let mut setup = setup_with(4, &[1, 2, 3]).with_strategy(Strategy::Disallow);
     if let Some(rules) = &mut setup.rules {
         rules.disallowed.insert(Name(0));
     }
-    let mut disallow = run(setup, 2_000, MonId(3));
-    assert_eq!(disallow.logic().leader_acked, Some(Rank(1)));
-    let vote_event = vote(&disallow, Branch::ADisallow2);
-    disallow.logic().leader_acked = Some(Rank(0));
-    disallow.assert_violation(Property::OneVote, vote_event);
+    let mut disallow_run = run(setup, 2_000, MonId(3));
+    assert_eq!(disallow_run.logic().leader_acked, Some(Rank(1)));
+    let vote_event = find_vote_event(&disallow_run, Branch::ADisallow2);
+    disallow_run.logic().leader_acked = Some(Rank(0));
+    disallow_run.assert_violation(Property::OneVote, vote_event);
 }
 
 /// Under the connectivity strategy, mon.d voted for mon.b, so mon.b's scores decide where the vote may move.
@@ -150,7 +150,7 @@ fn safe_5_uses_the_scores_of_the_acked_candidate() {
 
 #[test]
 fn safe_6a_detects_following_a_second_leader() {
-    let mut run = run(SETTLED, 9_000, C);
+    let mut run = run(STABLE_QUORUM, 9_000, C);
     let victory_event =
         run.last_event(|e| e.mon == Some(C) && e.kind == EventKind::Deliver && e.message == Some(Kind::Victory));
     run.monitor.leader = Some(Rank(1));
@@ -159,36 +159,36 @@ fn safe_6a_detects_following_a_second_leader() {
 
 #[test]
 fn safe_6b_detects_a_second_active_leader() {
-    let mut run = run(SETTLED, 9_000, B);
-    let active = run.trace.events().iter().find(|e| e.mon == Some(A) && e.active && e.state == State::Leader);
-    let active = active.map(|e| e.id);
+    let mut run = run(STABLE_QUORUM, 9_000, B);
+    let activation_event = run.trace.events().iter().find(|e| e.mon == Some(A) && e.active && e.state == State::Leader);
+    let activation_event = activation_event.map(|e| e.id);
     run.monitor.state = State::Leader;
     run.monitor.leader = run.monitor.rank;
     run.monitor.paxos.phase = Phase::Active;
-    run.assert_violation(Property::OneLeaderActive, active);
+    run.assert_violation(Property::OneLeaderActive, activation_event);
 }
 
 #[test]
 fn safe_6c_detects_two_victories_on_a_healthy_network() {
-    let mut run = run(SETTLED, 9_000, B);
+    let mut run = run(STABLE_QUORUM, 9_000, B);
     let epoch = run.monitor.elector.epoch();
-    let first = run.last_event(|e| {
+    let first_victory = run.last_event(|e| {
         e.kind.is_handled() && e.mon == Some(A) && e.state == State::Leader && e.epoch_before < e.epoch
     });
     run.push_victory(epoch, &[1, 2]);
-    let second = Broken { property: Property::OneVictory, against: first };
-    assert!(run.violations().contains(&second));
+    let expected_violation = Broken { property: Property::OneVictory, against: first_victory };
+    assert!(run.violations().contains(&expected_violation));
     // Two victories are possible after a message loss.
     let mut checker = run.world.checker.clone();
     checker.disturbed(run.event.id);
     let mut violations = Vec::new();
     checker.observe(&run.monitor, &run.event, &run.outcome, &mut violations);
-    assert!(!violations.contains(&second));
+    assert!(!violations.contains(&expected_violation));
 }
 
 #[test]
 fn safe_6c_applies_only_without_faults() {
-    let is_fault_free = |actions: &[_]| simulate(SETTLED.actions(actions), 9_000).0.is_fault_free(A);
+    let is_fault_free = |actions: &[_]| simulate(STABLE_QUORUM.actions(actions), 9_000).0.is_fault_free(A);
     assert!(is_fault_free(&[]));
     for fault in [
         Action::Cut { from: A, to: C, both: false, how: How::Drop },
@@ -203,17 +203,17 @@ fn safe_6c_applies_only_without_faults() {
 
 #[test]
 fn safe_7_detects_an_outranked_or_disallowed_leader() {
-    let mut outranked = run(SETTLED, 9_000, B);
-    outranked.elector().epoch += 2;
-    outranked.monitor.leader = Some(Rank(2));
-    outranked.assert_violation(Property::RankOrder, None);
+    let mut outranked_run = run(STABLE_QUORUM, 9_000, B);
+    outranked_run.elector().epoch += 2;
+    outranked_run.monitor.leader = Some(Rank(2));
+    outranked_run.assert_violation(Property::RankOrder, None);
     for (strategy, is_tiebreaker) in [
         (Strategy::Disallow, false),
         (Strategy::Connectivity, false),
         (Strategy::Disallow, true),
         (Strategy::Connectivity, true),
     ] {
-        let mut setup = SETTLED.with_strategy(strategy);
+        let mut setup = STABLE_QUORUM.with_strategy(strategy);
         if let Some(rules) = &mut setup.rules {
             if is_tiebreaker {
                 rules.tiebreaker = Some(Name(0));
