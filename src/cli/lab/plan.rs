@@ -35,7 +35,8 @@ pub(super) struct Plan {
 }
 
 impl Plan {
-    /// Validates and reduces a scenario. `source` is its text, and `label` its name in errors.
+    /// Validates a scenario, and keeps only the parts that the lab runs. `source` is its text, and `label` its name in
+    /// errors.
     pub fn new(original: &Scenario, source: &[u8], label: &str, until: Option<Time>) -> Result<Self> {
         if let Some((feature, line)) = find_unsupported(original, syntax_tree(source).as_ref()) {
             let location = line.map(|line| format!("line {line}: ")).unwrap_or_default();

@@ -223,7 +223,7 @@ impl<'a> Inputs<'a, '_> {
         };
         let out_of_quorum = self.monitors.iter().filter(|it| it.answer().is_some_and(|(_, it)| !it.state.in_quorum()));
         let monmap_size = claim.size.or(self.monmap.map(|monmap| monmap.members.len())).unwrap_or(claim.members.len());
-        // A log pasted after the status may still be older, but then it is unlikely to show every member failing.
+        // Paste order does not prove that a log is newer, so a log overrides the status only if every member failed.
         let has_failed =
             |monitor: &Monitor<'_>| monitor.stop_evidence().iter().any(|stop| stop.is_after(claim_observation));
         match members().filter(is_dead).count() {

@@ -21,7 +21,7 @@ pub struct Progress {
 /// The combined result of reading all input files.
 pub struct Reading {
     pub evidence: Evidence,
-    /// The timeline of the logs.
+    /// The elections and incidents reconstructed from the logs.
     pub run: Run,
     /// The scenario, or the cluster that the status output describes; otherwise why there is none.
     pub cluster: Result<Document, DocError>,

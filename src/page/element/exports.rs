@@ -64,7 +64,7 @@ impl Mounted {
     }
 }
 
-/// Released methods that the page itself no longer calls.
+/// JavaScript methods that are kept for backward compatibility. The page does not call them.
 #[wasm_bindgen]
 impl Run {
     /// Skips the questions before `from_ms`, and starts or pauses playback.

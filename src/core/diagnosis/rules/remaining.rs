@@ -23,7 +23,7 @@ const FAULT_MESSAGES: &[Message] = &[
     Message::ClockSkew,
     Message::DiskCritical,
 ];
-/// Messages that many faults cause. They are cited as evidence for the finding that explains the monitor.
+/// Messages with many possible causes. They are cited in the finding that explains the monitor's failure.
 const SYMPTOM_MESSAGES: &[Message] = &[
     Message::Crashed,
     Message::Exited,

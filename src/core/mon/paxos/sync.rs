@@ -61,7 +61,7 @@ pub struct SyncStore {
 /// A message between a requester and its provider. (`MMonSync`)
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SyncOp {
-    /// Requests a sync session. A recent sync starts after `last_committed`.
+    /// Requests a sync session. An incremental sync ("recent" in Ceph) starts after `last_committed`.
     GetCookie {
         extent: Extent,
         last_committed: u64,

@@ -22,7 +22,7 @@ pub struct Outside {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Reason {
-    /// Not heard from: the monitor may be down, hung or unreachable.
+    /// The monitor may be down, hung or unreachable. Also used for causes that have no variant of their own.
     NotRunning,
     NotInMap,
     AnotherCluster,

@@ -9,7 +9,7 @@ use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Shape, Type};
 use crate::view::wording::Line;
 
-/// The smallest ring radius that has room for the vote card, in pixels.
+/// The smallest ring radius, in pixels, at which the vote bar fits inside the ring.
 const MIN_RING_RADIUS: f32 = 80.0;
 const BAR_WIDTH: f32 = 124.0;
 

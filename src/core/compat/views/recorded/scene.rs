@@ -35,8 +35,8 @@ impl Recorded {
         self.states.scene(now)
     }
 
-    /// Renders the cluster at `now`, at a size in pixels. `text_scale` is the font's width relative to the built-in
-    /// metrics.
+    /// Renders the state at `now` in `width` by `height` pixels. `text_scale` is the width of the font relative to
+    /// the built-in metrics.
     pub fn stage(&self, now: Time, (width, height): (f32, f32), text_scale: f32, lang: Lang) -> DrawnStage {
         let scene = self.scene(now);
         let layout = Layout::new(&Room { width, height, text: text_scale, clear: Vec::new() }, &scene, lang);

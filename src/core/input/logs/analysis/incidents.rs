@@ -121,7 +121,7 @@ pub(in crate::input) fn find(
     let causes = IncidentIndex::new(&incidents, |incident| cause_kinds.contains(&incident.kind));
     let mut inferred = from_elections(elections);
     inferred.retain(|incident| {
-        // Drop a `LeftOut` incident if the monitor was unreachable or had just started.
+        // Drop a `LeftOut` incident that another fault or a recent restart explains.
         let explains = |other: &Incident| {
             let is_over = match other.kind {
                 Kind::Restart => incident.when.from.since(other.when.to) > MAX_CONNECT_DELAY_US,

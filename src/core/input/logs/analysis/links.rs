@@ -89,7 +89,7 @@ fn is_starting(merged: &MergedLog, endpoints: &[usize], previous: &Election, ele
     events.any(|event| event.kind == EventKind::Started && endpoints.contains(&event.mon))
 }
 
-/// Whether a timeout caused the election.
+/// Whether a timeout other than `SlowStore` caused the election.
 fn is_after_timeout(election: &Election) -> bool {
     matches!(election.reason, Reason::Lease | Reason::PeonLost | Reason::CollectTimeout | Reason::AcceptTimeout)
 }

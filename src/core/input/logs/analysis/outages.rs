@@ -38,7 +38,7 @@ pub(in crate::input) fn find(elections: &[Election], incidents: &[Incident], sta
         let from = failed_at.into_iter().chain(stall.map(Stall::outage_start)).min();
         let from = from.unwrap_or(election.at).max(previous_end).min(election.at);
         leader = election.won_by;
-        // A peon does not log the victory, which is then only known to follow the last call.
+        // Peons do not log the victory, so `to` falls back to the last election call as a lower bound.
         let is_unfinished = election.rounds > 1 && !election.is_decided();
         let to = election.won_at.or((!is_unfinished).then_some(election.tried_at));
         previous_end = to.unwrap_or(election.tried_at);
