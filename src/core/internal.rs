@@ -10,7 +10,7 @@ pub use crate::editor::problems::EditorProblem;
 pub use crate::editor::{Draft, playable_scenario, rounded_now};
 pub use crate::experiment::compare::{compared_real_run, comparison_warnings};
 pub use crate::experiment::opening::opening_time;
-pub use crate::experiment::question::{FaultQuestion, FaultTopic, first_scripted_fault};
+pub use crate::experiment::question::{FaultQuestion, FaultQuestionKind, first_scripted_fault};
 pub use crate::experiment::real_run::{RealEvent, RealRun, RealState, stable_hash};
 pub use crate::experiment::simulation::Simulation;
 pub use crate::experiment::sweep::{

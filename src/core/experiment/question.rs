@@ -10,7 +10,7 @@ use crate::text::{Said, Strings};
 const FAULT_TIME_GRANULARITY: Span = Span::from_secs(10);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FaultTopic {
+pub enum FaultQuestionKind {
     LeaderCrash,
     BrokenLink,
     /// One crash more than the cluster tolerates.
@@ -20,7 +20,7 @@ pub enum FaultTopic {
 /// A question about how a cluster handles a failure, and the fault to simulate for the answer.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FaultQuestion {
-    pub topic: FaultTopic,
+    pub topic: FaultQuestionKind,
     pub text: Said,
     pub fault: Scripted,
 }
@@ -41,15 +41,19 @@ impl FaultQuestion {
 
         let question = |topic, text, action| Self { topic, text, fault: Scripted { at, action, by: By::Author } };
         let mut questions =
-            vec![question(FaultTopic::LeaderCrash, Strings::AskLeaderCrash.into(), Action::Kill(vec![leader]))];
+            vec![question(FaultQuestionKind::LeaderCrash, Strings::AskLeaderCrash.into(), Action::Kill(vec![leader]))];
         if let Some(&peon) = members.iter().find(|mon| **mon != leader) {
             let cut = Action::Cut { from: leader, to: peon, both: true, how: How::Drop };
-            questions.push(question(FaultTopic::BrokenLink, Strings::AskBrokenLink.into(), cut));
+            questions.push(question(FaultQuestionKind::BrokenLink, Strings::AskBrokenLink.into(), cut));
         }
         let crash_count = members.len().saturating_sub(scenario.seats() / 2);
         if crash_count > 1 {
             let text = Strings::AskCrashes.with("n", crash_count as u64);
-            questions.push(question(FaultTopic::LostMajority, text, Action::Kill(members[..crash_count].to_vec())));
+            questions.push(question(
+                FaultQuestionKind::LostMajority,
+                text,
+                Action::Kill(members[..crash_count].to_vec()),
+            ));
         }
         questions
     }

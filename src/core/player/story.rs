@@ -19,9 +19,9 @@ impl Player {
     /// Makes playback pause at the first note or question later than `after`, and returns its time. Call it before each
     /// advance of the clock.
     pub fn wait_at_next_note(&mut self, after: Time) -> Option<Time> {
-        let now = self.now().max(after);
+        let search_start = self.now().max(after);
         let question_times = self.scenario.asks.iter().map(|ask| ask.at);
-        self.stops.note_at = self.steps().chain(question_times).filter(|at| *at > now).min();
+        self.stops.note_at = self.steps().chain(question_times).filter(|at| *at > search_start).min();
         self.stops.note_at
     }
 

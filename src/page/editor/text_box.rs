@@ -148,9 +148,9 @@ pub(super) fn TextBox(props: &TextBoxProps) -> Html {
         // Undo must not bring back the text of another draft.
         shown_field.sync_text(text, shown_draft.replace(Some(*id)) == Some(*id));
     });
-    let line = *current;
-    use_element(&field.node, line, move |area: Element| {
-        line.filter(|_| area.matches(":focus") == Ok(false)).map(|line| reveal_line(&area, line))
+    let current_line = *current;
+    use_element(&field.node, current_line, move |area: Element| {
+        current_line.filter(|_| area.matches(":focus") == Ok(false)).map(|line| reveal_line(&area, line))
     });
     let (typed_text, typed_field) = (text.clone(), field.clone());
     // Keep the caret's line in view, because a new error message shrinks the text box.

@@ -1,6 +1,6 @@
 //! The run that Compare and Sweep examine, and the choice of a fault if it has none.
 
-use monscope_core::internal::{FaultQuestion, FaultTopic, Strings, first_scripted_fault};
+use monscope_core::internal::{FaultQuestion, FaultQuestionKind, Strings, first_scripted_fault};
 use monscope_core::mon::{MonId, Span};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Origin, Scenario, Scripted};
@@ -40,14 +40,14 @@ impl Subject {
     }
 
     /// Returns the question for `topic`, or the first question if the cluster is too small for that topic.
-    pub fn question(&self, topic: Option<FaultTopic>) -> Option<&FaultQuestion> {
+    pub fn question(&self, topic: Option<FaultQuestionKind>) -> Option<&FaultQuestion> {
         let topic = topic?;
         self.questions.iter().find(|it| it.topic == topic).or(self.questions.first())
     }
 
     /// Returns the scenario with the fault for `topic` added. The question becomes its title unless `keeps_title` is
     /// set.
-    pub fn scenario(&self, topic: Option<FaultTopic>) -> Scenario {
+    pub fn scenario(&self, topic: Option<FaultQuestionKind>) -> Scenario {
         let mut scenario = self.scenario.clone();
         if let Some(question) = self.question(topic) {
             scenario.script.push(question.fault.clone());
@@ -66,7 +66,7 @@ impl Subject {
     }
 
     /// Renders a radio button for each question, and a sentence describing the fault that the experiment uses.
-    pub fn view(&self, topic: Option<FaultTopic>, on_select: &Callback<Option<FaultTopic>>) -> Html {
+    pub fn view(&self, topic: Option<FaultQuestionKind>, on_select: &Callback<Option<FaultQuestionKind>>) -> Html {
         let (lang, selected) = (self.lang, self.question(topic));
         let describe_fault = |phrase: Phrase, fault: &Scripted| {
             let text = phrase.with("action", self.action_text(fault)).with("at", lang.span_left(Span(fault.at.0)));
@@ -75,7 +75,7 @@ impl Subject {
         if self.questions.is_empty() {
             return self.scripted_fault().map(|fault| describe_fault(Strings::AskOwnFault, fault)).unwrap_or_default();
         }
-        let radio = |topic: Option<FaultTopic>, label: &str| {
+        let radio = |topic: Option<FaultQuestionKind>, label: &str| {
             choice_input(
                 Some("question"),
                 label,

@@ -42,7 +42,7 @@ pub const PANELS: [&PanelEntry; 6] =
     [&why::PANEL, &sequence::PANEL, &editor::PANEL, &inspect::PANEL, &log::PANEL, &what_if::PANEL];
 
 /// Returns the URL option for the panel with this id, if there is one.
-pub fn url_option(id: &str) -> Option<Panel> {
+pub fn url_panel_for_id(id: &str) -> Option<Panel> {
     let entry = URL_PANELS.iter().find(|(name, _)| *name == id);
     entry.map(|(_, panel)| *panel)
 }
@@ -50,7 +50,7 @@ pub fn url_option(id: &str) -> Option<Panel> {
 /// Returns the panels that the page currently offers.
 pub fn available(page: &PageHandle) -> impl Iterator<Item = &'static PanelEntry> {
     let panels = PANELS.into_iter().filter(|panel| panel.id != editor::PANEL.id || !page.run.story().is_shown());
-    panels.filter(|panel| url_option(panel.id).map_or(page.parts.has_all(), |part| page.parts.has(part)))
+    panels.filter(|panel| url_panel_for_id(panel.id).map_or(page.parts.has_all(), |part| page.parts.has(part)))
 }
 
 #[derive(PartialEq, Properties)]

@@ -352,7 +352,7 @@ impl TimelineRenderer {
             is_question_open: self.mode.is_question_open,
         };
         let width = canvas.size.0;
-        let repaint_x = match &self.last_paint {
+        let repaint_from_x = match &self.last_paint {
             Some(painted) if *painted == key => width,
             Some(painted) => {
                 let extended_key = PaintKey { last_event: key.last_event, until: key.until, ..painted.clone() };
@@ -369,15 +369,15 @@ impl TimelineRenderer {
             }
             None => 0.0,
         };
-        if repaint_x >= width {
+        if repaint_from_x >= width {
             return;
         }
-        let repaint_x = repaint_x.max(0.0);
-        let mut shapes = layout.draw(repaint_x, width, self.highlight.is_some());
+        let repaint_from_x = repaint_from_x.max(0.0);
+        let mut shapes = layout.draw(repaint_from_x, width, self.highlight.is_some());
         if let Some((_, related)) = &self.highlight {
-            shapes.extend(layout.family(related, repaint_x, width).shapes(false));
+            shapes.extend(layout.family(related, repaint_from_x, width).shapes(false));
         }
-        canvas.paint(&shapes, (repaint_x, width));
+        canvas.paint(&shapes, (repaint_from_x, width));
         self.last_paint = Some(key);
     }
 
@@ -404,9 +404,9 @@ impl TimelineRenderer {
         if painted_x != key.2 {
             let bounds = Room { width, height, text: self.text_scale, bare: true };
             let layout = Strip::new(source, &self.data, scale, 0, bounds, self.lang);
-            let repaint_x = (painted_x.max(2) - 2) as f32;
-            let shapes = layout.picture(repaint_x, width).shapes(false);
-            canvas.paint(&shapes, (repaint_x, width));
+            let repaint_from_x = (painted_x.max(2) - 2) as f32;
+            let shapes = layout.picture(repaint_from_x, width).shapes(false);
+            canvas.paint(&shapes, (repaint_from_x, width));
             self.last_minimap_paint = Some(key);
         }
         let layout = self.layout(source);

@@ -11,7 +11,7 @@ use crate::diagnosis::monitor::{Monitor, latest};
 use crate::input::detail::{Crash, Detail, ErrorClass, SystemError};
 use crate::input::logs::Kind;
 use crate::input::observation::{Message, Observation};
-use crate::shell::Command::Cpu;
+use crate::shell::Command::CpuInfo;
 use crate::text::{Phrase, Said, Strings};
 
 /// The minimum number of crashes or unrequested starts in a crash loop. Their mean interval must not exceed
@@ -68,7 +68,7 @@ pub(super) const EARLIER_RULES: &[Rule] = &[
 
 /// Keywords, likely cause and next steps. The first row with a keyword in the crash report applies.
 const CRASH_PATTERNS: &[(&[&str], Phrase, &[Step])] = &[
-    (&["SIGILL"], Strings::CrashCpu, &[step(Strings::StepCpu, &[Cpu])]),
+    (&["SIGILL"], Strings::CrashCpu, &[step(Strings::StepCpu, &[CpuInfo])]),
     (&["bad_alloc"], Strings::CrashMemory, &[CHECK_MEMORY]),
     (&["Thread::create", "Too many open files"], Strings::CrashLimits, &[CHECK_LIMITS]),
     (&["_command"], Strings::CrashCommand, &[step(Strings::StepLastCommand, &[]), SEARCH_TRACKER]),

@@ -202,10 +202,10 @@ impl Mismatch {
             2 if cluster.monmap_size().is_some_and(|size| size <= 3) => (Inferred, self.pair_title),
             _ => (Possible, self.unknown_peer_title),
         };
-        let (names, strongest) = sides.iter().map(|side| (side.monitors[0], side.evidence[0])).unzip();
+        let (names, primary_evidence) = sides.iter().map(|side| (side.monitors[0], side.evidence[0])).unzip();
         let other_evidence = sides.into_iter().flat_map(|side| side.evidence.into_iter().skip(1));
         Some(
-            Detection::new(names, confidence, strongest)
+            Detection::new(names, confidence, primary_evidence)
                 .with_evidence(other_evidence)
                 .with_title(title)
                 .with_likely(self.likely),

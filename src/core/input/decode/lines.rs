@@ -20,9 +20,9 @@ pub(super) struct LineSplitter {
 }
 
 impl LineSplitter {
-    pub(super) fn new(utf16: Option<&'static Encoding>) -> Self {
+    pub(super) fn new(utf16_encoding: Option<&'static Encoding>) -> Self {
         Self {
-            utf16_decoder: utf16.map(Encoding::new_decoder),
+            utf16_decoder: utf16_encoding.map(Encoding::new_decoder),
             partial_line: Vec::new(),
             carriage_returns: 0,
             leading_zeros: Some(0),

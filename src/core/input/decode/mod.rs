@@ -123,9 +123,9 @@ impl Decoder {
                 DecoderState::Gzip(Box::default(), Box::new(Self::nested(self.name.clone(), self.depth + 1)))
             }
             Format::Tar => DecoderState::Archive(Box::new(Archive::new(self.name.clone(), self.depth + 1))),
-            Format::Text(utf16) => {
+            Format::Text(utf16_encoding) => {
                 sink.begin(&self.name);
-                DecoderState::Text(LineSplitter::new(utf16))
+                DecoderState::Text(LineSplitter::new(utf16_encoding))
             }
             Format::Unsupported(message) => DecoderState::Unsupported(message),
         };

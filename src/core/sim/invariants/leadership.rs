@@ -26,7 +26,7 @@ struct Role {
 const INITIAL_ROLE: Role = Role { epoch: 0, state: State::Down, leader: None };
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Leadership {
+pub(super) struct LeadershipChecker {
     roles: Vec<Role>,
     followed_leaders: Vec<Option<(u32, Rank, EventId)>>,
     activations: VecDeque<EpochEvent>,
@@ -36,7 +36,7 @@ pub(super) struct Leadership {
     last_disturbance: Option<EventId>,
 }
 
-impl Leadership {
+impl LeadershipChecker {
     pub(super) fn new(monitor_count: usize) -> Self {
         Self {
             roles: vec![INITIAL_ROLE; monitor_count],

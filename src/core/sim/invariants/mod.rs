@@ -19,7 +19,7 @@ mod violations_test;
 use std::collections::VecDeque;
 
 use history::History;
-use leadership::Leadership;
+use leadership::LeadershipChecker;
 use scores::ScoreChecker;
 
 use crate::mon::decision::Step;
@@ -98,7 +98,7 @@ struct PreviousState {
 pub struct Checker {
     mons_by_addr: Vec<MonId>,
     previous: Vec<PreviousState>,
-    leadership: Leadership,
+    leadership: LeadershipChecker,
     history: History,
     /// Whether any store was wiped. A wiped monitor can vote twice in an epoch and forget accepted values, so the
     /// properties that depend on durable storage are no longer checked.
@@ -209,7 +209,7 @@ impl Checker {
         Self {
             mons_by_addr: owners.to_vec(),
             previous: vec![previous; monitor_count],
-            leadership: Leadership::new(monitor_count),
+            leadership: LeadershipChecker::new(monitor_count),
             history: History::new(monitor_count, last_committed),
             ..Self::default()
         }

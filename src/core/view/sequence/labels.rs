@@ -79,34 +79,35 @@ impl<'a> Labels<'a> {
 
     /// Returns a group's label, such as `16 probes (4 lost), 12 replies`.
     pub fn group_label(self, family: MessageFamily, messages: &[usize]) -> String {
-        let mut fates_by_kind: Vec<(Kind, Vec<DeliveryOutcome>)> = Vec::new();
+        let mut outcomes_by_kind: Vec<(Kind, Vec<DeliveryOutcome>)> = Vec::new();
         for message in messages.iter().map(|index| &self.sequence.messages[*index]) {
-            let transfer_fates = message.transfers.iter().map(|transfer| transfer.outcome);
-            match fates_by_kind.iter_mut().find(|(kind, _)| *kind == message.kind) {
-                Some((_, existing)) => existing.extend(transfer_fates),
-                None => fates_by_kind.push((message.kind, transfer_fates.collect())),
+            let transfer_outcomes = message.transfers.iter().map(|transfer| transfer.outcome);
+            match outcomes_by_kind.iter_mut().find(|(kind, _)| *kind == message.kind) {
+                Some((_, existing)) => existing.extend(transfer_outcomes),
+                None => outcomes_by_kind.push((message.kind, transfer_outcomes.collect())),
             }
         }
-        let format_tally = |(kind, fates): &(Kind, Vec<DeliveryOutcome>)| {
-            let phrase = match (kind, fates.len()) {
+        let format_tally = |(kind, outcomes): &(Kind, Vec<DeliveryOutcome>)| {
+            let phrase = match (kind, outcomes.len()) {
                 (Kind::Probe, 2..) => Strings::SequenceProbes,
                 (Kind::ProbeReply, 2..) => Strings::SequenceReplies,
                 _ => Strings::SequenceCount,
             };
-            let mut text = phrase.with("count", fates.len() as u64).with("kind", self.lang.kind(*kind)).text(self.lang);
+            let mut text =
+                phrase.with("count", outcomes.len() as u64).with("kind", self.lang.kind(*kind)).text(self.lang);
             let failures = [
                 (DeliveryOutcome::Lost, Strings::SequenceLostCount),
                 (DeliveryOutcome::Undelivered, Strings::SequenceHeldCount),
             ];
-            for (fate, phrase) in failures {
-                let count = fates.iter().filter(|it| **it == fate).count();
+            for (outcome, phrase) in failures {
+                let count = outcomes.iter().filter(|it| **it == outcome).count();
                 if count > 0 {
                     text = phrase.with("messages", text).with("count", count as u64).text(self.lang);
                 }
             }
             text
         };
-        let counts = fates_by_kind.iter().map(format_tally).collect::<Vec<_>>().join(", ");
+        let counts = outcomes_by_kind.iter().map(format_tally).collect::<Vec<_>>().join(", ");
         match family {
             MessageFamily::Probe => counts,
             MessageFamily::Paxos => Strings::SequencePaxos.with("counts", counts).text(self.lang),
@@ -147,11 +148,11 @@ impl<'a> Labels<'a> {
     }
 
     pub fn describe_message(self, message: &Message) -> String {
-        let receivers = |fate: Option<DeliveryOutcome>| -> Monitors {
+        let receivers = |outcome: Option<DeliveryOutcome>| -> Monitors {
             message
                 .transfers
                 .iter()
-                .filter(|transfer| fate.is_none_or(|fate| transfer.outcome == fate))
+                .filter(|transfer| outcome.is_none_or(|outcome| transfer.outcome == outcome))
                 .map(|transfer| transfer.to)
                 .collect()
         };
@@ -165,12 +166,12 @@ impl<'a> Labels<'a> {
                 Strings::SequenceLostCount.with("messages", summary).with("count", lost_count as u64).text(self.lang);
         }
         let mut parts = vec![summary];
-        for (fate, phrase) in [
+        for (outcome, phrase) in [
             (DeliveryOutcome::Lost, Strings::SequenceLostTo),
             (DeliveryOutcome::Undelivered, Strings::SequenceHeldTo),
             (DeliveryOutcome::Unanswered, Strings::SequenceNoAckFrom),
         ] {
-            let monitors = receivers(Some(fate));
+            let monitors = receivers(Some(outcome));
             if !monitors.is_empty() && !message.is_merged() {
                 parts.push(phrase.with("mons", self.name_list(&monitors)).text(self.lang));
             }

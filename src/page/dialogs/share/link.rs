@@ -45,7 +45,7 @@ pub(super) fn share_options(page: &PageHandle) -> PageOptions {
             speed_milli: page.run.real_time_speed(),
             show: page.parts.requested.clone(),
             // The first panel is the default.
-            panel: panels::url_option(page.tab).filter(|_| page.tab != panels::PANELS[0].id),
+            panel: panels::url_panel_for_id(page.tab).filter(|_| page.tab != panels::PANELS[0].id),
             mon: page.selected_monitor().filter(|_| page.view == View::Run).map(mon),
             // A link selects events of the first run only.
             event: page.event.filter(|_| !page.inspected().run.is_second()).map(EventId::get),

@@ -1,6 +1,6 @@
 //! The values entered in the Compare form, and the comparison that they describe.
 
-use monscope_core::internal::FaultTopic;
+use monscope_core::internal::FaultQuestionKind;
 use monscope_core::mon::release::options::OPTIONS;
 use monscope_core::scenario::{Action, Change, Edition, Scenario, Scripted, Strategy, read_change};
 use monscope_core::text::{Phrase, Said};
@@ -38,11 +38,11 @@ impl ChangeKind {
     }
 
     /// The fault that best shows the effect of this change.
-    const fn topic(self) -> FaultTopic {
+    const fn topic(self) -> FaultQuestionKind {
         match self {
-            Self::Strategy => FaultTopic::BrokenLink,
-            Self::Monitors => FaultTopic::LostMajority,
-            Self::Edition | Self::Option | Self::Action => FaultTopic::LeaderCrash,
+            Self::Strategy => FaultQuestionKind::BrokenLink,
+            Self::Monitors => FaultQuestionKind::LostMajority,
+            Self::Edition | Self::Option | Self::Action => FaultQuestionKind::LeaderCrash,
         }
     }
 
@@ -60,7 +60,7 @@ impl ChangeKind {
 pub struct Draft {
     pub kind: ChangeKind,
     /// The fault to add if the run has none. It follows `kind` until the user chooses one.
-    pub topic: Option<FaultTopic>,
+    pub topic: Option<FaultQuestionKind>,
     pub is_topic_chosen: bool,
     /// An index into the table of Ceph options.
     pub option_index: usize,
@@ -82,14 +82,14 @@ impl Draft {
         Self { is_topic_chosen: self.is_topic_chosen, ..Self::suggest(kind, topic, subject) }
     }
 
-    pub fn with_topic(&self, topic: Option<FaultTopic>, subject: &Subject) -> Self {
+    pub fn with_topic(&self, topic: Option<FaultQuestionKind>, subject: &Subject) -> Self {
         let draft =
             if self.kind == ChangeKind::Action { Self::suggest(self.kind, topic, subject) } else { self.clone() };
         Self { topic, is_topic_chosen: true, ..draft }
     }
 
     /// Creates a draft whose value differs from the scenario's.
-    fn suggest(kind: ChangeKind, topic: Option<FaultTopic>, subject: &Subject) -> Self {
+    fn suggest(kind: ChangeKind, topic: Option<FaultQuestionKind>, subject: &Subject) -> Self {
         let scenario = &subject.scenario(topic).plain();
         let option_index = OPTIONS.iter().position(|option| option.name == "mon_lease").unwrap_or_default();
         let time = "10s".to_owned();

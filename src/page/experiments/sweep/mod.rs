@@ -5,7 +5,7 @@ mod results;
 mod settings;
 
 use monscope_core::experiment::{Sweep, SweepSpec, shorter_lease};
-use monscope_core::internal::{FaultTopic, opening_time};
+use monscope_core::internal::{FaultQuestionKind, opening_time};
 use monscope_core::scenario::Scenario;
 use monscope_core::text::{Phrase, Said};
 use monscope_core::view::job::Job;
@@ -32,7 +32,7 @@ struct Axis {
 }
 
 pub struct SweepForm {
-    topic: Option<FaultTopic>,
+    topic: Option<FaultQuestionKind>,
     axes: [Axis; 2],
     runs: String,
     /// The end time, or empty for the scenario's default.
@@ -44,7 +44,7 @@ pub struct SweepForm {
 
 impl Default for SweepForm {
     fn default() -> Self {
-        let topic = Some(FaultTopic::LeaderCrash);
+        let topic = Some(FaultQuestionKind::LeaderCrash);
         Self { topic, axes: Default::default(), runs: "1000".to_owned(), end_time: String::new(), preset_fill_count: 0 }
     }
 }
