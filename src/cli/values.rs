@@ -13,12 +13,13 @@ pub(crate) fn parse_time(text: &str) -> ParseResult<Time> {
     micros.map(Time).ok_or("expected a time such as `500ms`, `12s`, `2m` or `1h30m`, up to 10 days")
 }
 
-/// Parses a time to microseconds with the scenario parser, so that options accept exactly what documents do.
+/// Parses a time to microseconds. Wraps it in a minimal scenario, so that options and scenario files share one syntax.
 fn parse_scenario_time(text: &str) -> Option<u64> {
     let scenario = scenario::read(&format!("monitors 1\nnote {text} \"\"")).ok()?;
     Some(scenario.notes.first()?.at.0)
 }
 
+/// Parses a sequence of numbers with units, such as `1h30m`, to microseconds.
 fn parse_compound_time(mut text: &str) -> Option<u64> {
     let mut total_us = 0_u64;
     loop {

@@ -104,7 +104,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
             output::print_raw(output::escape_lines(&json).as_bytes())?;
         }
     }
-    // Warn after the report, so that the verdict is the first line in a terminal.
+    // Print warnings after the report, so that the quorum status is the first line in the terminal.
     file_warnings(&input.problems, lang).iter().for_each(output::warn);
     // Show the real names only in a terminal, because redirected output may be published with the report.
     if !real_names.is_empty() && io::stderr().is_terminal() {
@@ -114,8 +114,8 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     Ok(ExitCode::from(if errors.is_empty() { u8::from(!has_quorum) } else { Error::EXIT_STATUS }))
 }
 
-/// Whether standard input is piped and not empty. Waits for the first byte without consuming it, and leaves any error
-/// to the next read.
+/// Whether standard input is piped and not empty. Blocks until data arrives, but consumes nothing. Returns true on a
+/// read error, so that the next read reports it.
 fn has_piped_input() -> bool {
     !io::stdin().is_terminal() && !io::stdin().lock().fill_buf().is_ok_and(<[u8]>::is_empty)
 }

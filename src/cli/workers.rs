@@ -16,8 +16,8 @@ pub(crate) const INTERRUPTED_STATUS: u8 = 130;
 
 const MAX_JOBS: i64 = 1_024;
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
-/// The duration below which the batch size doubles. Long enough to keep all threads busy, but short enough that an
-/// interruption discards little work.
+/// The target duration of a batch: if a batch finishes sooner, the next is twice as large. Longer batches keep the
+/// threads busier, but lose more work on Ctrl-C.
 const MIN_BATCH_DURATION: Duration = Duration::from_millis(100);
 
 static IS_INTERRUPTED: AtomicBool = AtomicBool::new(false);
@@ -26,7 +26,7 @@ pub(crate) fn is_interrupted() -> bool {
     IS_INTERRUPTED.load(Ordering::Relaxed)
 }
 
-/// Makes the next Ctrl-C end the process, and returns whether it has already been pressed.
+/// Sets the interrupt flag, so that the next Ctrl-C exits immediately. Returns whether the flag was already set.
 pub(crate) fn end_interruptible_work() -> bool {
     IS_INTERRUPTED.swap(true, Ordering::Relaxed)
 }
@@ -38,10 +38,11 @@ pub(crate) struct Jobs {
     jobs: Option<u16>,
 }
 
+/// A thread pool whose work Ctrl-C can interrupt.
 pub(crate) struct Workers(ThreadPool);
 
 impl Workers {
-    /// Starts the threads and takes over Ctrl-C. A second Ctrl-C ends the process at once.
+    /// Starts the threads and installs a Ctrl-C handler. The first Ctrl-C interrupts the work, and the second exits.
     pub fn start(jobs: &Jobs) -> Result<Self> {
         let thread_count =
             jobs.jobs.map_or_else(|| thread::available_parallelism().map_or(1, usize::from), usize::from);
@@ -59,7 +60,8 @@ impl Workers {
         Ok(Self(pool))
     }
 
-    /// Runs `work` in the pool. After Ctrl-C it returns `None` without waiting, because one run can take seconds.
+    /// Runs `work` in the pool and waits for the result. On Ctrl-C, returns `None` immediately, because `work` can take
+    /// seconds to finish.
     pub fn run<T: Send + 'static>(&self, work: impl FnOnce() -> T + Send + 'static) -> Option<T> {
         let (sender, receiver) = mpsc::channel();
         self.0.spawn(move || drop(sender.send(work())));
@@ -72,8 +74,9 @@ impl Workers {
         None
     }
 
-    /// Passes consecutive ranges of `0..runs` to `work` and yields the results, until Ctrl-C is pressed. Range sizes
-    /// vary with the machine's speed, so the combined result must not depend on how the runs are split.
+    /// Splits `0..run_count` into batches, calls `work` on each, and yields the results until Ctrl-C is pressed.
+    ///
+    /// Batch sizes vary with the machine's speed, so the combined result must not depend on them.
     #[expect(clippy::disallowed_types, reason = "real time only sets the size of batches")]
     pub fn batches<T: Send + 'static>(
         &self,

@@ -34,6 +34,7 @@ pub(crate) fn execute(parent: &Path, site: Site, figures_only: bool) -> Result<(
     Ok(())
 }
 
+/// Writes the site to `folder`, and shrinks its wasm files if the build has not already done so.
 pub(super) fn write_site(folder: &Path, site: Site, figures_only: bool) -> Result<()> {
     let files = site.files()?;
     let names: Vec<&str> = if figures_only {
@@ -64,7 +65,7 @@ pub(super) fn print_web_server_advice() {
 
 fn run_wasm_opt(folder: &Path, names: &[&str]) -> io::Result<()> {
     let _progress = Progress::start("Running wasm-opt", None);
-    // npm's wasm-opt uses one core, so start all processes before waiting for any.
+    // Start all processes before waiting for any, so that they run in parallel: npm's wasm-opt is single-threaded.
     let children: Vec<_> = names
         .iter()
         .copied()

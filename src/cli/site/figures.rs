@@ -6,7 +6,7 @@ use super::Site;
 use crate::error::{Error, Result};
 use crate::output;
 
-/// The files that `<mon-figure>` loads, except `site.js`, and their license.
+/// The files that `<mon-figure>` needs, plus the license. `site.js` is not listed, because it is generated.
 pub(super) const ELEMENT_FILES: [&str; 12] = [
     "LICENSE-MIT",
     "cluster.js",
@@ -34,13 +34,15 @@ pub(super) fn write_element(folder: &Path, site: Site) -> Result<()> {
     output::write_file(&folder.join("site.js"), "export const hasPage = false;\n")
 }
 
-/// Adds the files for Markdown sites and bundlers.
+/// Writes `package.json`, the type declarations, and the adapters for Markdown sites and bundlers.
 pub(super) fn write_package(folder: &Path, site: Site) -> Result<()> {
     copy_site_files(folder, site, &["fences.js", "figure.d.ts", "figure.jsx", "monscope.d.ts"])?;
-    // Use the full package's file name, so that a site's configuration works with either package.
+    // Rename the script to match the full package, so that users can switch packages without changing their
+    // configuration.
     output::write_file(&folder.join("monscope-blocks.js"), site.file("figure-blocks.js")?)?;
 
-    // Remove the main export, `<mon-scope>`, by editing the text: serde_json sorts keys, but their order matters here.
+    // Remove the `"."` export, because this package has no `<mon-scope>`. Filter the lines instead of using serde_json,
+    // which would sort the keys: the order of export conditions matters.
     let manifest = String::from_utf8_lossy(site.file("package.json")?);
     let lines = manifest.split_inclusive('\n').filter(|line| !line.trim_start().starts_with("\".\":"));
     output::write_file(&folder.join("package.json"), lines.collect::<String>())

@@ -1,4 +1,4 @@
-//! The page's files, and the commands that need them.
+//! The web interface's files, embedded in the executable, and the commands that serve or write them.
 
 pub(crate) mod embed;
 mod figures;
@@ -10,13 +10,15 @@ pub(crate) mod sphinx;
 
 use crate::error::{Error, Result};
 
+/// The relative path and contents of each file.
 type Files = &'static [(&'static str, &'static [u8])];
 
-/// The built page inside the executable, or the reason why it is missing.
+/// The web interface's files, embedded in the executable, or the reason why this build omits them.
 #[derive(Clone, Copy)]
 #[non_exhaustive]
 pub struct Site {
     files: std::result::Result<Files, &'static str>,
+    /// Whether `wasm-opt` has already processed the wasm files.
     optimized: bool,
     sphinx_extension: Files,
 }

@@ -33,7 +33,7 @@ pub(crate) fn execute(args: &Args, site: Site, lang: Option<Lang>) -> Result<Exi
     if let Some(first) = args.inputs.first() {
         args::require_known_input(first)?;
     }
-    // Report a build without the page now, before waiting for standard input.
+    // Fail early if this build has no web interface, because loading the inputs may block on standard input.
     site.files()?;
     let mut query = Vec::new();
     let files = match args.inputs.iter().find_map(|path| input::find_built_in(path)) {
@@ -61,8 +61,9 @@ impl Server {
         Ok(Self { site: site.files()?, listener: listen(port)?, no_browser })
     }
 
-    /// Serves a scenario and opens it in the browser, pausing at each note. The URL goes to standard error, because
-    /// standard output may contain JSON.
+    /// Serves a scenario and opens it in the browser, where playback pauses at each of the scenario's notes.
+    ///
+    /// Prints the URL to standard error, because standard output may contain JSON.
     pub fn show_scenario(self, name: &str, text: String, lang: Option<Lang>) -> Result<ExitCode> {
         let file = UserFile { path: name.into(), pipe_contents: Some(text.into()) };
         self.serve(vec!["notes=wait".to_owned()], vec![file], lang, |message| {
@@ -139,6 +140,7 @@ fn load_inputs(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
     Ok(files)
 }
 
+/// Reads a pipe into memory, because a pipe can be read only once. Returns `None` for a regular file.
 fn buffer_pipe(path: &Path, lang: Lang) -> Result<Option<Vec<u8>>> {
     input::prompt_if_interactive(path, "a scenario, status output or a log");
     input::file_size(path).is_none().then(|| input::read(path, lang)).transpose()

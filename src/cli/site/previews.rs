@@ -10,6 +10,7 @@ use crate::error::Result;
 use crate::progress::Progress;
 use crate::{output, picture};
 
+/// A file that is generated from a built-in scenario.
 #[derive(Clone, Copy)]
 pub(super) enum Preview {
     Animation(&'static Entry),
@@ -43,8 +44,9 @@ pub(crate) fn write_all(folder: &Path) -> Result<()> {
     write(folder, &Preview::all().collect::<Vec<_>>())
 }
 
-/// Renders `previews` on all cores and writes them to `folder`. The threads share one queue, because a few animations
-/// take most of the time.
+/// Renders `previews` on all cores and writes them to `folder`.
+///
+/// Rendering times vary widely, so the threads take work from a shared queue instead of splitting it in advance.
 pub(super) fn write(folder: &Path, previews: &[Preview]) -> Result<()> {
     let progress = Progress::start("Drawing previews", Some(previews.len() as u64));
     let next_index = AtomicUsize::new(0);

@@ -29,12 +29,15 @@ const MIME_TEXT: &str = "text/plain; charset=utf-8";
 /// An input named on the command line.
 pub(super) struct UserFile {
     pub path: PathBuf,
-    /// The contents of a pipe. A regular file is read on each request instead, so reloading the page shows edits.
+    /// The buffered data, if the input is a pipe. `None` for a regular file, which is reread on each request so that
+    /// reloading the page shows edits.
     pub pipe_contents: Option<Bytes>,
 }
 
+/// The content that the server offers.
 pub(super) struct Routes {
     pub site: Files,
+    /// The secret that a URL must contain to access the user's files.
     pub token: String,
     pub files: Vec<UserFile>,
 }
@@ -72,6 +75,7 @@ impl Routes {
         })
     }
 
+    /// Serves one of the user's files, or the list of their names if `file_index` is empty.
     async fn serve_user_file(&self, index: &str) -> Option<Response> {
         let mut response = if index.is_empty() {
             ok_response(MIME_JSON, full_body(serde_json::Value::from(self.file_names()).to_string()))

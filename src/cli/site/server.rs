@@ -16,7 +16,7 @@ use super::routes::Routes;
 const IDLE_TIMEOUT: Duration = Duration::from_secs(10);
 const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);
 
-/// Serves until the process ends.
+/// Serves HTTP requests until the process ends. Returns only if the server cannot start.
 pub(super) fn serve(listener: std::net::TcpListener, routes: Routes) -> io::Result<Infallible> {
     let routes = Arc::new(routes);
     listener.set_nonblocking(true)?;
@@ -25,8 +25,7 @@ pub(super) fn serve(listener: std::net::TcpListener, routes: Routes) -> io::Resu
         loop {
             match listener.accept().await {
                 Ok((stream, _)) => drop(tokio::spawn(serve_connection(stream, Arc::clone(&routes), IDLE_TIMEOUT))),
-                // Wait before retrying: without free file descriptors, `accept` fails immediately until a connection
-                // closes.
+                // Sleep to avoid a busy loop: `accept` keeps failing while the process is out of file descriptors.
                 Err(_) => tokio::time::sleep(ACCEPT_RETRY_DELAY).await,
             }
         }

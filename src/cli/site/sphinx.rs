@@ -15,7 +15,7 @@ pub(crate) fn execute(parent: &Path, site: Site, figures_only: bool) -> Result<(
     for (name, contents) in site.sphinx_extension {
         output::write_file(&package.join(name), contents)?;
     }
-    // Keep `dist` under version control, although most Python projects ignore folders of that name.
+    // Tell Git to track `dist`: the extension needs it, but most Python projects ignore folders of that name.
     output::write_file(&package.join(".gitignore"), "!dist/\n__pycache__/\n")?;
     output::print_line(package.to_string_lossy())?;
 

@@ -73,7 +73,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     if sweep.ends_early() {
         output::note(lang.say(Phrase::CliSweepEndsEarly));
     }
-    // The table format prints this note below its title instead.
+    // Tell the user that the scenario's `compare` lines are ignored, unless the table's subtitle will say so.
     if omits_second_run(&sweep) && !matches!(args.format, Format::Table) {
         output::note(lang.say(Strings::SweepFirstRunOnly));
     }
@@ -107,7 +107,8 @@ fn check_plot_path(path: &Path, scenario: &Path) -> Result<()> {
     output::check_writable(path)
 }
 
-/// Reports the settings that a varied value requires, and that the sweep has therefore changed in all variants.
+/// Prints a note for each setting that the sweep had to override. For example, varying `strategy` switches all variants
+/// to the modern edition.
 fn note_implied_settings(scenario: &Scenario, sweep: &Sweep, lang: Lang) {
     let Some(variant) = sweep.variants().first() else { return };
     let is_varied = |setting: &str| variant.values.iter().any(|(name, _)| name == setting);
@@ -119,7 +120,8 @@ fn note_implied_settings(scenario: &Scenario, sweep: &Sweep, lang: Lang) {
     }
 }
 
-/// Runs the sweep. Every batch covers all variants, so they have the same number of runs after an interruption.
+/// Runs the sweep and returns the statistics of each variant. The variants advance together, so their run counts are
+/// equal even after Ctrl-C.
 fn measure(sweep: &Arc<Sweep>, workers: &Workers) -> std::result::Result<Vec<Tally>, Said> {
     let progress = Progress::start("Simulating", Some(sweep.runs().into()));
     let (runs, sweep) = (sweep.runs(), Arc::clone(sweep));
@@ -148,7 +150,7 @@ fn measure_batch(sweep: &Sweep, runs: &Range<u32>) -> std::result::Result<Vec<Ta
 struct Results<'a> {
     title: &'a str,
     sweep: &'a Sweep,
-    /// One tally per variant.
+    /// The statistics of each variant, in the order of `sweep.variants()`.
     tallies: Vec<Tally>,
 }
 
@@ -171,12 +173,13 @@ impl Results<'_> {
         self.finished_runs() < self.sweep.runs()
     }
 
+    /// Whether any outage statistic is only a lower bound, because a run ended during the outage.
     fn has_lower_bounds(&self) -> bool {
         self.tallies.iter().any(|tally| lower_bounds(&tally.unwritable_ms).contains(&true))
     }
 
-    /// Returns the lines below the title: the run count and, for a comparison, a note that only its first run was
-    /// measured.
+    /// Returns the lines shown below the title: the run count, then a note if the scenario's `compare` lines were
+    /// ignored.
     fn subtitles(&self, lang: Lang) -> Vec<String> {
         let phrase = if self.is_partial() { Phrase::CliSweepPartial } else { Phrase::CliSweepRuns };
         let runs = self.with_counts(phrase).with("until", values::format_seconds(self.sweep.until())).text(lang);
@@ -189,7 +192,7 @@ impl Results<'_> {
     }
 }
 
-/// The name of each final leader, and the number of runs that end with it.
+/// Returns the name of each monitor that was the leader at the end of a run, with the number of such runs.
 fn final_leaders<'a>(variant: &'a Variant, tally: &'a Tally) -> impl Iterator<Item = (&'a str, u32)> {
     tally.leaders().map(|(mon, runs)| (variant.scenario.monitors[mon.index()].name.as_str(), runs))
 }

@@ -22,7 +22,7 @@ const MAX_TICKS: u64 = 8;
 /// The names of the theme colors that the plot uses. Each name is also the CSS class that applies that fill.
 const HUES: [&str; 6] = ["panel", "ink", "ink-2", "edge", "fault", "electing"];
 
-/// A measurement, and the position and appearance of its histograms.
+/// A column of the plot, which shows one metric as a histogram for each variant.
 struct Column {
     measurement: fn(&Tally) -> &Distribution,
     label: Phrase,
@@ -108,8 +108,8 @@ fn shorten_title(title: &str) -> String {
     overflow.map_or_else(|| title.to_owned(), |(end, _)| format!("{}…", &title[..end]))
 }
 
-/// Returns the plot's CSS. The plot has its own background, so it is legible even if the page's theme differs from the
-/// system's.
+/// Returns the plot's CSS, which follows the system's light or dark theme. The plot paints its own background, so it
+/// stays legible on a page that uses the opposite theme.
 fn style_sheet() -> String {
     let fill_rules =
         |dark| HUES.map(|hue| format!(".monscope-plot .{hue}{{fill:{}}}", theme::colour(hue, dark))).concat();
@@ -151,14 +151,15 @@ impl Plot {
         let max_count = bins.map(|bin| bin.count).max().unwrap_or(1);
         let value_to_x = |value: u64| column.left + column.width * value as f32 / axis.end() as f32;
         let bar_width = column.width / axis.bins as f32;
-        // A bar that holds a single value is labeled at its center.
+        // If each bar represents a single value, center the ticks under the bars instead of at their edges.
         let tick_offset = if axis.bin_width == 1 { bar_width / 2.0 } else { 0.0 };
         for (row_index, distribution) in distributions().enumerate() {
             let top = self.row_top(row_index) + 44.0;
             let axis_y = top + MAX_BAR_HEIGHT;
             self.text("ink-2 end", (column.left + column.width, top - 8.0), &column.summary(distribution, self.lang));
             for bin in distribution.histogram(axis.bin_width) {
-                // Bars have a minimum height, so that a single run in the tail remains visible.
+                // Give each bar a minimum height, so that a single outlier is visible. Runs whose value is only a lower
+                // bound are drawn as a hollow part of the bar.
                 let cut_off_count = cut_off_runs(distribution, bin.from..bin.from + axis.bin_width);
                 let height = (MAX_BAR_HEIGHT * bin.count as f32 / max_count as f32).max(if cut_off_count > 0 {
                     4.0

@@ -48,7 +48,7 @@ pub(super) fn format_csv(results: &Results<'_>) -> String {
     lines.iter().map(|fields| fields.join(",") + "\n").collect()
 }
 
-/// The statistics in `unwritable_ms` that are only lower bounds.
+/// Returns the names of the outage statistics, such as `p95`, that are only lower bounds.
 fn lower_bound_names(tally: &Tally) -> Vec<&'static str> {
     let statistics = ["min", "median", "p95", "max"].into_iter().zip(lower_bounds(&tally.unwritable_ms));
     statistics.filter_map(|(name, is_lower_bound)| is_lower_bound.then_some(name)).collect()

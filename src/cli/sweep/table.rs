@@ -12,7 +12,7 @@ use crate::output::{BOLD, PLAIN, Report, pad, width};
 const QUANTILE_LABELS: [Phrase; 4] =
     [Phrase::CliSweepMin, Phrase::CliSweepMedian, Phrase::CliSweepP95, Phrase::CliSweepMax];
 
-/// A vertical slice of the table, as lines: a heading, the column names, and one line per variant.
+/// Adjacent columns of the table, rendered as lines: a heading, the column names, then one line per variant.
 type Section = Vec<String>;
 
 pub(super) fn report(results: &Results<'_>, lang: Lang) -> Report {
@@ -54,7 +54,7 @@ fn text_section(name: &str, rows: impl Iterator<Item = String>) -> Section {
     [String::new(), name.to_owned()].into_iter().chain(rows).collect()
 }
 
-/// Builds a section of right-aligned columns under a common heading.
+/// Renders right-aligned columns under a common heading.
 fn numeric_section<const N: usize>(
     heading: &str,
     names: [&str; N],

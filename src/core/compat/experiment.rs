@@ -1,4 +1,4 @@
-//! Released paths of the items that moved to `experiment`.
+//! Former paths of the items that moved to `experiment`, kept for API compatibility.
 
 use crate::experiment::{Baseline, Recovery};
 use crate::mon::Span;

@@ -1,4 +1,4 @@
-//! The `frame` module of release `432a30c`, which is now `view`.
+//! The former `frame` module, kept for compatibility with release `432a30c`. New code uses `view`.
 
 pub use crate::view::announcements::Aloud;
 pub use crate::view::gather;
@@ -138,7 +138,8 @@ pub mod strip {
         pub use crate::view::timeline::facts::{Fate, Flight, Landmark as Mark, MarkKind, Step};
         use crate::view::timeline::{self, Folding};
 
-        /// Wraps `timeline::Facts`, whose `new` and `read` have had different signatures since release `f725a9c`.
+        /// A wrapper around `timeline::Facts` that keeps the former signatures of `new` and `read`, for API
+        /// compatibility.
         #[derive(Clone, Debug, Default)]
         pub struct Facts(pub(super) timeline::Facts);
 
@@ -200,8 +201,8 @@ pub mod svg {
             .collect()
     }
 
-    /// Renders SVG as release `432a30c` did, using the color variables that the page's style sheet defines for the
-    /// class `monscope`.
+    /// Renders a picture as SVG whose colors are CSS variables, for compatibility with release `432a30c`. The page's
+    /// style sheet defines the variables for the class `monscope`.
     pub(super) fn render(picture: &still::Picture) -> String {
         let palette = Palette { colours: HUES.map(|hue| format!("var(--{hue})")).into(), font: "var(--font)".into() };
         svg::file(&picture.shapes, picture.size, &picture.title, &palette).replacen(

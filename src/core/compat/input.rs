@@ -1,4 +1,4 @@
-//! The reader's released result types and entry points.
+//! Types and functions for reading input, kept for compatibility with the public API.
 
 use super::report::timeline_findings;
 use crate::diagnosis::Report;
@@ -16,11 +16,11 @@ use crate::text::{Lang, Said};
 #[non_exhaustive]
 pub struct Input {
     pub evidence: Evidence,
-    /// The timeline of the logs.
+    /// The cluster's history, reconstructed from the logs.
     pub run: Run,
-    /// The scenario or the cluster that the status output describes, or the error if there is neither.
+    /// The parsed scenario, or the cluster imported from status output. An error if the input contains neither.
     pub cluster: Result<Opened, DocError>,
-    /// Files that were skipped or read in part, with the reason.
+    /// The name of each file that was skipped or only partly read, and the reason.
     pub problems: Vec<(String, DocError)>,
 }
 
@@ -30,7 +30,7 @@ impl Input {
         self.cluster.as_ref().ok().filter(|opened| !opened.found.is_empty())
     }
 
-    /// Returns notes on how the logs' timestamps were interpreted, and which period was kept.
+    /// Returns notes on how the logs' timestamps were interpreted, and which time range was analyzed.
     pub fn assumptions(&self) -> impl Iterator<Item = &Said> {
         self.run.assumptions()
     }
@@ -42,7 +42,7 @@ pub struct Opened {
     pub scenario: Scenario,
     /// The status that each monitor reported, in input order.
     pub views: Vec<View>,
-    /// The distinct commands whose output was found, in input order. Empty if the input was a scenario.
+    /// The Ceph commands whose output the input contains, in order and without duplicates. Empty for a scenario.
     pub found: Vec<String>,
     pub installed: Installed,
 }
@@ -71,7 +71,7 @@ impl Opened {
         Self { scenario, views: outputs.views(), found: outputs.commands(), installed: install.method.into() }
     }
 
-    /// Returns all evidence in the original file, given its name and contents.
+    /// Extracts the evidence for a diagnosis. `name` and `bytes` must be those of the file that `self` was parsed from.
     pub fn evidence(&self, name: &str, bytes: &[u8]) -> Evidence {
         if self.found.is_empty() { Evidence::of_scenario(&self.scenario) } else { read_evidence(name, bytes) }
     }
@@ -82,7 +82,7 @@ pub fn open(bytes: &[u8]) -> Result<Opened, DocError> {
     open_text(&decode_text(bytes)?)
 }
 
-/// Like [`crate::input::read`], but also accepts a scenario with typing variations such as `AT 12 S`.
+/// Like [`crate::input::read`], but tolerates irregular case and spacing in a scenario, such as `AT 12 S`.
 pub fn open_text(document: &str) -> Result<Opened, DocError> {
     let mut install = Install::default();
     detect_install(without_keys(document).as_deref().unwrap_or(document), &mut install);

@@ -1,4 +1,4 @@
-//! The log reader of release `f725a9c`.
+//! The log reader's former API, kept for compatibility with release `f725a9c`.
 
 pub use crate::input::Progress;
 pub use crate::input::logs::{
@@ -7,7 +7,7 @@ pub use crate::input::logs::{
 };
 use crate::{diagnosis, input};
 
-/// Serializes a run as JSON lines.
+/// Serializes analyzed logs as JSON lines.
 pub mod json_lines {
     use super::Run;
     pub use crate::diagnosis::render::json_lines::{finding, with_findings};
@@ -35,7 +35,7 @@ pub mod json_lines {
     }
 }
 
-/// An [`input::Reader`] that returns only the timeline.
+/// A wrapper around [`input::Reader`] that returns only the history reconstructed from the logs.
 #[derive(Default)]
 pub struct Reader(input::Reader);
 

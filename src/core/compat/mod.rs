@@ -1,7 +1,7 @@
 //! Paths and signatures of earlier releases, as re-exports and thin adapters. New code must not use them.
 //!
 //! `#[deprecated]` on a module applies to the module and the items defined in it, but not to its re-exports.
-//! `tests/released/rust` pins the paths, and `docs/compatibility.md` lists what could not be restored.
+//! `tests/released/rust` checks that the old paths compile. `docs/compatibility.md` lists those that were removed.
 #![allow(deprecated, reason = "the adapters use each other")]
 
 #[doc(hidden)]
@@ -28,7 +28,7 @@ pub mod logs;
 #[doc(hidden)]
 pub mod paste;
 
-// The items in these modules are re-exported from their original modules, which still exist.
+// These modules need not be public, because their items are re-exported at their original paths.
 mod experiment;
 pub(crate) mod input;
 pub(crate) mod mon;

@@ -1,4 +1,4 @@
-//! Names that `mon` had in release `432a30c`.
+//! Former paths and methods of `mon`, kept for compatibility with release `432a30c`.
 
 use crate::mon::RankSet;
 use crate::mon::elector::modern::actions::{Owner, Peer};

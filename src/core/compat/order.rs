@@ -1,4 +1,4 @@
-//! The stable sort helpers of release `432a30c`.
+//! Stable sort helpers, kept for compatibility with release `432a30c`.
 
 pub fn by_key<T>(items: &mut [T], key: impl Fn(&T) -> u64) {
     items.sort_by_cached_key(key);

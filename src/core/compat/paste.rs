@@ -1,4 +1,4 @@
-//! The status reader of release `f725a9c`.
+//! The former API for parsing Ceph's status output, kept for compatibility with release `f725a9c`.
 
 pub use super::input::{Installed, Opened, open, open_text};
 pub use crate::input::status::{FILE_MAX, View};

@@ -1,8 +1,8 @@
-//! The `phrase` module of release `432a30c`, which is now `text`.
+//! The former `phrase` module, kept for compatibility with release `432a30c`. New code uses `text`.
 
 pub use crate::text::{Arg, Lang, Phrase, Said, decimal, push_decimal};
 
-/// Phrases that monscope no longer uses. They have no translations.
+/// Defines deprecated, English-only `Phrase` constants for texts that monscope no longer uses.
 macro_rules! retired_phrases {
     ($($name:ident = $text:literal,)+) => {
         #[allow(non_upper_case_globals, reason = "released names")]

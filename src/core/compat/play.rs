@@ -1,4 +1,4 @@
-//! The `play` module of release `432a30c`, which is now `player`.
+//! The former `play` module, kept for compatibility with release `432a30c`. New code uses `player`.
 
 pub use crate::player::breakpoints::Breakpoint as Stop;
 pub use crate::player::clock::Clock;

@@ -1,4 +1,4 @@
-//! Adapters for the released report API, in which the log timeline has its own findings.
+//! Adapters for the former report API, which stores findings in the analyzed logs (`Run::findings`).
 
 use crate::diagnosis::events::{describe, first_step};
 use crate::diagnosis::render::json_lines;
@@ -34,7 +34,7 @@ impl Report {
     }
 }
 
-/// Fills in the `next` field of the timeline's findings, with one command each.
+/// Sets the `next` field of each finding to a suggested troubleshooting step and its shell command.
 pub fn add_next_steps(run: &mut Run, install: &Install) {
     let Run { findings, monitors, .. } = run;
     for finding in findings {

@@ -1,4 +1,4 @@
-//! Released phrases that the diagnosis no longer uses. Each is an alias of its closest successor.
+//! Unused diagnosis phrases, kept for API compatibility. Each is an alias of the most similar current phrase.
 
 use crate::text::Phrase;
 

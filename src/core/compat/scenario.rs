@@ -1,4 +1,4 @@
-//! Names that `scenario` had in release `432a30c`.
+//! Former paths and methods of `scenario`, kept for compatibility with release `432a30c`.
 
 pub use crate::input::{read, read_value};
 use crate::mon::Options;

@@ -1,4 +1,4 @@
-//! Names that `sim` had in release `432a30c`.
+//! Former paths and methods of `sim`, kept for compatibility with release `432a30c`.
 
 use std::borrow::Cow;
 

@@ -1,4 +1,4 @@
-//! Released text APIs, as adapters over the catalogs and [`Said`].
+//! Deprecated text APIs, kept for compatibility and implemented with the translation catalogs and [`Said`].
 #![allow(deprecated, reason = "the adapters use each other")]
 
 use std::cell::OnceCell;
@@ -25,8 +25,8 @@ pub(crate) fn override_english(text: &str) -> &str {
 
 #[doc(hidden)]
 pub mod translation {
-    /// Replaces the texts of `Lang::En` on this thread. Each line is an English text, a tab and its replacement. Only
-    /// the first non-empty table takes effect.
+    /// Overrides the English texts on this thread. Each line of `table` holds an original text, a tab and its
+    /// replacement. Once a table has been installed, later calls have no effect.
     #[doc(hidden)]
     #[deprecated(note = "pass a `Lang`, such as `Lang::Zh`")]
     pub fn learn(table: String) {
@@ -54,7 +54,7 @@ macro_rules! tables {
     };
 }
 
-/// The name and English templates of each of the ten released phrase tables.
+/// The name and English templates of the first ten phrase tables. Kept for compatibility with the public API.
 #[doc(hidden)]
 #[deprecated(note = "use `view::wording::english_catalogs`")]
 pub const TABLES: &[(&str, &[&str])] = tables!(0 1 2 3 4 5 6 7 8 9);
@@ -131,7 +131,8 @@ impl Lang {
 #[deprecated(note = "use `Lang::branch`")]
 pub const EN: &str = ENGLISH_CATALOG;
 
-/// Reads branch texts as `(branch id, suffix, text)`, from a catalog or from lines in the released format:
+/// Parses the explanations of branches to `(branch id, key suffix, text)`, where the suffix is empty or names a part,
+/// such as `.heading`. Accepts catalog entries, and lines in the legacy format:
 /// `ID Sentence. | HEADING // TEST → EFFECT | Story.`
 fn parse_branch_texts(text: &str) -> impl Iterator<Item = (&str, &str, &str)> {
     parse_catalog(text).flat_map(|entry| match entry.map_err(|line| line.split_once(' ')) {
@@ -168,12 +169,13 @@ pub fn sentence(text: &str, branch: Branch) -> Option<&str> {
     sentences(text).find_map(|(id, sentence)| (id == branch.id()).then_some(sentence))
 }
 
-/// Branch texts supplied by the caller.
+/// Explanations of the monitor's decision branches, supplied by the caller instead of the built-in catalog.
 #[doc(hidden)]
 #[deprecated(note = "use `Lang::branch`")]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Reference {
     texts: BTreeMap<String, String>,
+    /// Whether the text passed to `new` was non-empty, even if it had no valid entries.
     has_source: bool,
 }
 

@@ -1,4 +1,4 @@
-//! The released API of the guided tour. The page now plays the first built-in scenario instead.
+//! The former guided tour, kept for API compatibility. The page plays the first built-in scenario instead.
 
 use crate::mon::{MonId, Time};
 use crate::player::Player;
@@ -7,6 +7,7 @@ use crate::scenario::{Action, By, Scenario, Scripted};
 use crate::sim::{EventId, EventKind};
 use crate::text::Phrase;
 
+/// The part of the interface that a tour step highlights.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
     Stage,
@@ -17,6 +18,7 @@ pub enum Part {
     Time,
 }
 
+/// The playback mode of a tour step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pace {
     Loops,
@@ -59,7 +61,7 @@ const LEADER_KILL_TIME: Time = Time::from_ms(12_000);
 
 pub const LEADER: MonId = MonId(0);
 
-/// The tour's stops, in order. Times are in simulated milliseconds.
+/// The tour's steps, in order. Each tuple holds the start, preview and end times, in simulated milliseconds.
 pub const STOPS: [TourStep; 9] = [
     tour_step(Phrase::TourMonitors, Part::Stage, Pace::Loops, (1_000, 2_000, 5_900), 1_000),
     tour_step(Phrase::TourQuorum, Part::Verdict, Pace::Loops, (5_990, 6_020, 6_180), 2_000),
@@ -72,7 +74,8 @@ pub const STOPS: [TourStep; 9] = [
     tour_step(Phrase::TourYou, Part::Stage, Pace::Free, (26_000, 26_000, 26_000), 1_000),
 ];
 
-/// Returns the first gallery scenario with only its first action and one commit, so that the user can kill the leader.
+/// Builds the tour's scenario from the first built-in one. The script keeps only its first action and gains a commit;
+/// killing the leader is left to the user.
 fn scenario() -> Scenario {
     let first_scenario = gallery::first();
     let commit = Scripted { at: Time::from_ms(6_000), action: Action::Commit { count: 1, mon: None }, by: By::Author };
@@ -80,8 +83,8 @@ fn scenario() -> Scenario {
     Scenario { script: script.collect(), notes: Vec::new(), expects: Vec::new(), ..first_scenario }
 }
 
-/// Returns a player at the start of the stop at `index`, with that stop's events already simulated. Returns `None`
-/// after the last stop.
+/// Returns a player at the start of tour step `index`, with that step's events already simulated. Returns `None` if
+/// `index` is out of range.
 pub fn player(index: usize) -> Option<Player> {
     let stop = STOPS.get(index)?;
     let mut player = Player::new(scenario());
@@ -96,7 +99,7 @@ pub fn player(index: usize) -> Option<Player> {
     Some(player)
 }
 
-/// Returns the event that caused the latest victory, which the tour explains in the Why panel.
+/// Returns the event that caused the latest election victory. The tour explains this event in the Why panel.
 pub fn decision(player: &Player) -> Option<EventId> {
     player.events().iter().rev().find(|event| event.kind == EventKind::Victory)?.cause
 }

@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use crate::{STATUS_PATH, capture, monscope, run, stdout};
 
-/// The JSON line at `index`, counted from the end.
+/// Parses one line of `text` as JSON. `index` counts from the end, so 0 is the last line.
 fn json_from_end(text: &str, index: usize) -> Value {
     serde_json::from_str(text.lines().nth_back(index).expect("enough lines")).expect("JSON")
 }
@@ -114,7 +114,7 @@ fn an_oversized_file_is_rejected() -> io::Result<()> {
     file.as_file().set_len((64 << 20) + 1)?;
     let mut outputs =
         vec![capture(monscope("run").arg(file.path())), capture(monscope("run -").stdin(File::open(&file)?))];
-    // Logs may be of any size, but other text may not.
+    // Fill the file with text that is not a log, because `why` exempts logs from the size limit.
     std::fs::write(&file, ("x".repeat(4_095) + "\n").repeat((16 << 10) + 1))?;
     outputs.push(capture(monscope("why").arg(file.path())));
     for output in outputs {

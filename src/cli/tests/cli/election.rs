@@ -10,7 +10,7 @@ use crate::figures::{DOCS_DIR, LANGUAGES, check_image, read_doc, run_in};
 
 const IMAGE_SIZE: &str = "600x400";
 
-/// Returns each section of the election page, with the path (without extension) of the scenario behind its figure.
+/// Returns the text of each section of `docs/election.md`, and the path of its scenario without `.txt`.
 fn read_sections(suffix: &str) -> Vec<(String, String)> {
     let page = read_doc(&format!("election{suffix}.md"));
     let parse_section = |text: &str| {
@@ -35,7 +35,8 @@ fn both_languages_show_every_scenario_in_the_same_order() -> io::Result<()> {
     let [english, chinese] =
         LANGUAGES.map(|(_, suffix)| read_sections(suffix).into_iter().map(|(_, name)| name).collect::<Vec<_>>());
     assert_eq!(english, chinese);
-    // Each section has a scenario and one image for each language. The overview has only the images.
+    // Count the files to detect unused ones: a scenario per section, plus an image per language for each section and
+    // for the overview.
     let expected = english.len() * (1 + LANGUAGES.len()) + LANGUAGES.len();
     assert_eq!(fs::read_dir(Path::new(DOCS_DIR).join("election"))?.count(), expected);
     Ok(())

@@ -39,7 +39,7 @@ fn a_conflict_exits_with_1() {
     write(folder.path(), "monday/ceph-s.txt", HEALTHY_STATUS);
     write(folder.path(), "tuesday/mon_status.c.txt", "");
     let Output { status, stdout, .. } = run_why(".", folder.path());
-    // The quorum is unknown, so the finding comes first.
+    // Check the second line: when the quorum is unknown, the report starts with the conflict between the inputs.
     let verdict = stdout.lines().nth(1).unwrap_or_default();
     assert!(status == 1 && verdict.contains("monday") && verdict.contains("tuesday"), "{stdout}");
 }
@@ -66,8 +66,8 @@ fn an_unreadable_subfolder_does_not_discard_the_others() -> io::Result<()> {
     write(folder.path(), "logs/ceph-s.txt", HEALTHY_STATUS);
     let unreadable_dir = folder.path().join("logs/lost+found");
     fs::create_dir(&unreadable_dir)?;
-    // Copy the binary, because the unprivileged user may lack access to the build folder. Use `cp`, so that this
-    // process has no open handle that a parallel test's child could inherit.
+    // Copy the binary, because the unprivileged user may lack access to the build folder. Use `cp` rather than
+    // `fs::copy`: a process forked by another test could inherit the write handle, causing "Text file busy".
     let program = folder.path().join("monscope");
     assert!(Command::new("cp").arg(monscope("").get_program()).arg(&program).status()?.success());
     assert!(Command::new("chmod").args(["-R", "a+rX"]).arg(folder.path()).status()?.success());

@@ -186,8 +186,9 @@ mod interruption {
         after_name.split(' ').nth(11).and_then(|field| field.parse().ok()).expect("a user time")
     }
 
-    /// Runs a command and interrupts it with SIGINT. First waits for its first note, which shows that the signal
-    /// handler is installed, and then for enough CPU time to finish hundreds of runs.
+    /// Runs a command, and sends it SIGINT once it has used enough CPU time to finish hundreds of runs.
+    ///
+    /// The command must print a `note:` message, which shows that its signal handler is installed.
     fn run_and_interrupt(command: &mut Command) -> Output {
         let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the CLI starts");
         let mut label = [0; 5];

@@ -6,7 +6,7 @@ use std::{env, fs, io};
 use crate::{capture, monscope};
 
 pub const DOCS_DIR: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs");
-/// Each language, with the suffix of its files.
+/// Each language's tag and file name suffix, such as the `.zh` in `primer.zh.md`.
 pub const LANGUAGES: [(&str, &str); 2] = [("en", ""), ("zh", ".zh")];
 
 pub fn read_doc(path: &str) -> String {
@@ -20,7 +20,7 @@ pub fn run_in(folder: impl AsRef<Path>, args: &str) -> String {
     output.stdout
 }
 
-/// Compares an image with `svg`. Under `make figures`, replaces the image first.
+/// Asserts that an image in `docs` equals `svg`. If `UPDATE` is set, as by `make figures`, overwrites the image first.
 pub fn check_image(image: &str, svg: &str) -> io::Result<()> {
     if env::var_os("UPDATE").is_some() {
         fs::write(Path::new(DOCS_DIR).join(image), svg)?;

@@ -9,6 +9,7 @@ use tempfile::TempDir;
 
 use crate::{capture, monscope};
 
+/// A temporary folder in which `monscope lab` runs with a stub `ceph-mon`.
 struct LabFixture(TempDir);
 
 impl LabFixture {

@@ -1,4 +1,4 @@
-//! Runs the CLI as a process, with a tiny site in place of the page.
+//! End-to-end tests that run the CLI as a process. The test binary embeds stub files instead of the web interface.
 
 mod commands;
 mod election;
@@ -17,7 +17,7 @@ mod snapshots;
 
 use std::process::{self, Command, Stdio};
 
-/// The path of status output in which mon.b is the leader and mon.a is down.
+/// The path of a `mon_status` fixture in which mon.b is the leader and mon.a is down.
 const STATUS_PATH: &str = "../../../../tests/pasted/mon_status.leader_down.json";
 
 /// Builds a command that runs the CLI in `tests/data`, with space-separated arguments.

@@ -19,7 +19,7 @@ fn every_option_changes_the_result_or_gets_a_warning() -> io::Result<()> {
         };
         let (baseline, warnings) = draw("")?;
         assert_eq!(warnings, "");
-        // Slides always show notes.
+        // Skip options that the mode already enables. For example, slides always show notes.
         let is_implied = |option: &str| kind.trim() == option || (kind, option) == (" --steps slides", "--notes");
         for option in options.split(',').filter(|option| !is_implied(option)) {
             let (result, warnings) = draw(option)?;

@@ -1,8 +1,10 @@
 //! Checks the claims and figures of `docs/primer.md`. `make figures` redraws the images.
 //!
-//! A figure loads `docs/primer/NAME.txt`. `NAME.claims` continues that scenario as a reader would: its `at` lines are
-//! the section's `data-do` links, and its `expect` lines are the results that the text describes, ending with the final
-//! state. Its `# Image:` line gives the time of the fallback image. All its times are in seconds.
+//! Each figure loads the scenario `docs/primer/NAME.txt`. `NAME.claims` holds further lines, with times in seconds:
+//!
+//! - `at` lines perform the actions that a reader triggers by clicking the section's `data-do` links.
+//! - `expect` lines check the results that the text describes. The last one checks the final state.
+//! - The `# Image:` line gives the time shown in the fallback image.
 
 use std::path::Path;
 use std::{fs, io};
@@ -15,15 +17,18 @@ use monscope_core::scenario;
 use crate::figures::{DOCS_DIR, LANGUAGES, check_image, read_doc, run_in};
 
 const EDITIONS: [&str; 2] = ["luminous", "modern"];
-/// Delays that cover one lease renewal interval, including the moments when a lease or its ack is in flight.
+/// Delays before the reader's first click. They span one lease renewal interval, including the moments when a lease or
+/// its ack is in flight.
 const CLICK_DELAYS_S: [f64; 8] = [0.0, 0.5, 1.0, 1.5, 2.0, 2.26, 2.3, 2.5];
-/// Intervals that put the next click into different phases of the election that the previous click caused.
+/// Intervals between the reader's clicks, chosen so that clicks land in different phases of an election.
 const CLICK_INTERVALS_S: [f64; 9] = [0.0, 0.06, 0.1, 0.14, 3.0, 7.0, 9.34, 11.0, 14.38];
 
+/// A section of the primer, with the files of its figure.
 struct Section {
     text: String,
     id: String,
     scenario: String,
+    /// The contents of the `.claims` file: scenario lines that test what the section's text says.
     claims: String,
 }
 
@@ -38,7 +43,8 @@ impl Section {
         parse_seconds(attribute_values(&self.text, "from")[0]).expect("`from` is in seconds")
     }
 
-    /// Returns the scenario with `lines` appended. Omits the scenario's expectations, which assume no further actions.
+    /// Returns the scenario with `lines` appended. Removes its own `expect` lines, which added actions could
+    /// invalidate.
     fn continue_with(&self, lines: &str) -> String {
         let setup = self.scenario.lines().filter(|line| !line.starts_with("expect "));
         setup.chain([lines]).collect::<Vec<_>>().join("\n")
@@ -62,6 +68,7 @@ fn to_time(seconds: f64) -> Time {
     Time((seconds * 1e6).round() as u64)
 }
 
+/// Adds `delay_s` to every time, such as `12s`, in the given scenario lines.
 fn delay_times(lines: &str, delay_s: f64) -> String {
     let delay_if_time =
         |word: &str| parse_seconds(word).map_or_else(|| word.to_owned(), |time| format!("{:.3}s", time + delay_s));
@@ -95,7 +102,7 @@ fn both_languages_have_the_same_figures_and_links() -> io::Result<()> {
             );
         }
     }
-    // Each figure has a scenario, its claims, and one image for each language.
+    // Count the files to detect unused ones: each figure has a `.txt`, a `.claims` and one image per language.
     assert_eq!(fs::read_dir(Path::new(DOCS_DIR).join("primer"))?.count(), english.len() * (2 + LANGUAGES.len()));
     Ok(())
 }

@@ -1,4 +1,4 @@
-//! The released entry points and labels of `view::diagnosis`.
+//! Functions and labels of `view::diagnosis` that are kept for compatibility with the public API.
 
 use serde::Serialize;
 

@@ -1,4 +1,4 @@
-//! Adapters for the released view APIs.
+//! Former `view` APIs, kept for compatibility.
 
 pub mod diagnosis;
 pub mod recorded;

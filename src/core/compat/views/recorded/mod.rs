@@ -1,4 +1,4 @@
-//! The released API for drawing analyzed logs. The page uses a [`Recording`] instead.
+//! The former API for drawing analyzed logs, kept for compatibility. The page uses a [`Recording`] instead.
 
 mod overview;
 mod scene;
@@ -22,7 +22,7 @@ impl Recording {
     }
 }
 
-/// A run reconstructed from logs. Time zero is the first log line.
+/// A cluster's history, reconstructed from its logs. Times are measured from the first log line.
 #[derive(Debug)]
 pub struct Recorded {
     run: Run,
@@ -59,8 +59,8 @@ impl Recorded {
         self.states.clock(at)
     }
 
-    /// Returns the event log's rows, as [`Recording::log_rows`] does. Each call builds a [`Recording`], so keep one
-    /// instead if you call this repeatedly.
+    /// Returns the event log's rows. Each call builds a new [`Recording`]; for repeated use, build one and call
+    /// [`Recording::log_rows`].
     pub fn told(&self, now: Time, mon: Option<usize>, limit: usize, lang: Lang) -> (Vec<Told>, usize) {
         let mon = mon.map(|mon| MonId(mon.try_into().unwrap_or(u8::MAX)));
         Recording::of_logs(self, lang).log_rows(now, mon, limit)

@@ -11,7 +11,7 @@ use crate::view::draw::text_width::{SAMPLE, text_width};
 use crate::view::recording::events::quote_line;
 use crate::view::wording::{Line, Role};
 
-/// The maximum number of findings shown. The most important ones come first.
+/// The maximum number of findings shown. The least important ones are dropped.
 const MAX_FINDINGS: usize = 60;
 /// The maximum number of log lines quoted per finding.
 const MAX_QUOTED_LINES: usize = 20;
@@ -26,12 +26,12 @@ pub struct Overview {
     pub head: String,
     /// The part of `head` that is shown as a heading.
     pub headline: String,
-    /// The rest of `head`.
+    /// The part of the summary in `head` that is not in `headline`.
     pub detail: String,
     pub findings: Vec<Found>,
     pub end_ms: u64,
     pub words: Words,
-    /// A sample text and its estimated width at 12 px, with which the page calibrates its font.
+    /// A sample text and its estimated width at 12 px. The page measures the same text to correct its width estimates.
     pub sample: (&'static str, f32),
 }
 
@@ -40,7 +40,7 @@ pub struct Overview {
 pub struct Found {
     pub known: Known,
     pub text: String,
-    /// The suggested next check.
+    /// The suggested next troubleshooting step.
     pub next: Option<String>,
     /// The shell command in `next`, for copying.
     pub command: Option<String>,
@@ -121,6 +121,7 @@ impl Recorded {
         let mut report = diagnosis::diagnose(&self.evidence, &Options::new(&self.evidence, lang));
         report.add_events(run, lang);
         let causes = &report.findings;
+        // Show the summary, at index 0, and the incidents that no diagnosed cause explains.
         let is_listed =
             |index: usize| index == 0 || report.events.get(index).is_none_or(|it| it.explained_by.is_empty());
         let incidents: Vec<_> = run.findings.iter().enumerate().filter(|it| is_listed(it.0)).map(|it| it.1).collect();

@@ -8,7 +8,7 @@ use crate::text::Lang;
 use crate::view::draw::{Point, Shape, svg};
 use crate::view::{Layout, Room, Scene, StagePicture};
 
-/// A monitor's circle and label, as SVG for a page whose style sheet defines the colors.
+/// A monitor's circle and label, as SVG fragments. The page's style sheet must define their colors.
 #[derive(Clone, Debug, Serialize)]
 pub struct DrawnMon {
     pub id: u8,
@@ -20,6 +20,7 @@ pub struct DrawnMon {
     pub words: String,
 }
 
+/// The cluster view at one instant, as status text and SVG fragments.
 #[derive(Clone, Debug, Serialize)]
 pub struct DrawnStage {
     pub headline: String,
@@ -35,8 +36,8 @@ impl Recorded {
         self.states.scene(now)
     }
 
-    /// Renders the state at `now` in `width` by `height` pixels. `text_scale` is the width of the font relative to
-    /// the built-in metrics.
+    /// Renders the cluster view at time `now`, in `width` by `height` pixels. `text_scale` is the ratio of measured to
+    /// estimated text width.
     pub fn stage(&self, now: Time, (width, height): (f32, f32), text_scale: f32, lang: Lang) -> DrawnStage {
         let scene = self.scene(now);
         let layout = Layout::new(&Room { width, height, text: text_scale, clear: Vec::new() }, &scene, lang);
