@@ -6,19 +6,20 @@ use crate::input::decode::{Decoder, Problem, Sink};
 use crate::input::logs::parse::header;
 use crate::input::logs::reader::LogReader;
 
-/// How much of a file is examined.
+/// Maximum number of bytes to examine at the start of a file.
 const SAMPLE_BYTES: usize = 256 << 10;
 
 /// Text that identifies status output, if it is in a line without a timestamp.
 const DUMP_MARKERS: [&[u8]; 6] =
     [b"\"quorum\"", b"\"mons\"", b"\"election_epoch\"", b"\"monmap\"", b"dumped monmap", b"min_mon_release "];
-/// Identifies `ceph status`. This does not rule out a log: `ceph -w` prints the status, and then the cluster log.
+/// Text that identifies `ceph status` output. The file may still be a log, because `ceph -w` prints the status and then
+/// the cluster log.
 const STATUS_MARKER: &[u8] = b"daemons, quorum ";
 
-/// A file without monitor events needs this many timestamped lines, and few others, to count as a log.
+/// Minimum number of timestamped lines for a file without monitor events to be treated as a log.
 const MIN_ENTRIES_WITHOUT_EVENTS: u64 = 20;
 
-/// Whether the bytes start a log, which may be compressed and need not mention monitors yet.
+/// Whether `bytes` are the start of a log file, which may be compressed.
 ///
 /// Keywords alone cannot decide this: both logs and `ceph mon stat` contain `mons at {`, and status output may be
 /// surrounded by a few log lines.
@@ -35,6 +36,7 @@ pub fn is_log(bytes: &[u8]) -> bool {
     !has_dump && entry_count >= min_entries
 }
 
+/// Statistics about the first lines of a file.
 #[derive(Default)]
 struct Sample {
     logs: LogReader,
@@ -62,7 +64,7 @@ impl Sink for Sample {
         }
     }
 
-    /// Ignores the problem, because the sample usually ends in the middle of a compressed file.
+    /// Ignores decoding errors, because the sample usually ends in the middle of a compressed file.
     fn end(&mut self, _problem: Option<Problem>) {
         self.logs.end_file(None);
     }

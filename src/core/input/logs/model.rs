@@ -17,7 +17,7 @@ pub struct File {
     pub lacks_zone: bool,
     /// Whether a year had to be assumed.
     pub lacks_year: bool,
-    /// The highest `debug_mon` or `debug_paxos` level that any line requires. The default level is 1.
+    /// The lowest `debug_mon` or `debug_paxos` level at which Ceph logs all of this file's events. Ceph's default is 1.
     pub level: i8,
     /// The oldest release that can have written these lines, such as `12.2.3`. Empty if any release can.
     pub since: &'static str,
@@ -35,10 +35,10 @@ pub enum Trouble {
     Damaged,
 }
 
-/// The certainty of a fact.
+/// How certain a reported fact is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Sure {
-    /// Stated by a log line.
+    /// Stated directly in a log line.
     InLog,
     /// Inferred from other log lines.
     Concluded,
@@ -86,13 +86,15 @@ named! {
     }
 }
 
+/// An election reconstructed from the logs. Monitors are given as indexes into the run's monitor list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Election {
-    /// The time of the first call, or of the victory if no call was logged.
+    /// When the election was first called, or when it was won if no call was logged.
     pub at: Instant,
     /// The monitors that called the election independently, in order. Excludes those that only reacted to a call.
     pub called_by: Vec<usize>,
     pub reason: Reason,
+    /// How certain `reason` is.
     pub reason_is: Sure,
     pub won_by: Option<usize>,
     /// The members of the resulting quorum, in order of rank.
@@ -100,7 +102,7 @@ pub struct Election {
     /// The epoch of the victory, or of the last round if there was no winner.
     pub epoch: Option<u32>,
     pub won_at: Option<Instant>,
-    /// The time of the last call. The election lasted at least until then.
+    /// When a monitor last called this election, which is a lower bound for its end.
     pub tried_at: Instant,
     /// The number of rounds. A round that gets too few votes is followed by another.
     pub rounds: u32,
@@ -129,7 +131,7 @@ impl Election {
 /// A period in which map updates were blocked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Outage {
-    /// The latest time at which the outage can have begun.
+    /// The start of the outage. If the exact time is unknown, this is the latest possible time.
     pub from: Instant,
     /// The end of the outage, or `None` if it outlasts the logs.
     pub to: Option<Instant>,
@@ -141,6 +143,7 @@ pub struct Stretch {
     pub from: Instant,
     pub to: Instant,
     pub state: State,
+    /// How certain `state` is.
     pub is: Sure,
 }
 
@@ -195,7 +198,7 @@ named! {
         Lost => "lost",
         /// The leader was busy with a write for too long.
         SlowStore => "slow_store",
-        /// Leases came too late: a slow leader, or a wrong clock.
+        /// Leases expired before they arrived, because the leader was slow or a clock was wrong.
         LateLease => "late_lease",
         ClockSkew => "clock_skew",
         /// A process started.
@@ -211,12 +214,14 @@ named! {
     }
 }
 
+/// An incident or problem found in the logs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
     pub kind: Kind,
     /// The affected monitors.
     pub monitors: Vec<usize>,
     pub when: When,
+    /// How certain the finding is.
     pub is: Sure,
     /// The number of occurrences, for a repeated incident.
     pub count: u32,

@@ -4,7 +4,7 @@ use super::merge::MergedLog;
 use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::Instant;
 
-/// One monitor's vote for another. Both are indexes into [`crate::input::logs::Run::monitors`].
+/// One monitor's vote for another. `from` and `to` are indexes into [`crate::input::logs::Run::monitors`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Vote {
     pub at: Instant,

@@ -12,23 +12,27 @@ use crate::input::observation::{Fact, Message, Observation};
 
 /// The placeholder in `Observation::monitors` for a monitor whose name is unknown.
 pub(super) const UNNAMED: &str = "";
-/// The placeholder for a daemon that may not be a monitor.
+/// The placeholder in `Observation::monitors` for a daemon that is not known to be a monitor.
 pub(super) const ANY_DAEMON: &str = "?";
 /// Maximum number of monitor names to track. This bounds memory use on damaged input.
 const MAX_WRITERS: usize = 256;
-/// Maximum number of containers whose blocks can be suspended at once.
+/// Maximum number of containers with interleaved output to track at once.
 const MAX_TAGS: usize = 32;
 
+/// Lines from one source, such as a command's output or a container's log.
 #[derive(Default)]
 struct Block {
     source: Source,
     /// The monitor that the block's heading or container tag names.
     subject: Option<String>,
-    /// The monitor in the last line that named one, unless a process has started since.
+    /// The monitor most recently named as a line's writer. Reset when a process starts.
     writer: Option<String>,
+    /// The names of all monitors that wrote lines in this block.
     writers: BTreeSet<String>,
-    /// Whether the heading is a `ceph` command. If `subject` is set, the command uses that monitor's admin socket.
+    /// Whether the block is the output of a `ceph` command. If `heading_monitor` is set, the command used that
+    /// monitor's admin socket.
     is_client_command: bool,
+    /// Whether a process has started but has not logged its name yet.
     is_starting: bool,
     has_monitor_crash: bool,
     /// Unattributed observations since the last line that named a monitor.
@@ -37,23 +41,25 @@ struct Block {
     ambiguous: Tally,
 }
 
+/// Tracks which monitor wrote each part of a file, and attributes observations to that monitor.
 #[derive(Default)]
 pub(super) struct BlockTracker {
     current: Block,
-    /// The container name that prefixes the current block's lines, or empty. Other containers' blocks are in
-    /// `suspended`.
+    /// The container name that prefixes the current block's lines, or empty if there is none.
     tag: String,
+    /// The unfinished blocks of the other containers, by container name.
     suspended: BTreeMap<String, Block>,
     writers: BTreeSet<String>,
     last_writer: String,
     /// Whether a command used an admin socket, which shows that the shell session is on a monitor's host.
     is_on_monitor_host: bool,
-    /// How often an earlier writer reappeared while time advanced, as in merged logs.
+    /// The number of switches back to an earlier writer while time advanced, which suggests logs merged by time.
     interleave_count: u64,
     /// How often the writer changed while time went backward, as in concatenated logs.
     rewind_count: u64,
-    /// Observations from blocks that have no single monitor.
+    /// Observations from finished blocks that named no monitor, or several.
     unattributed: Tally,
+    /// Observations whose attribution to a monitor is final.
     pub attributed: Tally,
 }
 
@@ -95,7 +101,7 @@ impl BlockTracker {
         self.current.writer.as_deref()
     }
 
-    /// The monitor that an unnamed line probably belongs to, judging by the lines before it.
+    /// Returns the monitor that probably wrote the current line, judging by the lines before it.
     pub fn writer(&self) -> Option<&str> {
         self.last_named_writer().or(self.current.subject.as_deref()).filter(|_| !self.is_interleaved())
     }
@@ -109,6 +115,7 @@ impl BlockTracker {
         self.interleave_count > 2 * self.rewind_count
     }
 
+    /// Ends the current block, attributes its remaining observations, and starts a new block.
     pub fn begin(&mut self, origin: Origin<'_>) {
         self.end_process();
         let mut block = mem::replace(&mut self.current, Block::new(origin));
@@ -123,7 +130,7 @@ impl BlockTracker {
             match sole_name(if is_local && is_command_reply(&observation) { &self.writers } else { &block.writers }) {
                 Some(name) => self.attributed.add(with_writer(observation, name)),
                 None if self.tag.is_empty() => self.unattributed.add(observation),
-                // A tagged container runs a different monitor from the rest of the file.
+                // Do not fall back to the file's monitor, because a named container runs a different one.
                 None if observation.is_about(UNNAMED) => self.attributed.add(observation),
                 None => {}
             }
@@ -165,7 +172,7 @@ impl BlockTracker {
             name.clone_into(&mut self.last_writer);
         }
         let is_same_writer = if mem::take(&mut block.is_starting) {
-            // A process that has just started is not in a quorum.
+            // A process that has just started cannot be in a quorum, so a line from a quorum member has another writer.
             !is_in_quorum
         } else {
             block.writer.as_ref().or(block.subject.as_ref()).is_none_or(|known| known == name)
@@ -192,8 +199,9 @@ impl BlockTracker {
         }
     }
 
-    /// Records which program crashed, which a crash report reveals only after its first lines. If it was not a monitor,
-    /// pending crash observations are dropped or become client errors.
+    /// Records which program a crash report belongs to, once a line of the report reveals it.
+    ///
+    /// Pending crash observations are dropped if another daemon crashed, and become client errors if a client crashed.
     pub fn identify_crash(&mut self, source: Source) {
         self.current.has_monitor_crash |= source == Source::Monitor;
         if !matches!(source, Source::OtherDaemon | Source::Client) || self.current.has_monitor_crash {
@@ -210,7 +218,8 @@ impl BlockTracker {
         }
     }
 
-    /// Adds an observation whose first monitor is [`UNNAMED`] or [`ANY_DAEMON`].
+    /// Queues an observation until its monitor is known. Its first monitor must be [`UNNAMED_MONITOR`] or
+    /// [`ANY_DAEMON`].
     pub fn defer(&mut self, observation: Observation) {
         match self.current.subject.as_deref().filter(|_| is_command_reply(&observation)) {
             Some(subject) => self.attributed.add(with_writer(observation, subject)),
@@ -218,8 +227,8 @@ impl BlockTracker {
         }
     }
 
-    /// Attributes the remaining observations, and returns the file's only writer. `named_by_file` is used if no line
-    /// names a monitor.
+    /// Attributes the remaining observations, and returns the monitor that wrote the file, if there is exactly one.
+    /// Falls back to `name_from_path` if no line names a monitor.
     pub fn finish(&mut self, named_by_file: Option<&str>) -> Option<String> {
         self.begin(Origin::default());
         while let Some(next) = self.suspended.pop_first() {

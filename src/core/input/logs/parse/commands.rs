@@ -26,7 +26,7 @@ pub(in crate::input) const REMOVAL_COMMANDS: [u32; 2] = [1, 2];
 pub(in crate::input) enum Command<'a> {
     /// A monmap change: its index in `MONMAP_COMMANDS`, and the monitor that it names.
     Monmap(usize, &'a [u8]),
-    /// Any other write command, with its prefix.
+    /// Any other write command, with its name (Ceph's `prefix` argument).
     Write(&'a [u8]),
 }
 

@@ -15,7 +15,7 @@ pub(in crate::input) enum MonitorRef {
     Owner,
 }
 
-/// The type of an event, usually assigned by the pattern table.
+/// The type of a log event. `peer`, `list` and `number` below refer to the fields of `Event`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::input) enum EventKind {
     /// The last line before a gap in the log.
@@ -45,7 +45,9 @@ pub(in crate::input) enum EventKind {
     AcceptTimeout,
 
     ElectionCall,
+    /// The monitor started an election round.
     Round,
+    /// The monitor started a round while an election was in progress, and so bumped the epoch.
     RoundBumped,
     ProposalReceived,
     OldProposal,
@@ -56,7 +58,7 @@ pub(in crate::input) enum EventKind {
     LoseElection,
     VictoryReceived,
 
-    /// The monitor has the rank in `peer` from now on.
+    /// The monitor's rank became known or changed. `Event::peer` holds the new rank.
     RankAssigned,
     Monmap,
     OutsideQuorum,
@@ -66,9 +68,9 @@ pub(in crate::input) enum EventKind {
     MonDownCleared,
     /// The `MON_DOWN` health check failed; `list` is the new quorum.
     MonDown,
-    /// The leader found a clock skewed; `number` is the amount in milliseconds, if the line has it.
+    /// The leader detected clock skew. `Event::number` is the skew in milliseconds, if it was logged.
     ClockSkew,
-    /// The leader wrote a map or a health summary, so there is a quorum.
+    /// The leader committed a map or logged a health summary, which proves that a quorum exists.
     Commit,
     /// The monitor is a peon or the leader for the first time since it called an election.
     InQuorum,
@@ -120,9 +122,10 @@ pub(in crate::input) enum Provenance {
     Late,
 }
 
-/// The source of a timestamp, the most exact first.
+/// How precise a timestamp is, given its source. Ordered from most to least precise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::input) enum Precision {
+    /// The daemon's own timestamp.
     Daemon,
     /// The time at which the journal or the cluster log received the line.
     Relayed,
@@ -130,12 +133,14 @@ pub(in crate::input) enum Precision {
     Seconds,
 }
 
+/// An event parsed from one log line.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::input) struct Event {
     pub(in crate::input) at: Instant,
+    /// The index in `Timebase::segments`, used to correct the year and time zone of `at` later.
     pub(in crate::input) segment: u32,
     pub(in crate::input) precision: Precision,
-    /// The writer according to this line alone; `mon` may come from the surrounding lines.
+    /// The writer that this line itself names. In contrast, `mon` may be inferred from the surrounding lines.
     pub(in crate::input) named_writer: MonitorRef,
     pub(in crate::input) kind: EventKind,
     pub(in crate::input) mon: MonitorRef,

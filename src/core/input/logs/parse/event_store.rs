@@ -1,4 +1,4 @@
-//! The events of all files, within a fixed amount of memory.
+//! Stores the events of all log files, dropping the oldest to stay within a memory limit.
 
 use std::collections::BTreeMap;
 
@@ -16,12 +16,12 @@ const MAX_ZONE_CORRECTION_US: i64 = 27 * HOUR;
 
 #[derive(Default)]
 pub(in crate::input) struct EventStore {
-    /// The events in the order read, with provisional times. Each has its line in `lines`.
+    /// The events in the order read, before their years and time zones are corrected.
     pub events: Vec<Event>,
     pub names: NameInterner,
     pub lines: LineStore,
     pub timebase: Timebase,
-    /// The period that each monitor's own log covers in each segment.
+    /// The first and last timestamp of each monitor's own log, keyed by `timebase` segment index and monitor.
     pub coverage: BTreeMap<(u32, MonitorRef), (Instant, Instant)>,
     /// The time and Ceph version of the most recent monitor start.
     pub release: Option<(Instant, String)>,
@@ -31,7 +31,7 @@ pub(in crate::input) struct EventStore {
 }
 
 impl EventStore {
-    /// Notes that a monitor's own log has a line at this time.
+    /// Extends the period that a monitor's own log covers to include the given time.
     pub fn extend_coverage(&mut self, mon: MonitorRef, LineTime { at, segment }: LineTime) {
         if mon != MonitorRef::Unknown {
             let (from, to) = self.coverage.entry((segment, mon)).or_insert((at, at));
@@ -64,7 +64,7 @@ impl EventStore {
         self.events.len() >= MAX_EVENTS || self.lines.text_bytes() >= MAX_TEXT_BYTES
     }
 
-    /// Drops the oldest fifth of the events of all files, and adjusts the given indices into `events`.
+    /// Drops the oldest fifth of the events, and updates `event_indices` to match the shortened `events`.
     pub fn drop_oldest(&mut self, indices: [&mut usize; 2]) {
         let mut times: Vec<Instant> =
             self.events.iter().filter(|it| it.kind != EventKind::RankAssigned).map(|it| it.at).collect();

@@ -1,4 +1,5 @@
-//! Parses the header of a log line: timestamps, thread, level and the monitor's prefix, and what other tools add.
+//! Parses the header of a log line: the timestamp, thread ID, level and monitor prefix, and any prefix added by tools
+//! such as journald or `grep`.
 
 use memchr::{memchr, memchr_iter, memmem};
 
@@ -6,7 +7,7 @@ use super::event::Provenance;
 use super::mentions;
 use super::timestamp::{self, LogTimestamp};
 
-/// A line that has a timestamp.
+/// A timestamped log line, split into its header fields and message.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Entry<'a> {
     /// The text before the first timestamp, such as the file name that `grep` prints.
@@ -14,7 +15,7 @@ pub(super) struct Entry<'a> {
     pub timestamp: LogTimestamp,
     /// The timestamp of the tool that relayed the line: `Jan 18 03:42:09 hv4 bash[90411]: debug 2022-01-18T02:42:09…`
     pub relay_timestamp: Option<LogTimestamp>,
-    /// Whether the line has a thread ID, as in the log that a Ceph program writes itself.
+    /// Whether the line has a thread ID, which shows that a Ceph program formatted it.
     pub is_native: bool,
     pub level: Option<i8>,
     /// The text after the timestamps, the thread and the level.
@@ -24,8 +25,8 @@ pub(super) struct Entry<'a> {
 }
 
 impl Entry<'_> {
-    /// Whether this is debug output, which reports no faults: a line above level 1 (above 3 for RocksDB), or the
-    /// messenger's trace at level 1.
+    /// Whether the line is debug output, which never reports a fault. This covers levels above 1 (above 3 for RocksDB),
+    /// and the messenger's trace at level 1.
     pub fn is_debug(&self) -> bool {
         match self.level {
             None | Some(..=0) => false,
@@ -45,7 +46,7 @@ impl Entry<'_> {
         self.is_native || journal_prefix(self.message).is_some_and(|journal| journal.program == "ceph-mon")
     }
 
-    /// Whether `grep` selected the line, so that its neighbors are missing.
+    /// Whether the line has a `grep` file name prefix, which means that the surrounding log lines are missing.
     pub fn is_grep_output(&self) -> bool {
         self.preamble.ends_with(b":") && !self.preamble.contains(&b' ')
     }
@@ -59,19 +60,19 @@ impl Entry<'_> {
 /// The part of a monitor or its host that writes a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Component {
-    /// `log_channel(cluster) log [INF] : …`, and the cluster log.
+    /// The cluster log, or a line such as `log_channel(cluster) log [INF] : …`.
     Cluster,
-    /// `log_channel(audit) log [INF] : …`, and the audit log.
+    /// The audit log, or a line such as `log_channel(audit) log [INF] : …`.
     Audit,
-    /// `mon.a@0(leader) e3 …`
+    /// Ceph's `Monitor` class: `mon.a@0(leader) e3 …`.
     Monitor,
-    /// `mon.a@0(electing).elector(57) …`, `paxos.1).electionLogic(8) …`
+    /// The election code: `mon.a@0(electing).elector(57) …` or `paxos.1).electionLogic(8) …`.
     Elector,
-    /// `mon.a@0(leader).paxos(paxos active c 1..13) …`
+    /// Ceph's `Paxos` class: `mon.a@0(leader).paxos(paxos active c 1..13) …`.
     Paxos,
-    /// A line without a prefix.
+    /// The `ceph-mon` process itself, whose startup and signal messages have no prefix.
     Process,
-    /// `hv4 kernel: …`, `hv4 systemd[1]: …`
+    /// The kernel or systemd: `hv4 kernel: …` or `hv4 systemd[1]: …`.
     Host,
 }
 
@@ -79,7 +80,8 @@ impl Component {
     pub const COUNT: usize = Self::Host as usize + 1;
 }
 
-/// A message without its prefix, and the fields of that prefix. Missing fields are empty.
+/// A log message, split into its text and the fields of its prefix, such as `mon.a@0(leader)`. Missing fields are
+/// empty.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Body<'a> {
     pub component: Component,
@@ -127,7 +129,7 @@ pub(super) struct JournalPrefix<'a> {
 /// Maximum offset of a line's timestamp or prefix. Later matches are treated as message text.
 const MAX_PREAMBLE_BYTES: usize = 160;
 
-/// Text between a relay's timestamp and the monitor's own.
+/// Text that precedes the monitor's own timestamp when a tool such as journald has prepended another timestamp.
 const RELAY_SEPARATORS: [&[u8]; 9] =
     [b"debug ", b"log ", b": ", b"cluster ", b"audit ", b"stderr F ", b"stdout F ", b"stderr P ", b"> "];
 
@@ -178,12 +180,13 @@ pub(super) fn parse(line: &[u8]) -> Option<Entry<'_>> {
     Some(Entry { timestamp, relay_timestamp, body, preamble: &line[..start], is_native, level, message })
 }
 
-/// The offset of the next record, in a line into which several ran together because line breaks were lost.
+/// Returns the offset of the second record in a line that holds several because their line breaks were lost.
 ///
 /// `entry` is the first record, and `message_start` the offset of its message.
 pub(super) fn next_record_offset(line: &[u8], entry: &Entry<'_>, message_start: usize) -> Option<usize> {
     const MAX_DEBUG_LINE_BYTES: usize = 1_000;
-    // Do not search debug lines of normal length: they make up most of a log, and some quote cluster log records.
+    // Skip debug lines of normal length. Searching them is slow, and a quoted cluster log entry would be mistaken for a
+    // second record.
     let is_debug = entry.level.is_some_and(|level| level > 1) || entry.message.starts_with(b"--");
     if is_debug && line.len() <= MAX_DEBUG_LINE_BYTES {
         return None;
@@ -204,7 +207,7 @@ fn is_journal_prefix(text: &[u8]) -> bool {
     program.ends_with(b"]:") || program == b"kernel:"
 }
 
-/// The year in which a journal ends, by its first line: `-- Logs begin at …, end at Thu 2022-12-08 10:31:00 CET. --`
+/// Parses the end year from the journal's banner: `-- Logs begin at …, end at Thu 2022-12-08 10:31:00 CET. --`.
 pub(super) fn year_of_journal(line: &[u8]) -> Option<i64> {
     let line = strip_quoting(line).strip_prefix(b"-- ")?;
     let end = memmem::find(line, b"end at ").or_else(|| memmem::find(line, b"ends at "))?;
@@ -220,14 +223,15 @@ pub(in crate::input::logs) fn strip_quoting(line: &[u8]) -> &[u8] {
     line
 }
 
-/// The first timestamp near the start of a line, and its offset.
+/// Returns the offset and value of the first timestamp near the start of a line.
 fn next_timestamp(line: &[u8]) -> Option<(usize, LogTimestamp)> {
     timestamp::parse_unix(line).map(|timestamp| (0, timestamp)).or_else(|| timestamps(line, MAX_PREAMBLE_BYTES).next())
 }
 
-/// The timestamps that start within `limit` bytes, and their offsets.
+/// Returns the offset and value of each timestamp in the first `max_offset` bytes.
 fn timestamps(line: &[u8], limit: usize) -> impl Iterator<Item = (usize, LogTimestamp)> {
-    // The first colon of a time follows `2026-11-23T03`, or a month's name and ` 23 03`.
+    // Find each `:MM:`, then step back to the start of the date: over `2026-11-23T03` (13 bytes), or over ` 23 03` (6
+    // bytes) and a month name.
     memchr_iter(b':', &line[..line.len().min(limit)]).filter_map(|colon| {
         if line.get(colon + 3) != Some(&b':') {
             return None;
@@ -240,11 +244,11 @@ fn timestamps(line: &[u8], limit: usize) -> impl Iterator<Item = (usize, LogTime
     })
 }
 
-/// The level and the text that follow a thread ID; `None` if the text does not start with one.
+/// Parses the level and message that follow a thread ID such as `7f99aaffd6c0`. Returns `None` if there is no ID.
 ///
-/// The ID, such as `7f99aaffd6c0`, had eight digits in 2011. Up to 0.45 there is no level.
+/// Old logs may have an ID of only eight digits, and Ceph 0.45 and earlier log no level.
 fn parse_after_thread(rest: &[u8]) -> Option<(Option<i8>, &[u8])> {
-    // Checking the usual twelve digits without a branch for each is much faster.
+    // Check the usual twelve digits with `&` rather than `all`, because avoiding branches is much faster.
     let has_usual_length =
         rest.first_chunk::<12>().is_some_and(|id| id.iter().fold(true, |all, it| all & it.is_ascii_hexdigit()));
     let checked_len = if has_usual_length { 12 } else { 0 };
@@ -320,7 +324,7 @@ fn parse_prefixed(text: &[u8]) -> Option<Body<'_>> {
         _ => (Component::Monitor, &b""[..]),
     };
     let mut text = text.trim_ascii_start();
-    // The monmap epoch: `e3 `, or `v3 `.
+    // Skip the monmap epoch, such as `e3 ` or `v3 `.
     if component == Component::Monitor
         && let [b'e' | b'v', b'0'..=b'9', ..] = text
     {
@@ -342,14 +346,15 @@ fn parse_cluster_log(line: &[u8]) -> Option<Body<'_>> {
     let (name, rank) = match rank {
         Some(rank) => (author, rank.strip_suffix(b")").unwrap_or(rank)),
         None if second_word.contains(&b':') && second_word.len() > 1 => (&b""[..], author),
-        // `ceph -w` up to 12.0: `mon.1 [INF] …`
+        // Up to Ceph 12.0, `ceph -w` prints only the rank: `mon.1 [INF] …`.
         None if second_word.is_empty() && author.iter().all(u8::is_ascii_digit) => (&b""[..], author),
         None => (&b""[..], &b""[..]),
     };
     Some(Body { provenance: Provenance::Copy, name, rank, ..Body::new(component, text) })
 }
 
-/// Splits a line at its level: `[INF] `, or in Reef a number, as in `26519 : cluster 1 mon.b …`.
+/// Returns the text before and after a cluster log line's severity. The severity is a tag such as `[INF]` or, in Ceph
+/// Reef, a digit: `26519 : cluster 1 mon.b …`.
 fn split_at_level(line: &[u8]) -> Option<(&[u8], &[u8])> {
     let preamble = &line[..line.len().min(MAX_PREAMBLE_BYTES)];
     for channel in [&b" : cluster "[..], b" : audit "] {
@@ -389,7 +394,8 @@ fn parse_journal(line: &[u8]) -> Option<Body<'_>> {
         b"error: ",
         b"*** ",
     ];
-    // `mon.a@0(leader) …` is from the monitor's own log, and `mon.a@0 won leader election …` from the cluster log.
+    // Use the state in parentheses to tell the monitor's own log (`mon.a@0(leader) …`) from the cluster log
+    // (`mon.a@0 won leader election …`).
     let has_state = || text.iter().take_while(|byte| **byte != b' ').any(|byte| *byte == b'(');
     if native_prefixes.iter().any(|start| text.starts_with(start)) || text.starts_with(b"mon.") && has_state() {
         return parse_native(text);
@@ -408,7 +414,7 @@ fn split_once<'a>(text: &'a [u8], separator: &[u8]) -> Option<(&'a [u8], &'a [u8
 mod tests {
     use super::*;
 
-    /// The component, writer and text of a line.
+    /// Parses a line, and formats its header fields and text for comparison.
     fn describe(line: &str) -> String {
         let Some(entry) = parse(line.as_bytes()) else { return "no entry".to_owned() };
         let Some(body) = entry.body else { return "nothing".to_owned() };

@@ -1,4 +1,4 @@
-//! A point in time, and its calendar date.
+//! The `Instant` type for log timestamps, with parsing and formatting.
 
 use std::fmt;
 
@@ -72,7 +72,7 @@ impl Instant {
         format!("{:.0}", self.utc_datetime().time())
     }
 
-    /// Date and time in UTC, limited to the years that jiff supports.
+    /// Returns the date and time in UTC, clamped to the years that jiff supports.
     pub(in crate::input) fn utc_datetime(self) -> DateTime {
         let limit = if self.0 < 0 { Timestamp::MIN } else { Timestamp::MAX };
         Offset::UTC.to_datetime(Timestamp::from_microsecond(self.0).unwrap_or(limit))

@@ -1,4 +1,4 @@
-//! The lines that are evidence for events: their positions and the start of their text.
+//! Stores the position and text of each event's log line, so that reports can quote it.
 
 const MAX_LINE_BYTES: usize = 400;
 
@@ -9,7 +9,7 @@ pub struct Line {
     pub file: usize,
     /// The line number, starting at 1.
     pub number: u64,
-    /// The start of the line. This is raw log text, and must never be treated as markup.
+    /// The line's text, truncated if it is long. This is untrusted input, so never treat it as markup.
     pub text: String,
 }
 
@@ -32,7 +32,7 @@ impl LineStore {
         self.text.len()
     }
 
-    /// Keeps only the lines with these ascending indices, and replaces each index by the new one.
+    /// Keeps only the lines at `indices`, which must be ascending, and updates each index to its line's new position.
     pub(in crate::input) fn retain<'a>(&mut self, indices: impl Iterator<Item = &'a mut u32>) {
         let (mut kept_lines, mut kept_bytes) = (0, 0);
         for index in indices {

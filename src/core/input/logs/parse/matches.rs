@@ -9,8 +9,8 @@ use super::values::{self, Attribution, KeywordMatch, ParsedMessage};
 use crate::input::detail;
 use crate::input::observation::{Fact, Message};
 
-/// Maximum keyword matches to parse in one line. Each rereads the line, which can be a whole paste that lost its line
-/// breaks.
+/// Maximum number of keyword matches to parse per line. Each match rescans the line, so a very long line would
+/// otherwise take quadratic time.
 const MAX_HITS_PER_LINE: usize = 256;
 
 struct Searcher {
@@ -35,8 +35,8 @@ pub(super) struct MessageMatch {
     pub keywords: &'static str,
 }
 
-/// Returns the messages recognized in a line. `is_logged` is true if the line has a timestamp, and `is_error` at log
-/// level -1.
+/// Returns the messages recognized in a line. `is_log_entry` is whether the line has a timestamp, and `is_error` is
+/// whether it was logged as an error.
 pub(super) fn find_messages(line: &str, is_log_entry: bool, is_error: bool) -> Vec<MessageMatch> {
     let mut matches: Vec<MessageMatch> = Vec::new();
     for hit in SEARCHER.automaton.find_iter(line).take(MAX_HITS_PER_LINE) {
@@ -77,7 +77,7 @@ fn find_generic_error(line: &str, is_error: bool) -> Option<MessageMatch> {
     (!is_harmless).then_some(MessageMatch { fact: Fact::Message(message, None), attribution, offset: 0, keywords: "" })
 }
 
-/// Returns the meaning of a daemon's message when it appears in a client's output instead.
+/// Reclassifies a fact that was found in a client's output rather than in a daemon's log.
 pub(super) const fn for_client(fact: &Fact) -> Option<Message> {
     match fact {
         Fact::Message(Message::AuthFailed, _) => Some(Message::ClientDenied),

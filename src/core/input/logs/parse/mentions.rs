@@ -21,30 +21,31 @@ pub(super) fn parse_prefix(text: &[u8]) -> Option<Prefix<'_>> {
     Some(Prefix { name: parse_name(name.as_bytes())?, rank: rank.parse::<i8>().ok()?.try_into().ok(), state })
 }
 
-/// The text, if all of it is a valid name.
+/// Returns `text` as a string if all of it is a valid monitor name.
 pub(in crate::input) fn parse_name(text: &[u8]) -> Option<&str> {
     leading_name(str::from_utf8(text).ok()?).filter(|name| name.len() == text.len())
 }
 
-/// The name at the start of `text`.
+/// Returns the monitor name at the start of `text`.
 fn leading_name(text: &str) -> Option<&str> {
     let end = text.find(|c: char| !c.is_ascii_alphanumeric() && !"-_.".contains(c)).unwrap_or(text.len());
     let name = text[..end].trim_end_matches(['.', '-']);
     (name.len() <= MAX_NAME_BYTES && name.starts_with(|c: char| c.is_ascii_alphanumeric())).then_some(name)
 }
 
-/// The names in `a,b,c`.
+/// Parses a comma-separated list of monitor names.
 pub(super) fn parse_list(text: &str) -> Vec<String> {
     text.split(',').map_while(leading_name).map(str::to_owned).collect()
 }
 
-/// Every `mon.NAME` in a text.
+/// Returns the `NAME` of every `mon.NAME` in `text`.
 pub(super) fn prefixed_names(text: &str) -> Vec<String> {
     let words = text.split(|c: char| c.is_whitespace() || ",[\"'".contains(c));
     words.filter_map(|word| leading_name(word.strip_prefix("mon.")?)).map(str::to_owned).collect()
 }
 
-/// The author of a line in the cluster log: `mon.a (mon.0) 41 : cluster [WRN] …`, or in old releases `mon.0 [INF] …`.
+/// Returns the monitor that wrote a cluster log line, such as `mon.a (mon.0) 41 : cluster [WRN] …`. Old releases log
+/// only the rank: `mon.0 [INF] …`.
 pub(super) fn author(line: &str) -> Option<String> {
     let name = leading_name(line.strip_prefix("mon.")?)?;
     let rest = &line[4 + name.len()..];
@@ -53,7 +54,7 @@ pub(super) fn author(line: &str) -> Option<String> {
     (has_level && rest.starts_with(' ')).then(|| if is_rank { rank_placeholder(name) } else { name.to_owned() })
 }
 
-/// The monitor that a unit, pod, path or command in this line belongs to.
+/// Finds a monitor name in a systemd unit, pod name, path or command in the line.
 pub(super) fn find_in_line(line: &str) -> Option<&str> {
     const NAME_MARKERS: &[&str] = &[
         "ceph-mon@",
@@ -68,12 +69,12 @@ pub(super) fn find_in_line(line: &str) -> Option<&str> {
         "Ceph mon.",
     ];
     const SUFFIXES: [&str; 3] = [".service", ".asok", ".log"];
-    // `contains` rejects a line much faster than `split_once` does.
+    // Check with `contains` before calling `split_once`, because it rejects a line much faster.
     let line = Some(line).filter(|line| line.contains("mon"))?;
     let name_after = |marker: &str| leading_name(line.contains(marker).then(|| line.split_once(marker))??.1);
     let from_pod = || name_after("rook-ceph-mon-")?.split('-').next().filter(|name| *name != "endpoints");
     let from_store_path = || name_after("/mon.").filter(|_| line.contains("/store.db"));
-    // The directory is `CLUSTER-NAME`.
+    // A data directory is named `CLUSTER-NAME`, so take the part after the first hyphen.
     let from_data_dir = || {
         Some(
             name_after("/ceph/mon/")
@@ -100,7 +101,7 @@ pub(super) fn find_in_line(line: &str) -> Option<&str> {
     let name = marked_name.or_else(from_data_dir).or_else(from_pod).or_else(from_store_path).or_else(from_join_message);
     let name = name.or_else(from_numbered_pod).or_else(from_container).or_else(from_teuthology)?;
     let name = SUFFIXES.iter().find_map(|suffix| name.split_once(suffix)).map_or(name, |(name, _)| name);
-    // `ceph-mon.target` and `ceph-mon.service` name no monitor.
+    // Reject bare suffixes: in `ceph-mon.target`, `target` is not a monitor name.
     (!["target", "service", "log"].contains(&name)).then_some(name)
 }
 

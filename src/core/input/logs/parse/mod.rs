@@ -1,4 +1,4 @@
-//! Parses the lines of logs and pastes.
+//! Parses log files and pasted terminal output, line by line.
 //!
 //! ```text
 //!                                                       +-- recorder -- events of the timeline

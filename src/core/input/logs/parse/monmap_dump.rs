@@ -1,5 +1,6 @@
-//! Since Squid, the leader logs the monmap as one record for each line of `ceph mon dump`. This collects those records
-//! into the single line of earlier releases.
+//! Converts a multiline monmap in the cluster log to the one-line format.
+//!
+//! Since Ceph Squid, the leader logs each line of `ceph mon dump` as a separate record.
 
 use super::event::Provenance;
 use super::header::Body;
@@ -10,15 +11,17 @@ const MAX_MEMBER_BYTES: usize = 400;
 
 #[derive(Default)]
 pub(super) struct MonmapDump {
-    /// The line number, the kind of log and the epoch of an unfinished dump.
+    /// The first line number, log type and monmap epoch of the dump being read, if any.
     start: Option<(u64, Provenance, u32)>,
     /// The members read so far, each as `NAME=ADDRESSES`.
     members: Vec<String>,
 }
 
 impl MonmapDump {
-    /// Adds a record. Once one follows the last member, returns the dump's first line number and the one-line monmap. A
-    /// truncated dump is discarded, so that it is not mistaken for a smaller monmap.
+    /// Adds a log record. At the first record after the member list, returns the dump's first line number and the
+    /// monmap in the one-line format.
+    ///
+    /// A truncated dump is discarded, so that it is not mistaken for a smaller monmap.
     pub fn push(&mut self, line_number: u64, body: &Body<'_>) -> Option<(u64, String)> {
         if let Some(epoch) = body.text.strip_prefix(b"monmap epoch ") {
             *self = Self { start: Some((line_number, body.provenance, parse_number(epoch))), members: Vec::new() };

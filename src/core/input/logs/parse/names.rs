@@ -16,7 +16,7 @@ pub(in crate::input) struct NameInterner {
     list_indexes: BTreeMap<Vec<u8>, u32>,
     /// The last known rank of each monitor.
     ranks: BTreeMap<MonitorRef, u8>,
-    /// Whether ranks are in address order, as in old releases.
+    /// Whether ranks are assigned by sorting the monitors' addresses, as in old Ceph releases.
     pub(in crate::input) has_ranks_by_address: bool,
     /// The address of each monitor, from a logged monmap.
     pub(in crate::input) addresses: BTreeMap<MonitorRef, String>,
@@ -65,8 +65,8 @@ impl NameInterner {
         self.names.get(usize::from(index)).map_or("", String::as_str)
     }
 
-    /// Interns a list such as `a,b,c`, `0,1,2` or `mon.b, mon.c`. Returns its index, or 0 if it is empty or over the
-    /// limit.
+    /// Interns a list such as `a,b,c`, `0,1,2` or `mon.b, mon.c`, and returns its index. Returns 0 if the list is empty
+    /// or `MAX_LISTS` has been reached.
     pub(in crate::input) fn intern_list(&mut self, text: &[u8], are_ranks: bool) -> u32 {
         let key = [if are_ranks { b"#" } else { b"=" }, text].concat();
         if let Some(index) = self.list_indexes.get(&key) {

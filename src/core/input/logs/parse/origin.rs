@@ -1,7 +1,8 @@
-//! Recognizes where text comes from: by the command or heading above it, by its prefix, or by its content.
+//! Identifies which program produced a line, from the line's prefix, its content, or the command or heading above it.
 
 use super::mentions;
 
+/// The kind of program that produced a line.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Source {
     #[default]
@@ -18,6 +19,7 @@ pub(super) enum Source {
     Tool,
 }
 
+/// The program that produced a line, and the monitor involved, if known.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Origin<'a> {
     pub source: Source,
@@ -60,7 +62,7 @@ fn starts_with_any(text: &str, patterns: &[&str]) -> bool {
     patterns.iter().any(|pattern| text.starts_with(pattern))
 }
 
-/// The daemon that a unit, pod, container or path in a message belongs to.
+/// Infers the origin from a systemd unit, pod, container or path that the text mentions.
 pub(super) fn from_mention(text: &str) -> Origin<'_> {
     const MONITOR_MARKERS: [&str; 6] =
         ["ceph-mon@", "ceph-mon:", "/ceph-mon ", "microceph.mon", "/ceph/mon/", "/store.db"];
@@ -79,7 +81,8 @@ pub(super) fn from_mention(text: &str) -> Origin<'_> {
     }
 }
 
-/// Like `from_mention`, for a command or the name of a container or program, where a word such as `mon1` is enough.
+/// Infers the origin from a command, or from a container or program name. Unlike `from_mention`, this accepts a bare
+/// word such as `mon1`.
 pub(super) fn from_label(text: &str) -> Origin<'_> {
     let words = || text.split(|c: char| !c.is_ascii_alphabetic());
     from_mention(text).or_else(|| {
@@ -91,33 +94,33 @@ pub(super) fn from_label(text: &str) -> Origin<'_> {
     })
 }
 
-/// The source of a journal line. `None` if the program has nothing to do with Ceph.
+/// Classifies the program named in a journal line. Returns `None` if the program is unrelated to Ceph.
 pub(super) fn from_program(program: &str) -> Option<Source> {
     match program {
         "ceph-mon" => Some(Source::Monitor),
         "systemd" | "dockerd" | "containerd" | "kubelet" => Some(Source::Host),
         "pvedaemon" | "microceph.daemon" => Some(Source::Client),
-        // These pass on the output of a container.
+        // These programs relay a container's output, so the real source is unknown.
         "bash" | "sh" | "podman" | "docker" | "conmon" => Some(Source::Unknown),
         _ if program.contains("crash") || !contains_any(program, &["ceph", "mon", "rados"]) => None,
         _ => Some(from_label(program).source).filter(|it| *it != Source::Unknown || program.starts_with("ceph")),
     }
 }
 
-/// Infers the origin from the start of a message. `is_native` is true for a line in the format of Ceph's own logs.
+/// Infers the origin from the start of a message. `is_ceph_format` is whether the line is in Ceph's own log format.
 pub(super) fn from_content(text: &str, is_native: bool) -> Origin<'_> {
     const CLIENT_MARKERS: [&str; 3] = ["monclient", "librados", "[errno "];
     const OTHER_DAEMON_MARKERS: [&str; 8] = ["osd.", "mds.", "mgr ", "mgr.", "mgr[", "bluestore(", "bluefs ", "bdev("];
     if starts_with_any(text, &CLIENT_MARKERS) {
         Source::Client.into()
     } else if starts_with_any(text, &OTHER_DAEMON_MARKERS) {
-        // Outside a daemon's own log, such lines are part of status output or the cluster log, and must not start
-        // another daemon's block.
+        // Status output and the cluster log also have lines that start with `osd.` or similar, so attribute the line to
+        // that daemon only if it is in Ceph's own log format.
         if is_native { Source::OtherDaemon } else { Source::Host }.into()
     } else if text.starts_with("ceph-mon: ") {
         from_mention(text)
     } else if let Some(name) = text.strip_prefix("\"entity_name\": \"mon.") {
-        // `ceph crash info`
+        // This JSON field of `ceph crash info` names the crashed monitor.
         Origin { source: Source::Monitor, monitor: mentions::parse_name(name.trim_end_matches(['"', ',']).as_bytes()) }
     } else if let Some((_, process)) = text.strip_prefix("ceph version ").and_then(|it| it.split_once(", process ")) {
         from_label(process)
@@ -138,7 +141,7 @@ pub(super) fn is_operator_line(text: &str) -> bool {
     matches!(text.as_bytes(), [b'A'..=b'Z', b' ', b'|', b' ', ..])
 }
 
-/// The daemon whose code a line of a crash report names.
+/// Infers which program crashed from the symbols, source paths or thread name in a line of a crash report.
 pub(super) fn from_crash(text: &str) -> Source {
     const MONITOR_MARKERS: [&str; 6] =
         ["Monitor::", "Paxos::", "MonitorDBStore", "Elector::", ":ceph-mon", "ceph-mon("];
@@ -174,7 +177,8 @@ pub(super) fn split_tag(line: &[u8]) -> Option<(&str, &[u8])> {
     Some((str::from_utf8(tag).ok()?, rest.trim_ascii_start()))
 }
 
-/// The origin of the lines below, if this line is a command, a comment, or the title of a file, unit or pod.
+/// Returns the origin of the output that follows a heading, or `None` if `text` is not a heading. A heading is a shell
+/// command, a comment, or the title of a file, systemd unit or pod.
 pub(super) fn from_heading(text: &str) -> Option<Origin<'_>> {
     if text.len() > MAX_HEADING_BYTES {
         return None;

@@ -1,4 +1,4 @@
-//! Parses one file: assembles its records, finds their source, and turns them into events and observations.
+//! Parses one log file into timeline events and into observations for the diagnosis.
 
 use std::collections::BTreeMap;
 use std::mem;
@@ -26,12 +26,12 @@ use crate::input::observation::{self, Fact, Message, Observation, Period};
 
 /// Maximum length of a record's timestamps and prefixes.
 const MAX_HEADER_BYTES: usize = 1_000;
-/// A larger backward step in time marks the start of another, concatenated log.
+/// Minimum backward jump in time that is treated as the start of another log in the same file.
 const MIN_REWIND_US: i64 = 5 * SECOND;
-/// Text is treated as possibly wrapped for this many lines after a line without a timestamp.
+/// A line without a timestamp suggests word wrapping, so even debug lines are checked for it for this many lines.
 const MAX_UNWRAPPED_LINES: u64 = 20;
 
-/// A line, after wrapped lines have been joined and those that ran together have been split.
+/// One logical log entry. It may span several wrapped lines, or be part of a line that lost its line breaks.
 pub(super) struct Record<'a> {
     pub line_number: u64,
     pub line: &'a [u8],
@@ -53,7 +53,7 @@ impl<'a> Record<'a> {
         self.header.is_some_and(|(entry, _)| entry.is_native)
     }
 
-    /// The writer's name according to its prefix or to the pattern. Empty if neither has it.
+    /// Returns the name of the monitor that wrote this record, or an empty slice if the record does not say.
     fn writer(&self) -> &'a [u8] {
         let Some(body) = self.body.filter(|body| body.provenance == Provenance::Own) else { return b"" };
         let is_about_writer = matches!(body.component, Component::Process | Component::Host)
@@ -71,8 +71,9 @@ pub(in crate::input) struct ParsedFile {
     /// The host name, if the journal lines about monitors all come from one host. Monitors are often named after their
     /// hosts.
     pub host: Option<String>,
-    /// The monitor in the file's name, if no line names one.
+    /// The monitor name taken from the file name. Set only if no line names its writer.
     pub guessed_writer: Option<String>,
+    /// Whether the file lists its newest lines first.
     pub is_reversed: bool,
 }
 
@@ -88,7 +89,7 @@ pub(in crate::input::logs) struct FileParser {
     line_count: u64,
     entry_count: u64,
     last_untimed_line: u64,
-    /// The number and time of the line in `buffer`, which the next line may continue.
+    /// The line number and time of the text in `buffer`, which is held back in case it wraps onto the next line.
     buffered_line: Option<(u64, Option<LineTime>)>,
     buffer: Vec<u8>,
     /// The time of the previous record.
@@ -97,7 +98,8 @@ pub(in crate::input::logs) struct FileParser {
     previous_native_at: Option<Instant>,
     /// The thread of the previous line, if a client wrote it.
     client_thread: Option<Vec<u8>>,
-    /// The first two hosts whose journals have lines by or about a monitor.
+    /// The hosts whose journals mention a monitor. At most two are kept, which is enough to tell whether the host is
+    /// unique.
     hosts: Vec<String>,
 }
 
@@ -267,7 +269,8 @@ impl FileParser {
         let record = Record { line_number, line, header, body, event: event.as_ref() };
         if let Some((entry, time)) = header.filter(|(entry, _)| entry.is_native) {
             let is_rewind = self.previous_native_at.is_some_and(|previous| previous.since(time.at) > MIN_REWIND_US);
-            // A crash report repeats recent lines, numbered like `-9> `.
+            // A jump back in time starts another log, except in a crash report, which repeats old lines prefixed like
+            // `-9> `.
             let is_next_log = is_rewind && !self.clock.is_reversed() && !entry.preamble.ends_with(b"> ");
             if is_next_log && self.blocks.tag().is_empty() || self.blocks.source() == Source::Host {
                 self.begin_block(Origin::default(), store);
@@ -301,6 +304,7 @@ impl FileParser {
         self.update_trackers(record, name, store);
     }
 
+    /// Searches a record for fault messages, identifies its writer, and records its events and observations.
     fn search_record(&mut self, record: &Record<'_>, store: &mut EventStore) {
         let entry = record.header.map(|(entry, _)| entry);
         let mut message = entry.map_or_else(|| header::strip_quoting(record.line), |entry| entry.message);
@@ -359,8 +363,7 @@ impl FileParser {
         if !record.is_native() || !matches!(source, Source::Client | Source::OtherDaemon) {
             self.update_trackers(record, origin.monitor.unwrap_or_default().as_bytes(), store);
         }
-        // A command's result ends the client's output. Later lines were pasted without their command, so their source
-        // is unknown.
+        // Reset the source after a client command's result, because any further lines were pasted from somewhere else.
         let is_result = entry.is_none() && !matches.iter().any(|it| it.attribution == Attribution::VerifiedWriter);
         if is_result && self.blocks.source() == Source::Client {
             self.blocks.set_source(Source::Unknown);
@@ -370,7 +373,7 @@ impl FileParser {
         }
     }
 
-    /// Infers the origin from the line alone, and begins a new block if that contradicts the current one.
+    /// Infers which program wrote a record, and starts a new block if it differs from the current block's source.
     fn find_origin<'a>(
         &mut self,
         record: &Record<'a>,
@@ -406,7 +409,8 @@ impl FileParser {
             origin = origin::from_mention(text.split(':').next().unwrap_or(text));
             self.enter_source(origin.or_else(|| Source::Client.into()).source, store);
         }
-        // A crash in `MonMap` does not identify the program, because all Ceph programs share that code.
+        // Identify which program crashed. Do not record a crash in `MonMap` as a monitor's, because all Ceph programs
+        // share that code.
         let crash_source =
             if self.blocks.source() == Source::Client { Source::Unknown } else { origin::from_crash(text) };
         if !text.contains("src/mon/MonMap") {
@@ -418,7 +422,7 @@ impl FileParser {
             Source::OtherDaemon if record.is_native() || crash_source == origin.source => {
                 self.enter_source(origin.source, store)
             }
-            // Other daemons are also clients of the monitors, so a client message in their logs belongs to them.
+            // Attribute a client error in another daemon's log to that daemon, which is also a client of the monitors.
             Source::Client if record.is_native() && self.blocks.source() == Source::OtherDaemon => {
                 return Source::OtherDaemon.into();
             }
@@ -443,7 +447,7 @@ impl FileParser {
         self.blocks.set_writer(name, record.body.is_some_and(Body::is_in_quorum), is_rewind);
     }
 
-    /// Passes a record to the timeline and to the monitors' states. `writer` is empty if the line names none.
+    /// Passes a record to the event recorder and the state tracker. `writer` is empty if the line names no monitor.
     #[inline]
     fn update_trackers(&mut self, record: &Record<'_>, writer: &[u8], store: &mut EventStore) {
         self.recorder.is_interleaved = self.blocks.is_interleaved();
@@ -454,7 +458,8 @@ impl FileParser {
         }
     }
 
-    /// Records a match as an observation. `origin` comes from the line alone; `source` falls back on its block.
+    /// Records a matched message as an observation. `origin` is inferred from this line alone. `source` is
+    /// `origin.source`, or the enclosing block's source if that is unknown.
     fn observe(&mut self, hit: MessageMatch, record: &Record<'_>, text: &str, origin: Origin<'_>, source: Source) {
         let MessageMatch { mut fact, attribution, offset, keywords } = hit;
         let (placeholder, other_monitors) = match (attribution, source) {

@@ -1,4 +1,4 @@
-//! Matches the body of a record against the anchored patterns of the table.
+//! Matches log messages against the event patterns in `table::ROWS`.
 
 use std::sync::LazyLock;
 
@@ -7,7 +7,7 @@ use memchr::memmem::Finder;
 use super::header::{Body, Component};
 use super::table::{EventSpec, ROWS};
 
-/// The text that the placeholders of a pattern stand for.
+/// The text captured by each `{…}` placeholder of a pattern. Unused placeholders are empty.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Captures<'a> {
     /// The monitor's name, from `{mon}`.
@@ -18,7 +18,7 @@ pub(super) struct Captures<'a> {
     pub rank: &'a [u8],
     /// The peer's rank, from `{from}`.
     pub peer_rank: &'a [u8],
-    /// `{n}`: an epoch, or another number.
+    /// An epoch or other number, from `{n}`.
     pub number: &'a [u8],
     /// A list of names, from `{mons}`.
     pub mons: &'a [u8],
@@ -54,7 +54,7 @@ static PATTERNS: LazyLock<[Vec<Pattern>; Component::COUNT]> = LazyLock::new(|| {
     patterns
 });
 
-/// The first pattern that matches.
+/// Returns the first event pattern that matches the message, with its captures.
 #[inline]
 pub(super) fn find_event<'a>(body: &Body<'a>) -> Option<EventMatch<'a>> {
     let first_byte = body.text.first()?;
@@ -92,8 +92,8 @@ impl Pattern {
     }
 }
 
-/// Returns the length of the leading word or comma-separated list, excluding any prose that unwrapping joined to the
-/// line.
+/// Returns the length of the word or comma-separated list at the start of `text`. This excludes any unrelated text that
+/// was appended when wrapped lines were joined.
 fn list_length(text: &[u8]) -> usize {
     text.windows(2).position(|pair| pair[0] != b',' && pair[1] == b' ').map_or(text.len(), |last| last + 1)
 }

@@ -1,4 +1,4 @@
-//! Turns the records of one file into events of the timeline.
+//! Converts the log records of one file into timeline events.
 
 use super::commands::{self, Command};
 use super::event::{Event, EventKind, MonitorRef, Precision, Provenance};
@@ -12,19 +12,21 @@ use super::timebase::LineTime;
 
 /// Minimum time without log lines that is recorded as a gap, during which the monitor may have been paused.
 const MIN_SILENCE_US: i64 = 4 * SECOND;
-/// Commands that are less than this far apart are counted as one event.
+/// Maximum interval between repeated write commands that are merged into one `WriteBurst` event.
 const MAX_BURST_GAP_US: i64 = 2 * SECOND;
 
-/// Records the events of one file by section: a run of lines from one process.
+/// Records the timeline events of one file. The file is divided into sections: consecutive lines from one process.
 #[derive(Default)]
 pub(super) struct Recorder {
     file: usize,
     line_number: u64,
+    /// Whether the file merges several monitors' logs by time.
     pub is_interleaved: bool,
+    /// Whether the file lists its newest lines first.
     pub is_reversed: bool,
-    /// The writer of this section, once a line has named it.
+    /// The monitor that wrote the current section, or `Unknown` until a line names it.
     owner: MonitorRef,
-    /// The writer of the previous section, or else the monitor in the file's name.
+    /// The writer to assume if no line names one: that of the previous section, or the monitor in the file name.
     fallback_owner: MonitorRef,
     has_owner_rank: bool,
     /// The index of this file's first event.
@@ -35,16 +37,18 @@ pub(super) struct Recorder {
     section_start: Option<LineTime>,
     /// The time of the latest daemon line in any section.
     last_line_time: Option<LineTime>,
+    /// The start and end of a gap in the log that has not been recorded as an event yet.
     pending_gap: Option<(LineTime, Instant)>,
-    /// Whether the owner has called an election, and has not been in a quorum since.
+    /// Whether the section's writer has called an election, and has not been in a quorum since.
     is_electing: bool,
-    /// An `InQuorum` event that is held until its election call is read, which comes later in a reversed log.
+    /// In a newest-first log, an `InQuorum` event that is held back until the election that led to it is read.
     later_quorum_entry: Option<Event>,
-    /// Whether to record the next commit. Commits are frequent, and only the first after a call without a victory is
-    /// informative.
+    /// Whether to record the next commit. Commits are frequent, so one is recorded only as proof that an election ended
+    /// when no winner was logged.
     awaits_commit: bool,
+    /// The index of the latest `WriteBurst` event, and the time of its last command.
     write_burst: Option<(usize, Instant)>,
-    /// The highest debug level that any event requires.
+    /// The highest debug level of any event in this file.
     pub max_debug_level: i8,
     /// The oldest release that can have logged all events.
     pub min_release: &'static str,
@@ -157,8 +161,8 @@ impl Recorder {
         }
     }
 
-    /// Returns the line's writer, and begins a new section if it has changed. For the elector's lines, the writer is
-    /// only a rank.
+    /// Returns the monitor that wrote the line, and starts a new section if the writer changed. `ElectionLogic` lines
+    /// identify their writer only by rank.
     fn update_writer(&mut self, record: &Record<'_>, name: &[u8], store: &mut EventStore) -> MonitorRef {
         let mon = match (self.owner, record.body) {
             (_, Some(body)) if name.is_empty() && record.event.is_some() && body.provenance == Provenance::Own => {
@@ -204,7 +208,7 @@ impl Recorder {
         (self.owner, self.is_electing, self.has_owner_rank) = (MonitorRef::Unknown, false, false);
     }
 
-    /// Completes an event with the captures of its line.
+    /// Fills in `base_event` with the values captured from its line, and stores it.
     fn push_event(
         &mut self,
         base: Event,
@@ -226,7 +230,7 @@ impl Recorder {
             mon,
             named_writer: if captures.mon.is_empty() { base.named_writer } else { mon },
             peer: match parse_rank(captures.peer) {
-                // `mon.1 10.0.0.2:6789/0 clock skew …` names a rank.
+                // In `mon.1 10.0.0.2:6789/0 clock skew …`, the `1` is a rank rather than a name.
                 rank @ MonitorRef::Rank(_) if kind == EventKind::ClockSkew => rank,
                 _ if captures.peer.is_empty() => parse_rank(captures.peer_rank),
                 _ => names.name(captures.peer),
@@ -281,7 +285,7 @@ impl Recorder {
         }
     }
 
-    /// Records a write command. Immediate repetitions only increment its count.
+    /// Records a write command, or increments the previous event's count if the same command was just repeated.
     fn push_write(&mut self, mut event: Event, command: &[u8], store: &mut EventStore) {
         event.list = store.names.intern_list(command, false);
         if let Some((index, last_write_at)) = &mut self.write_burst
@@ -297,7 +301,7 @@ impl Recorder {
         self.write_burst = self.push(event, command, store).then(|| (store.events.len() - 1, event.at));
     }
 
-    /// Records the pairs of name and rank in a line.
+    /// Records a `RankAssigned` event for each new or changed rank that the line reveals.
     fn record_ranks(&mut self, event: &Event, body: &Body<'_>, captures: &Captures<'_>, store: &mut EventStore) {
         let names = &mut store.names;
         let mut pairs: Vec<(MonitorRef, MonitorRef)> = Vec::new();
@@ -328,7 +332,7 @@ impl Recorder {
         }
     }
 
-    /// Returns whether the event was kept.
+    /// Stores an event, preceded by a `LogGap` event if one is due. Returns whether the store accepted the event.
     fn push(&mut self, event: Event, line: &[u8], store: &mut EventStore) -> bool {
         if event.provenance == Provenance::Own
             && event.kind != EventKind::RankAssigned

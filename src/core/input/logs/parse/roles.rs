@@ -1,7 +1,7 @@
-//! Every change of one monitor's state, epoch and vote, from its own log at `debug_mon = 10`.
+//! Extracts every change of a monitor's state, epoch and vote from its own log at `debug_mon = 10`.
 //!
-//! The timeline infers states from elections, because most logs have no further detail. This module infers nothing, so
-//! it can show two leaders at once.
+//! Unlike the timeline, which infers states from election results, this module reports what each monitor logged. It can
+//! therefore show two leaders at once.
 
 use super::event::EventKind;
 use super::instant::Instant;
@@ -10,12 +10,13 @@ use super::{header, mentions, pattern};
 use crate::input::logs::analysis::victories::round_epoch;
 use crate::mon::{Rank, State};
 
+/// A monitor's state, epoch and vote, according to its own log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LoggedRole {
     pub state: State,
     /// The election epoch, or 0 until the process has logged one.
     pub epoch: u32,
-    /// The rank that this monitor votes for or follows. A candidate and a leader support themselves.
+    /// The rank that this monitor votes for or follows. For a candidate or leader, this is its own rank.
     pub supports: Option<Rank>,
 }
 
@@ -23,7 +24,7 @@ const NOT_STARTED: LoggedRole = LoggedRole { state: State::Down, epoch: 0, suppo
 
 pub fn logged_roles(log: &[u8]) -> Vec<(Instant, LoggedRole)> {
     let (mut changes, mut role, mut own_rank) = (Vec::new(), NOT_STARTED, None);
-    // Skip indented lines, with which a crash report repeats earlier entries.
+    // Skip indented lines, because they are a crash report's copies of earlier entries.
     let lines = log.split(|byte| *byte == b'\n').filter(|line| line.first().is_some_and(u8::is_ascii_digit));
     for (at, body) in lines.filter_map(header::parse).filter_map(|entry| Some((entry.timestamp.at, entry.body?))) {
         let previous = role;
@@ -31,7 +32,7 @@ pub fn logged_roles(log: &[u8]) -> Vec<(Instant, LoggedRole)> {
             role.state = prefix.state.unwrap_or(role.state);
             own_rank = prefix.rank.map(Rank);
         }
-        // A higher epoch means that the monitor is electing, although `ElectionLogic` lines do not include the state.
+        // `ElectionLogic` lines do not include the state, so treat a higher epoch as the start of an election.
         if parse_number(body.epoch) > role.epoch && role.state.in_quorum() {
             role.state = State::Electing;
         }

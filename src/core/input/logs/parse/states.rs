@@ -13,8 +13,8 @@ use crate::input::logs::Instant;
 use crate::input::observation::{Fact, Observation, Period, Source};
 use crate::mon::State;
 
-/// Maximum gap between lines of one election, which logs every 5 s. A longer gap is the only sign on a peon that it
-/// ended.
+/// Maximum gap between the log lines of one election. An electing monitor logs every 5 s, and a peon does not log that
+/// an election ended, so a longer gap is treated as a new election.
 const MAX_ELECTION_GAP_US: i64 = 15_000_000;
 /// Maximum number of monitors to track. This bounds memory use on damaged logs.
 const MAX_MONITORS: usize = 256;
@@ -92,7 +92,7 @@ impl StateTracker {
         }
     }
 
-    /// Notes the state that an event implies.
+    /// Records the monitor state that an event implies, such as probing after a timeout.
     fn note_event(&mut self, position: Position, record: &Record<'_>, writer: Option<&str>) {
         let (Some(body), Some(event)) = (record.body, record.event) else { return };
         let text = record.header.map_or(record.line, |(entry, _)| entry.message);
@@ -100,7 +100,7 @@ impl StateTracker {
         match (event.spec.kind, body.provenance, named.or(writer)) {
             (kind, _, Some(name)) if kind.is_timeout() => self.note_state(position, name, State::Probing, text),
             (EventKind::Round | EventKind::RoundBumped, _, Some(name)) => {
-                // An even epoch means that the previous election had a winner.
+                // An even epoch means that the previous election had a winner, so start a new electing period.
                 if parse_number(event.captures.number).is_multiple_of(2) {
                     self.end_state(name);
                 }
@@ -115,7 +115,7 @@ impl StateTracker {
                     text,
                 );
             }
-            // Only the leader logs map updates.
+            // Only the leader logs map updates, so the line's author is the leader.
             (EventKind::Commit, Provenance::Copy, _) if !event.captures.number.is_empty() => {
                 if let Some(author) = mentions::author(&String::from_utf8_lossy(text)) {
                     self.note_state(position, &author, State::Leader, text);
@@ -173,7 +173,8 @@ impl StateTracker {
         self.current_states.remove(name).into_iter().for_each(|ended| self.past_states.add(ended));
     }
 
-    /// Adds the states and the period of each log, and returns the last ranks. `owner` is the file's only writer.
+    /// Appends each monitor's states and the period that its log covers to `observations`, and returns the last known
+    /// ranks. `file_writer` is the monitor that wrote the file, if there is exactly one.
     pub fn finish(mut self, owner: Option<String>, observations: &mut Vec<Observation>) -> BTreeMap<String, u8> {
         self.flush_repetition();
         self.current_states.into_values().for_each(|observation| self.past_states.add(observation));

@@ -1,11 +1,11 @@
 //! The table of recognized log lines, as Ceph, systemd, the kernel, container runtimes and Rook print them.
 //!
-//! A row gives an event of the timeline, a message for the diagnosis, or both.
+//! Each row maps log text to a timeline event, a message for the diagnosis, or both.
 //!
 //! - An event's pattern is anchored at the start of its component's text, and `{…}` captures a value. The first
 //!   pattern that matches wins.
-//! - A message's keywords match anywhere in any line, with or without a timestamp. They are as few and as close to the
-//!   start as possible, because pagers cut lines off. Of two that overlap, the one that starts first wins.
+//! - A message's keywords match anywhere in any line. Keep them short and near the start of the line, because pagers
+//!   truncate long lines. If two matches overlap, the leftmost wins.
 //! - In a row that gives both, backticks mark the keywords, unless they are the whole pattern.
 
 use super::event::EventKind as E;
@@ -14,6 +14,7 @@ use super::values::{self, KeywordMatch, ParsedMessage};
 use crate::input::observation::Message::{self, *};
 use Subject::{Client, Daemon, Parsed as By, Writer};
 
+/// A recognized log line, and the event or diagnostic message that it produces.
 pub(super) struct Row {
     pub text: &'static str,
     pub event: Option<EventSpec>,
@@ -38,7 +39,7 @@ pub(super) enum Subject {
     /// Like `Writer`, but other programs log the message too, so it is recorded only in output that comes from a
     /// monitor.
     Daemon,
-    /// No monitor: it is a client's error.
+    /// A client's error, which is not about any particular monitor.
     Client,
     /// A function that extracts the subject from the line, or returns `None` to reject the match.
     Parsed(fn(&KeywordMatch<'_>, Message) -> Option<ParsedMessage>),
@@ -53,6 +54,7 @@ const fn message(text: &'static str, message: Message, subject: Subject) -> Row 
 }
 
 impl Row {
+    /// Adds a diagnostic message to an event's row.
     const fn reports(self, message: Message, subject: Subject) -> Self {
         Self { message: Some((message, subject)), ..self }
     }
@@ -130,7 +132,7 @@ pub(super) static ROWS: &[Row] = &[
         E::QuorumEnter,
     ),
     event(Audit, 0, "..", "from='{peer}cmd={text}: dispatch", E::Command),
-    // The monitor.
+    // Lines logged by Ceph's `Monitor` class.
     event(Monitor, 0, "0.40..", "`removed from monmap, suicide`.", E::Removed).reports(Removed, Writer),
     event(
         Monitor,
@@ -170,7 +172,7 @@ pub(super) static ROWS: &[Row] = &[
     event(Monitor, 10, "..", "handle_probe_reply mon.{from} {text} name {peer} quorum {ranks} ", E::ProbeReply),
     event(Monitor, 10, "..", "outside_quorum now {mons}, need {n}", E::OutsideQuorum),
     event(Monitor, 0, "14..", "`monmap addrs for rank` {text}respawning", E::Terminated).reports(CatchingUp, Writer),
-    // Elections.
+    // Lines logged by `Elector` and `ElectionLogic`.
     event(Elector, 0, "..", "not starting new election -- not participating", E::NotParticipating)
         .reports(QuorumExit, Writer),
     event(Elector, 1, "12.1.4..", "init, last seen epoch {n}, mid-election, bumping", E::RoundBumped),
@@ -189,14 +191,14 @@ pub(super) static ROWS: &[Row] = &[
     event(Elector, 5, "..", "handle_ack from mon.{from}", E::AckReceived),
     event(Elector, 5, "..", "handle_victory from mon.{from} quorum_features", E::VictoryReceived),
     event(Elector, 5, "..", "handle_victory from mon.{from}", E::VictoryReceived),
-    // Paxos.
+    // Paxos timeouts and expired leases.
     event(Paxos, 1, "0.67..", "lease_timeout -- calling new election", E::LeaseTimeout).reports(LeaseTimeout, Writer),
     event(Paxos, 1, "0.67..", "lease_ack_timeout -- calling new election", E::LeaseAckTimeout),
     event(Paxos, 1, "0.67..", "collect timeout, calling fresh election", E::CollectTimeout),
     event(Paxos, 1, "0.67..", "accept timeout, calling fresh election", E::AcceptTimeout),
     event(Paxos, -1, "..", "`lease_expire from mon.`{from} {text} is {n} seconds in the past; ", E::LateLease)
         .reports(LeaseExpired, By(values::lease_expired)),
-    // Start and exit.
+    // Process startup and exit.
     event(Process, 0, "..", "ceph version {text}, `process ceph-mon, pid` {n}", E::Started).reports(Started, Writer),
     event(Process, 0, "12..13", "ceph version {text}, process (unknown), pid {n}", E::Started),
     event(Process, 0, "..", "`starting mon.`{mon} rank {rank} at ", E::RankAssigned)
@@ -236,7 +238,7 @@ pub(super) static ROWS: &[Row] = &[
     event(Host, 0, "..", "{text}Killed process {n} `(ceph-mon)`", E::OutOfMemory)
         .reports(OutOfMemory, By(values::oom_kill)),
     event(Host, 0, "..", "{text}Kill process {n} (ceph-mon)", E::OutOfMemory),
-    // The process.
+    // Process crashes, exits and startup failures.
     message("FAILED ceph_assert(", Crashed, Daemon),
     message("FAILED assert(", Crashed, Daemon),
     message("ceph_abort_msg(", Crashed, Daemon),
@@ -261,7 +263,7 @@ pub(super) static ROWS: &[Row] = &[
     message("option sanitization failed", BadOption, Writer),
     message("mon_lease_renew_interval_factor (", BadOption, Writer),
     message("mon_lease_ack_timeout_factor (", BadOption, Writer),
-    // Containers.
+    // Container and pod failures.
     message("unable to find container", Exited, By(values::missing_container)),
     message("Back-off restarting failed container", RestartLoop, By(values::parse_container)),
     message("Error response from daemon", ContainerFailed, By(values::parse_container)),
@@ -285,7 +287,7 @@ pub(super) static ROWS: &[Row] = &[
     message("FailedAttachVolume", ContainerFailed, By(values::parse_container)),
     message("No resources found", Exited, By(values::missing_pod)),
     message("container not found (\"mon\")", Exited, By(values::missing_pod)),
-    // The store.
+    // Errors in the monitor's data store.
     message("reached concerning levels of available space on", DiskLow, Writer),
     message("monitor data directory at", StoreMissing, By(values::data_directory)),
     message("error accessing monitor data directory", StoreUnreadable, By(values::store_error)),
@@ -309,7 +311,7 @@ pub(super) static ROWS: &[Row] = &[
     message("unable to load initial keyring", NoKeyring, Writer),
     message("cluster_uuid file exists with value", StoreFsid, Writer),
     message(" db back storage in", StoreBackend, Writer),
-    // The address.
+    // Address configuration and bind errors.
     message("unable to bind to ", BindFailed, By(values::bind_error)),
     message("unable to bind monitor to", BindFailed, Writer),
     message("unable to find any IP", NoAddress, Daemon),
@@ -350,7 +352,7 @@ pub(super) static ROWS: &[Row] = &[
     message("I got a propose from my own rank", CatchingUp, Writer),
     message("I should have been elected over this leader", CatchingUp, Writer),
     message("dropping PING_REPLY stamp", CatchingUp, Writer),
-    // Delays and clocks.
+    // Slow operations and stalls.
     message(" slow ops, oldest one blocked for ", SlowOps, By(values::slow_daemons)),
     message("resetting beacon timeouts due to mon delay", Stalled, By(values::parse_stall)),
     // Health checks.
@@ -381,7 +383,7 @@ pub(super) static ROWS: &[Row] = &[
     message(" is back in quorum", BackInQuorum, By(values::rook_missing)),
     message(" removed monitor ", Removed, By(values::rook_removed)),
     message("waiting for monitors to reach quorum", ClientTimeout, Client),
-    // Clients.
+    // Errors from clients, such as the `ceph` command.
     message("failed: got timeout", ClientTimeout, By(values::proxmox_timeout)),
     message("Cluster connection aborted", ClientTimeout, Client),
     message("Cluster connection interrupted", ClientTimeout, Client),
@@ -404,7 +406,8 @@ pub(super) static ROWS: &[Row] = &[
     message("connecting to cluster: ", ClientError, Client),
 ];
 
-/// Error-level lines that need no explanation: routine ones, and those that only follow a message in [`ROWS`].
+/// Substrings of error-level lines to ignore, because they are routine or merely follow an error that [`ROWS`]
+/// recognizes.
 pub(super) const HARMLESS_ERRORS: &[&str] = &[
     "received  signal",
     "*** Got Signal",
@@ -426,7 +429,7 @@ pub(super) const HARMLESS_ERRORS: &[&str] = &[
     "no beacon from mds",
     "failed to open '/var/log/ceph",
     "stashing newest monmap",
-    // The lines of a health report have the level of its most serious check.
+    // Ignore health reports: if one check is an error, Ceph logs all of the report's lines at error level.
     "] : Health ",
     "] : overall HEALTH_",
     "] : [ERR] ",

@@ -41,6 +41,7 @@ impl Key {
     }
 }
 
+/// A set of observations in which repetitions are merged and counted.
 #[derive(Default)]
 pub(super) struct Tally(BTreeMap<Key, Observation>);
 
@@ -55,7 +56,7 @@ impl Tally {
             return;
         };
         let is_newer = !old.is_after(&new);
-        // Do not accumulate states: a state's period starts when the monitor last entered it.
+        // Merge counts and periods, except for monitor states: a state's period must cover only its latest occurrence.
         if !matches!(new.fact, Fact::State(_)) {
             // A crash report repeats recent lines with their original times. Do not count those copies again.
             let is_lifecycle_event =
