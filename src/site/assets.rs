@@ -10,7 +10,7 @@ use fs_err as fs;
 use crate::files::{copy_dir, copy_file, list_files};
 use crate::{Sources, course};
 
-/// The folders of `www` whose files are copied to the site's root, because the released URLs are flat.
+/// The folders of `www` whose files are copied to the site's root, so that their published URLs keep working.
 const FLATTENED_DIRS: [&str; 3] = ["element", "page", "workers"];
 
 /// The style sheets that are concatenated into `monscope.css`, in cascade order.

@@ -28,13 +28,14 @@ pub(crate) fn write(sources: &Sources, site: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Replaces each text of a script with its translation into `tag`, if it has one, and removes all translation lines.
+/// Replaces each text of a script with its translation into `lang_tag`, if any, and removes all translation lines.
 ///
 /// The script is processed line by line instead of being parsed, because linking the scenario parser would make
 /// `trunk serve` compile the core twice. The course's tests check the result against the parser.
 pub fn localize_lesson(script: &str, tag: &str) -> Result<String> {
     let mut lines: Vec<Vec<&str>> = Vec::new();
-    // Answers are renamed last, because the lines below a label still use the original name.
+    // Collect the answers' translations and apply them last, because later lines refer to answers by their original
+    // names.
     let mut labels = Vec::new();
     for line in script.lines().map(split_words).filter(|words| !words.is_empty()) {
         match line[..] {

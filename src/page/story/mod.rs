@@ -43,6 +43,7 @@ impl StoryPosition {
         })
     }
 
+    /// Whether the story's script controls the run, rather than the learner.
     const fn follows_script(&self) -> bool {
         !matches!(self.phase, Phase::Task(..) | Phase::Left)
     }

@@ -25,7 +25,7 @@ const GROWTH_STEP_PX: f32 = 3.0;
 
 /// Minimum height of the timeline for the full style.
 const MIN_FULL_HEIGHT_PX: f32 = 90.0;
-/// Minimum height for the compact style, which shows only lanes and waits.
+/// Minimum height for the compact style, which shows only the monitors' lanes and the timeouts they wait for.
 const MIN_COMPACT_HEIGHT_PX: f32 = 52.0;
 
 /// Minimum height at which the timeline of a compared run has room for an axis.
@@ -45,14 +45,14 @@ pub(super) const MAX_QUESTION_PLAYHEAD_FRACTION: f32 = 0.45;
 pub(super) struct DrawMode {
     pub is_presenting: bool,
     pub in_story: bool,
-    /// Whether a question is open.
     pub is_question_open: bool,
     /// Whether the playhead is being dragged, in which case the view must not move.
     pub is_dragged: bool,
     /// The end of the time scale that two compared runs share, or `None` outside a comparison.
     pub aligned_end: Option<Time>,
+    /// Whether this is the timeline of the second of two compared runs.
     pub is_second: bool,
-    /// Whether the phase bar is the axis.
+    /// Whether the bar of election phases replaces the time axis.
     pub has_phase_axis: bool,
 }
 
@@ -66,6 +66,7 @@ pub(super) struct Viewport {
     pub left: i64,
 }
 
+/// Everything that affects the painted lanes. They are repainted only when it changes.
 #[derive(Clone, PartialEq)]
 struct PaintKey {
     view: Viewport,
@@ -84,10 +85,12 @@ struct PaintKey {
 
 pub(super) struct TimelineRenderer {
     pub(super) data: Facts,
-    /// The load, source and fork counts of the run that `data` describes.
+    /// The run's counters `((loads, sources), forks)` when `data` was built. A change means that `data` must be
+    /// rebuilt.
     data_version: Option<((u32, u32), u32)>,
     pub view: Viewport,
-    /// The phase bar, if it serves as the axis. The viewport's zoom and scroll offset are then ignored.
+    /// The bar of election phases, if it replaces the time axis. The viewport's zoom and scroll offset are then
+    /// ignored.
     phase_bar: Option<PhaseBar>,
     pub(super) follows_playhead: bool,
     pub(super) now: Time,

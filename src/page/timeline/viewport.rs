@@ -91,8 +91,8 @@ impl TimelineRenderer {
             }
             return;
         }
-        // Update `self.now` only after the early returns, so that the view scrolls to the playhead when a comparison or
-        // an overview ends.
+        // Record the playhead's time only after the early returns. It then counts as having moved when a comparison or
+        // an overview ends, and the view scrolls to it.
         let has_moved = std::mem::replace(&mut self.now, now) != now;
         let x = self.layout(source).x(now);
         if self.follows_playhead && has_moved {
@@ -115,13 +115,14 @@ impl TimelineRenderer {
         }
     }
 
-    /// Returns the earliest time to show. A story hides the startup election once a later mark has been reached.
+    /// Returns the earliest time to show. In a story, the startup election is hidden once playback reaches a later
+    /// marked event.
     fn start_time(&self, now: Time) -> Time {
         let has_later_mark = |end: &Time| self.data.marks().iter().any(|mark| mark.at > *end && mark.at <= now);
         self.data.startup_end().filter(|end| self.mode.in_story && has_later_mark(end)).unwrap_or_default()
     }
 
-    /// Fits the run into the width, including a wait that has not ended.
+    /// Zooms so that the whole run fits, up to the deadline of the last timeout shown.
     fn fit_overview(&mut self, source: &dyn Source) {
         let (from, wait_end) = (self.start_time(source.now()), self.data.waits().last().map(|wait| wait.to));
         let (to, width) = match self.mode.is_question_open {

@@ -105,8 +105,8 @@ fn submit(page: &PageHandle, new_files: Vec<File>) {
     page.dispatch(Change::Case(submission.into()));
 }
 
-/// Returns the instant at which to open a document, and any remarks about it. An imported cluster opens in the state
-/// that Ceph printed.
+/// Returns the time at which to open a scenario, and a notice with any remarks about it. An imported cluster opens at
+/// the time when the simulation matches its status output.
 pub fn prepare_document(scenario: &mut Scenario, lang: Lang) -> (Time, Option<Notice>) {
     let remarks = scenario.remarks();
     let printed_state_at = as_printed(scenario).map(|(printed_state_at, _)| printed_state_at);

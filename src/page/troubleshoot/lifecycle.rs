@@ -1,4 +1,4 @@
-//! Keeps the stage and the player in sync with the case.
+//! Keeps the cluster view and the player in sync with the open troubleshooting case.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -33,7 +33,8 @@ pub fn use_case(page: &PageHandle, standalone: bool) {
     );
 }
 
-/// Opens the cases that the user does not submit: the CLI's files, imported documents and the case before a reload.
+/// Opens a case without user input: for files passed to the CLI, for an imported document, or to restore one after a
+/// reload.
 #[hook]
 fn use_automatic_cases(page: &PageHandle, standalone: bool) {
     let token = use_memo((), |()| standalone.then(local_files::token_from_url).flatten());
@@ -54,7 +55,8 @@ fn use_automatic_cases(page: &PageHandle, standalone: bool) {
         let key = page.run.with_player(|player| cluster_key(player.scenario()));
         let is_idle = page.case.open.is_none() && !page.case.is_busy();
         let saved_case = (standalone && is_idle && (is_first_render || *is_shown)).then(storage::load).flatten();
-        // Prefer an imported document to the stored case, which may have other values even for the same cluster.
+        // Restore the saved case only if no document was imported: the saved evidence may be outdated, even for the
+        // same cluster.
         let saved_case =
             saved_case.filter(|saved_case| keeps_run.is_none() && (*is_shown || saved_case.keys.contains(&key)));
         if let Some(saved_case) = saved_case {
@@ -68,7 +70,8 @@ fn use_automatic_cases(page: &PageHandle, standalone: bool) {
     });
 }
 
-/// Whether a document is about the state of a real cluster, rather than a run that its author made from one.
+/// Whether a scenario opens as a diagnosis report: it was imported from a real cluster, and has no added actions or
+/// notes.
 pub fn opens_report(scenario: &Scenario) -> bool {
     scenario.origin != Origin::Written && scenario.script.is_empty() && scenario.notes.is_empty()
 }

@@ -1,4 +1,4 @@
-//! Small pieces that the start screen and the report share.
+//! UI elements that the troubleshooting start screen and report share.
 
 use monscope_core::diagnosis::{Install, Method, NextStep};
 use monscope_core::internal::{Strings, collection_script, rook_namespace};

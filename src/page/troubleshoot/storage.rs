@@ -24,7 +24,7 @@ const VERSION_PREFIX: &str = "v1:";
 
 #[derive(Default, Serialize, Deserialize)]
 pub(super) struct SavedCase {
-    /// The keys of the case's scenarios.
+    /// The `cluster_key` of each scenario derived from the case, used to recognize them after a reload.
     pub keys: Vec<String>,
     example: Option<Symptom>,
     is_document: bool,

@@ -20,7 +20,7 @@ fn active_element(node: &Node) -> Option<Element> {
     root.active_element()
 }
 
-/// Returns the enabled buttons of the list that contains `from`, and the index of `from` among them.
+/// Returns the enabled buttons of the list that contains `button`, and its index among them.
 pub fn sibling_buttons(from: &Element) -> Option<(Vec<Element>, usize)> {
     let list = from.closest("[role=menu], [role=tablist], .row").ok()??;
     let buttons = list.query_selector_all("button:enabled").ok()?;

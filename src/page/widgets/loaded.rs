@@ -1,4 +1,4 @@
-//! A hook for values that are fetched.
+//! A hook that loads a value asynchronously.
 
 use std::cell::Cell;
 use std::rc::Rc;

@@ -9,6 +9,7 @@ pub fn code_spans(text: &str) -> impl Iterator<Item = (&str, bool)> {
     text.split(move |c| c == '`' && is_balanced).zip([false, true].into_iter().cycle())
 }
 
+/// Renders `text`, with spans in backticks as `<code>` elements.
 pub fn with_code(text: &str) -> Html {
     code_spans(text)
         .map(|(part, is_code)| {

@@ -19,6 +19,7 @@ impl TimelineController {
         }
     }
 
+    /// Performs the action that is bound to `key`. Returns `false` if there is none.
     fn key(&self, key: &str, has_shift: bool) -> bool {
         let run = &self.run;
         self.renderer.borrow_mut().follow_playhead();

@@ -51,7 +51,8 @@ pub(super) struct TimelineController {
     gesture: Cell<Option<Gesture>>,
 
     pinch_tracker: Cell<PinchTracker>,
-    /// The theme and color revision last painted. Stored separately, because an old `UiHandle` yields the latest state.
+    /// The theme and color revision of the last paint. They cannot be read from the previous `UiHandle`, because a
+    /// handle always returns the latest state.
     painted_theme: Cell<(Theme, u32)>,
     /// The last event or recording version seen, to detect when the ARIA values are outdated.
     aria_version: Cell<u64>,
@@ -61,6 +62,7 @@ pub(super) struct TimelineController {
     tooltip: HtmlElement,
 }
 
+/// Keeps the timeline's subscriptions and listeners active until it is dropped.
 pub(super) struct Observers {
     _subscription: Subscription,
     _size_observer: Option<SizeObserver>,
@@ -130,7 +132,7 @@ impl TimelineController {
         }
     }
 
-    /// Updates the timeline after a render. `verdict` is the current headline, for screen readers.
+    /// Updates the timeline after a render. `headline` summarizes the cluster's state for screen readers.
     pub(super) fn update(&self, ui: UiHandle, verdict: &str) {
         let previous_ui = self.ui.replace(ui);
         let ui = self.ui.borrow().clone();
@@ -393,7 +395,7 @@ impl TimelineController {
         if !self.renderer.borrow().has_fixed_axis() {
             self.change_view(|renderer, source| renderer.scroll_to(source, at, 0.5));
         } else if !self.run.story().is_question_open() {
-            // The phase axis cannot scroll away from the current round, so seek instead.
+            // The phase bar always shows the current election round and cannot scroll, so seek instead.
             self.run.go_to(at.min(self.run.with_source(|source| source.end())));
         }
     }
