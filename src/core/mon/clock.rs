@@ -1,13 +1,13 @@
-//! A host's wall clock, as its offset from virtual time.
+//! Models clock skew. Each host's wall clock is stored as an offset from virtual (simulated) time.
 
 use super::{Span, Time, named};
 
-/// How far a wall clock is ahead of the correct time. It is negative if the clock is behind.
+/// How far a wall clock is ahead of the correct time, in milliseconds. Negative if the clock is behind.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ClockOffset(i32);
 
 impl ClockOffset {
-    /// A correct clock.
+    /// The offset of a clock that shows the correct time.
     pub const ZERO: Self = Self(0);
 
     /// The largest offset in either direction: one hour. Larger skews break authentication, which is not simulated.
@@ -28,13 +28,13 @@ impl ClockOffset {
         Span::from_ms(self.0.abs_diff(other.0) as u64)
     }
 
-    /// Returns this clock's reading at `at`, in microseconds. A clock that is behind has a negative reading early in a
-    /// run.
+    /// Returns the time that this clock shows at virtual time `time`, in microseconds. The result can be negative if
+    /// the clock is behind.
     pub const fn reading(self, at: Time) -> i64 {
         (at.0 as i64).saturating_add(self.0 as i64 * 1_000)
     }
 
-    /// Returns the virtual time at which this clock shows `reading`, clamped to the start of the run.
+    /// Returns the virtual time at which this clock shows `wall_time_us`, clamped to the start of the run.
     pub const fn time_of(self, reading: i64) -> Time {
         let at = reading.saturating_sub(self.0 as i64 * 1_000);
         Time(if at < 0 { 0 } else { at as u64 })
@@ -42,7 +42,7 @@ impl ClockOffset {
 }
 
 named! {
-    /// Whether a monitor's lease allows reads, by its own clock.
+    /// Whether a monitor's read lease is still valid, according to that monitor's own clock.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum LeaseState by name {
         Valid => "valid",

@@ -3,9 +3,10 @@
 use super::branches::Level;
 use crate::mon::{Branch, Rank, RankSet};
 
+/// The maximum number of values recorded with one branch.
 pub const VALUES_MAX: usize = 3;
 
-/// A branch that was taken, with the values that it compared or chose. [`Branch::values`] describes them.
+/// A branch that a monitor's code took, with the values that it compared or chose, such as epochs and ranks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Step {
     pub branch: Branch,
@@ -41,7 +42,7 @@ values! {
     RankSet: ranks => ranks.0.value();
 }
 
-/// The steps taken while handling one input, in order. The buffer is reused between inputs.
+/// The branches taken while handling one input, in order. The buffer is reused between inputs.
 #[derive(Clone, Debug, Default)]
 pub struct Path {
     steps: Vec<Step>,

@@ -21,16 +21,18 @@ pub enum Effect {
     /// Queues a commit's disk write. The write takes no simulated time, but completes in a separate step,
     /// [`Input::Written`](super::Input).
     QueueWrite,
+    /// Reports that the leader committed `value` as Paxos version `version`.
     Committed {
         version: u64,
         value: Value,
         /// The monitors that accepted the value: the whole quorum, including the leader.
         by: AddrSet,
     },
-    /// Sets the source rank of outgoing messages.
+    /// Sets the rank that outgoing messages give as their sender.
     SpeakAs(Option<Rank>),
     /// Closes all sessions with other monitors, which would otherwise still know this monitor by its old rank.
     DropSessions,
+    /// Reports that this monitor won an election.
     Victory {
         epoch: u32,
         quorum: RankSet,
@@ -49,13 +51,18 @@ pub enum Write {
     ElectionEpoch(u32),
     /// `election_writeable_test`, which is written only to check that the disk is writable.
     WriteableTest,
+    /// The flag that records that the monitor has been in a quorum.
     Joined,
+    /// The monmap with this epoch.
     Monmap(u32),
+    /// The last proposal number that this monitor generated.
     LastPn(u64),
+    /// The highest proposal number that this monitor has accepted.
     AcceptedPn(u64),
     LastCommitted(u64),
+    /// The accepted but uncommitted value for this Paxos version.
     Accepted(u64),
-    /// The sync markers `in_sync` and `last_committed_floor`.
+    /// The keys that mark a full sync as in progress: `in_sync` and `last_committed_floor`.
     InSync,
 }
 

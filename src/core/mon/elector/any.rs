@@ -1,4 +1,4 @@
-//! A common interface to the electors of both editions.
+//! A common interface to the luminous (v12) elector and the modern elector.
 
 use super::modern::Owner;
 use super::{Arrival, Out, Surroundings, luminous};
@@ -18,11 +18,13 @@ pub(in crate::mon) enum ElectorCall<'a> {
     Start,
     Expire,
     Dispatch(&'a Arrival<'a>),
+    /// Becomes the leader without an election, because the monmap has only one monitor.
     Standalone,
     Shutdown,
 }
 
 impl AnyElector {
+    /// Forwards `call` to the matching method of the luminous or modern elector.
     pub(in crate::mon) fn call(&mut self, view: &Surroundings<'_>, call: &ElectorCall<'_>, out: &mut Out<'_>) {
         match (self, call) {
             (Self::Luminous(elector), ElectorCall::Start) => elector.start(view, out),
@@ -70,6 +72,7 @@ impl AnyElector {
         }
     }
 
+    /// Returns whether this monitor is a candidate.
     pub const fn electing_me(&self) -> bool {
         match self {
             Self::Luminous(elector) => elector.electing_me,
@@ -77,6 +80,7 @@ impl AnyElector {
         }
     }
 
+    /// Returns the candidate that this monitor acked, if any.
     pub const fn leader_acked(&self) -> Option<Rank> {
         match self {
             Self::Luminous(elector) => elector.leader_acked,
@@ -84,6 +88,7 @@ impl AnyElector {
         }
     }
 
+    /// Returns the set of monitors that acked this one, including itself.
     pub fn voters(&self) -> RankSet {
         match self {
             Self::Luminous(elector) => elector.voters(),
@@ -91,6 +96,7 @@ impl AnyElector {
         }
     }
 
+    /// Returns the same monitors as [`Self::voters`], in the order in which their acks arrived.
     pub fn acked_me(&self) -> Vec<Rank> {
         match self {
             Self::Luminous(elector) => elector.acked_me.iter().map(|(rank, _)| *rank).collect(),

@@ -3,8 +3,11 @@
 //! A candidate proposes itself to all peers, and each monitor acks the lowest-ranked candidate that it has heard from.
 //! A candidate wins as soon as every monitor has acked it, or when its timer expires if a majority has.
 //!
-//! Ceph's quirks are reproduced on purpose: the missing `return` in PROPOSE-3, the fall-through in PROPOSE-5a, and a
-//! `leader_acked` that outlives its epoch.
+//! Three of Ceph's quirks are reproduced on purpose:
+//!
+//! * A proposer that lacks required monitor features is rejected, but may still be acked (PROPOSE-3).
+//! * A stale proposal that triggers a new election may still be acked (PROPOSE-5a).
+//! * `leader_acked` is not cleared when the epoch changes.
 
 use std::sync::Arc;
 
@@ -15,9 +18,10 @@ use super::{
 use crate::mon::message::{Election, ElectionOp};
 use crate::mon::{Branch, Features, Rank, RankSet};
 
+/// The election state of one luminous monitor.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Elector {
-    /// The election epoch, which is odd during an election, and 0 until `init` first runs.
+    /// The election epoch, which is odd during an election, and 0 until `load_epoch` first runs.
     pub epoch: u32,
     /// The stored `election_epoch`, or 0 if there is none. Writes are synchronous.
     pub stored_epoch: u32,
@@ -27,9 +31,10 @@ pub struct Elector {
     pub electing_me: bool,
     /// The monitors that acked this one, including itself, with their features, in order of arrival.
     pub acked_me: Vec<(Rank, Features)>,
-    /// The candidate that this monitor acked. An epoch bump or a bootstrap keeps it; only starting an election,
-    /// winning, or receiving a victory clears it.
+    /// The candidate that this monitor acked. Cleared only when this monitor starts an election, wins, or receives a
+    /// victory message, so it may date from an earlier epoch.
     pub leader_acked: Option<Rank>,
+    /// Whether the election timer is running.
     pub timer_armed: bool,
 }
 
@@ -46,7 +51,8 @@ impl Elector {
 
     /// START: becomes a candidate and proposes to all peers. (`Elector::call_election`)
     pub fn start(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
-        // Cannot fail: the only reachable assertion (BUMP-1) forbids lowering the epoch, which a start never does.
+        // Ignore the result: the only reachable assertion (BUMP-1) fails if the epoch decreases, and starting an
+        // election never decreases it.
         let _aborted = self.try_start(view, out);
     }
 
@@ -57,7 +63,7 @@ impl Elector {
         let (voters, majority) = (self.voters(), view.monmap.majority());
         if self.electing_me && voters.len() >= majority {
             out.path.take2(Branch::Expire1, voters, majority);
-            // A failed assertion has already been recorded as an effect.
+            // Ignore the error, because a failed assertion has already been recorded as an `Abort` effect.
             let _aborted = self.victory(view, out);
         } else if view.has_ever_joined {
             out.path.take2(Branch::Expire2a, voters, majority);
@@ -83,7 +89,8 @@ impl Elector {
         self.participating = true;
     }
 
-    /// WIN-STANDALONE: makes the only monitor in the monmap the leader. The epoch may end up odd.
+    /// WIN-STANDALONE: makes the only monitor in the monmap the leader. Unlike a normal victory, this may leave the
+    /// epoch odd.
     pub fn win_standalone(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
         self.init(out);
         if self.bump_epoch(self.epoch + 1, out).is_ok() {
@@ -99,14 +106,14 @@ impl Elector {
         cancel_timer(&mut self.timer_armed, out);
     }
 
-    // -- Procedures
+    // -- Election steps
 
-    /// INIT: loads the stored epoch, and moves past it if that election never finished.
+    /// INIT: loads the stored epoch. An odd epoch means that an election was interrupted, so it is incremented.
     fn init(&mut self, out: &mut Out<'_>) {
         self.epoch = self.stored_epoch;
         out.path.take1(Branch::Init1, self.stored_epoch);
         if self.epoch == 0 {
-            // Epoch 1 is not persisted, so every start reuses it until the first `bump_epoch`.
+            // No epoch is stored yet, so start at 1. As in Ceph, nothing is persisted until the first `bump_epoch`.
             self.epoch = 1;
             out.path.take1(Branch::Init2, self.epoch);
         } else if self.epoch % 2 == 1 {
@@ -234,7 +241,7 @@ impl Elector {
             ElectionOp::Nak { required_con } => {
                 out.path.take2(Branch::HandleNak2, required_con, message.election.mon_features);
                 out.path.take1(Branch::HandleNak3, message.from);
-                // Ceph exits without canceling the timer.
+                // Clear the flag without calling `cancel_timer`, because Ceph exits without canceling the timer.
                 self.timer_armed = false;
                 out.effect(ElectorEffect::Exit);
                 Ok(())
@@ -263,7 +270,7 @@ impl Elector {
                 out.path.take3(Branch::Propose5a, epoch, self.epoch, view.quorum);
                 out.effect(ElectorEffect::StartElection);
                 self.try_start(view, out)?;
-                // Luminous does not return here: the ranks are compared in the new round.
+                // Fall through to `compare_ranks`, as luminous does, so the proposer may be acked in the new election.
             } else {
                 out.path.take3(Branch::Propose5b, epoch, self.epoch, view.quorum);
                 return Ok(());
@@ -272,7 +279,7 @@ impl Elector {
         self.compare_ranks(view, message.from, out)
     }
 
-    /// PROPOSE-6 and 7: decides whether to ack `from`. The lower rank wins.
+    /// PROPOSE-6 and PROPOSE-7: decides whether to ack `proposer`. The lower rank wins.
     fn compare_ranks(&mut self, view: &Surroundings<'_>, from: Rank, out: &mut Out<'_>) -> ElectorResult {
         let me = view.me;
         if me < from {

@@ -1,9 +1,11 @@
-//! The interface between a monitor and its elector, and the steps that both editions share.
+//! The interface between a monitor and its elector, and the steps that the luminous and modern electors share.
 //!
-//! An elector never changes its monitor directly. It reads [`Surroundings`] and appends effects in Ceph's order, which
-//! the monitor applies afterward. Where a Ceph handler calls back into the monitor (`start_election` in PROPOSE-5a and
-//! 6b, `join_election` in BUMP), the elector appends the effect and runs its own part inline, so that the rest of the
-//! handler sees the new state.
+//! An elector never changes its monitor directly. It reads the monitor's state from [`Surroundings`], and appends
+//! effects that the monitor applies afterward, in order.
+//!
+//! In Ceph, some handlers call into the monitor, which calls back into the elector: for example, `start_election` in
+//! PROPOSE-5a. Here, the elector appends an effect for the monitor's part and runs its own part immediately, so that
+//! the rest of the handler sees the new state.
 //!
 //! | Ceph calls | [`ElectorEffect`] |
 //! |---|---|
@@ -37,14 +39,18 @@ const DEFER_EXTRA_TIMEOUT: Span = Span::from_secs(1);
 /// The monitor's state as seen by its elector, fixed for the duration of one call.
 #[derive(Clone, Copy, Debug)]
 pub struct Surroundings<'a> {
+    /// This monitor's rank.
     pub me: Rank,
     pub monmap: &'a Arc<MonMap>,
     /// The monitor's current quorum, or empty if it is out of quorum.
     pub quorum: RankSet,
     pub has_ever_joined: bool,
+    /// The features that this monitor supports.
     pub supported: Features,
+    /// The features that this monitor requires of its peers.
     pub required: Features,
     pub election_timeout: Span,
+    /// The context for the modern elector's ping handlers.
     pub watch: modern::Watch,
 }
 
@@ -53,6 +59,7 @@ pub struct Surroundings<'a> {
 pub struct Arrival<'a> {
     pub from: Rank,
     pub addr: Addr,
+    /// The sender's connection feature bits.
     pub con_features: u64,
     pub election: &'a Election,
 }
@@ -66,7 +73,8 @@ pub enum ElectorEffect {
     ValidateStore,
     /// JOIN-ELECTION: leaves the quorum and enters the electing state.
     JoinElection,
-    /// Runs the monitor's part of `Monitor::start_election`. The elector starts its own round inline.
+    /// Leaves the quorum and enters the electing state, because this elector is calling an election.
+    /// (`Monitor::start_election`)
     StartElection,
     /// BOOTSTRAP: returns to probing.
     Bootstrap,
@@ -93,11 +101,12 @@ pub enum ElectorEffect {
         to: Rank,
         ping: Ping,
     },
+    /// Starts or restarts the ping timer with the given duration.
     ArmPing(Span),
     CancelPing,
-    /// Adopts the leader's command table (HVIC-8).
+    /// Adopts the list of commands that the leader supports, which comes with its victory message (HVIC-8).
     SetLeaderCommands,
-    /// Exits the process with status 0 (HANDLE-NAK).
+    /// Exits the process with status 0, because a peer rejected this monitor as incompatible (HANDLE-NAK).
     Exit,
     /// Aborts the process, because a Ceph assertion failed.
     Abort(Branch),
@@ -122,6 +131,7 @@ pub struct Aborted;
 
 type ElectorResult<T = ()> = Result<T, Aborted>;
 
+/// Models a Ceph assertion: unless `condition` holds, records an `Abort` effect and returns an error.
 fn assert_that(condition: bool, branch: Branch, out: &mut Out<'_>) -> ElectorResult {
     if condition {
         return Ok(());
@@ -130,8 +140,8 @@ fn assert_that(condition: bool, branch: Branch, out: &mut Out<'_>) -> ElectorRes
     Err(Aborted)
 }
 
-/// DISPATCH-1 to 7: returns whether to handle the message. If the message has a newer monmap, the monitor adopts that
-/// map and bootstraps instead.
+/// Validates an election message's sender and monmap, and returns whether to handle the message (DISPATCH-1 to 7). If
+/// the message has a newer monmap, the monitor adopts that map and bootstraps instead.
 fn admit_message(
     participating: bool,
     timer_armed: &mut bool,
@@ -162,7 +172,8 @@ fn admit_message(
     false
 }
 
-/// DISPATCH-8 to 10: returns whether to drop the message because of its old epoch. Proposals always pass.
+/// Returns whether to drop the message because its epoch is old (DISPATCH-8 to 10). Proposals are never dropped here,
+/// because an old proposal can still trigger an election.
 fn is_stale(message: &Arrival<'_>, own_epoch: u32, out: &mut Out<'_>) -> bool {
     let is_proposal = message.election.op == ElectionOp::Propose;
     let stale = !is_proposal && message.election.epoch < own_epoch;

@@ -3,7 +3,8 @@
 use crate::mon::named;
 
 named! {
-    /// A message kind, in legend order. The discriminants are part of a run's rolling hash, and must not change.
+    /// A message kind. Variants are listed in the order of the on-screen legend. Do not change the discriminants,
+    /// because they are included in each simulation run's hash.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
     #[repr(u8)]
     pub enum Kind by name {
@@ -19,7 +20,7 @@ named! {
         Probe = 0 => "probe",
         /// Reports the sender's monmap, quorum and Paxos versions. (`MMonProbe`, REPLY)
         ProbeReply = 1 => "probe_reply",
-        /// Asks a peon for a promise and for its Paxos state. (`MMonPaxos`, COLLECT)
+        /// Asks a peon for its Paxos state, and to promise to reject older proposals. (`MMonPaxos`, COLLECT)
         Collect = 6 => "collect",
         /// Answers a collect with the peon's Paxos state. (`MMonPaxos`, LAST)
         Last = 7 => "last",
@@ -51,7 +52,8 @@ impl Kind {
 }
 
 named! {
-    /// A timer kind. A monitor has at most one timer of each kind. Append new variants to keep run hashes stable.
+    /// A timer kind. A monitor has at most one timer of each kind. Add new variants at the end, because the
+    /// discriminants are included in each simulation run's hash.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
     #[repr(u8)]
     pub enum Timer by name {
@@ -61,11 +63,15 @@ named! {
         Election => "election",
         /// Limits the leader's wait for replies to a collect.
         Collect => "collect",
+        /// Makes the leader renew the peons' lease.
         LeaseRenew => "lease_renew",
+        /// Limits the leader's wait for all peons to acknowledge a lease.
         LeaseAck => "lease_ack",
+        /// Limits a peon's wait for the next lease.
         LeaseTimeout => "lease_timeout",
+        /// Limits the leader's wait for all peons to accept a value.
         Accept => "accept",
-        /// Limits a synchronizing monitor's wait for its provider.
+        /// Limits a synchronizing monitor's wait for data from the peer whose store it is copying.
         Sync => "sync",
         /// Makes the modern elector check whether its peers still reply.
         Ping => "ping",

@@ -11,11 +11,12 @@ use super::tracker::ConnectionTracker;
 use crate::mon::{Addr, MonId, MonMap, Name, Rank, RankSet, Release, Strategy, Time};
 use kind::Kind;
 
+/// The feature bits that a monitor supports or requires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Features {
-    /// Connection features (bits of the messenger's handshake).
+    /// Connection feature bits, which peers exchange when they connect.
     pub con: u64,
-    /// Monitor features (kept in the monmap).
+    /// Monitor feature bits, which are stored in the monmap.
     pub mon: u64,
 }
 
@@ -29,7 +30,7 @@ pub struct Message {
     pub con_features: u64,
     /// Whether the sender is a monitor. Election messages from clients are dropped.
     pub from_monitor: bool,
-    /// Whether the session has the execute capability on `mon`.
+    /// Whether the sender is authorized to send election messages, which requires the `mon` execute capability.
     pub capable: bool,
     pub body: Body,
 }
@@ -37,21 +38,21 @@ pub struct Message {
 /// A message's payload. Each variant corresponds to a Ceph message class.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Body {
-    /// `MMonProbe`
+    /// `MMonProbe`: discovers peers and their state.
     Probe(Probe),
-    /// `MMonElection`
+    /// `MMonElection`: a proposal, ack, victory or rejection.
     Election(Election),
-    /// `MMonPaxos`
+    /// `MMonPaxos`: recovers state, commits a value, or renews a lease.
     Paxos(Paxos),
-    /// `MMonSync`
+    /// `MMonSync`: copies a store to a monitor that has fallen behind.
     Sync(SyncOp),
-    /// `MMonJoin`
+    /// `MMonJoin`: asks to be added to the monmap.
     Request(Request),
     /// `MForward`: a client's command, forwarded from a peon to the leader.
     Forward(Forward),
     /// `MRoute`: reports that the forwarded command with this transaction id, or one of its commits, has completed.
     Route(u64),
-    /// `MMonPing`
+    /// `MMonPing`: measures connectivity to a peer.
     Ping(Ping),
 }
 
@@ -110,8 +111,8 @@ pub struct Probe {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ProbeOp {
     Probe {
-        /// The sender's first Paxos version. Real monitors leave it at 0, so their probes never make a lagging receiver
-        /// bootstrap (PROBE-3).
+        /// The sender's oldest Paxos version. A receiver that is too far behind this version bootstraps (PROBE-3), but
+        /// real monitors always send 0.
         first_committed: u64,
     },
     Reply {
@@ -131,7 +132,7 @@ pub struct Election {
     /// The monitor features: the sender's in a proposal or ack, the quorum's in a victory, the required ones in a nak.
     pub mon_features: u64,
     pub monmap: Arc<MonMap>,
-    /// The fields that modern monitors add. If they are absent, the classic strategy is assumed.
+    /// The sender's release, strategy and scores. `None` from a luminous monitor, which implies the classic strategy.
     pub scoring: Option<Scoring>,
 }
 
@@ -144,12 +145,14 @@ pub struct Scoring {
     pub strategy: Strategy,
     /// The sender's live scores. (`scoring_bl`)
     pub live: ConnectionTracker,
-    /// The sender's frozen scores for this round. Only in connectivity proposals. (`sharing_bl`)
+    /// The sender's snapshot of its scores for this election round. Sent only in proposals under the connectivity
+    /// strategy. (`sharing_bl`)
     pub stable: Option<ConnectionTracker>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ping {
+    /// Whether this message answers a ping.
     pub reply: bool,
     /// The time at which the ping was sent. The reply echoes it.
     pub stamp: Time,
@@ -167,6 +170,7 @@ pub enum ElectionOp {
         commands: bool,
     },
     Nak {
+        /// The connection features that the rejected monitor must support.
         required_con: u64,
     },
 }
@@ -200,20 +204,24 @@ pub enum PaxosOp {
     Lease {
         /// The end of the lease in virtual time.
         until: Time,
-        /// The leader's clock offset. Ceph sends the expiry as a reading of that clock at `until`.
+        /// The leader's clock offset. Needed because Ceph sends the expiry as a time on the leader's wall clock.
         clock: crate::mon::ClockOffset,
     },
     LeaseAck,
 }
 
+/// A client's request that a peon forwards to the leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Forward {
+    /// The transaction id, which the reply repeats.
     pub tid: u64,
     pub request: Request,
 }
 
+/// A client's command, or a monitor's request to join.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Request {
+    /// Commits `count` values.
     Commit {
         /// The id of the first value. Later values have consecutive ids.
         first: u32,
@@ -226,18 +234,19 @@ pub enum Request {
         /// The monitor's site. `None` keeps the site that the monmap has for this address.
         site: Option<Site>,
     },
-    /// `ceph mon add`
+    /// Adds a monitor to the monmap. (`ceph mon add`)
     Add { name: Name, addr: Addr, site: Option<Site> },
-    /// `ceph mon remove`
+    /// Removes a monitor from the monmap. (`ceph mon remove`)
     Remove { name: Name },
-    /// `ceph mon set election_strategy`
+    /// Changes the election strategy. (`ceph mon set election_strategy`)
     SetStrategy(Strategy),
-    /// `ceph mon add disallowed_leader`, or `ceph mon rm disallowed_leader` if `allow` is set.
+    /// Forbids a monitor to lead, or permits it again if `allow` is set. (`ceph mon add disallowed_leader`,
+    /// `ceph mon rm disallowed_leader`)
     Disallow { name: Name, allow: bool },
-    /// `ceph mon set_new_tiebreaker`
+    /// Replaces a stretch cluster's tiebreaker. (`ceph mon set_new_tiebreaker`)
     SetTiebreaker(Name),
-    /// `ceph mon set_location`
+    /// Assigns a monitor to a site. (`ceph mon set_location`)
     SetLocation { name: Name, site: Site },
-    /// `ceph mon disable_stretch_mode`
+    /// Turns stretch mode off. (`ceph mon disable_stretch_mode`)
     DisableStretch,
 }

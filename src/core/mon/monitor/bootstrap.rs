@@ -1,4 +1,4 @@
-//! Starts a monitor, and returns it to probing, as Ceph's `Monitor::bootstrap` does.
+//! Monitor startup, and `Monitor::bootstrap`, which resets a monitor and makes it probe for peers.
 
 use std::sync::Arc;
 
@@ -22,7 +22,7 @@ impl Monitor {
             return Self::end_process(Effect::Exit, out);
         }
         if self.store.sync.in_sync {
-            // A full sync was interrupted, so the store is incomplete.
+            // Wipe the Paxos state, because an interrupted full sync left it incomplete.
             out.path.take1(Branch::PreinitSync, self.store.sync.last_committed_floor);
             self.wipe_paxos();
         }
@@ -33,7 +33,7 @@ impl Monitor {
         if let Some(scores) = self.elector.stored_scores() {
             out.path.take2(Branch::D5Load, scores.epoch, scores.version);
             if !scores.is_clean(own_rank, monitor_count) {
-                // The stored scores belong to a different monmap.
+                // Discard the stored scores, because they belong to a different monmap.
                 out.path.take2(Branch::D5Dirty, own_rank, monitor_count);
                 self.dispatch_ping(now, &PingCall::Clear, out)?;
             }
@@ -41,8 +41,8 @@ impl Monitor {
         self.bootstrap(now, out)
     }
 
-    /// Restricts the seed monmap to `mon_initial_members`, and adds any initial members that it lacks. Removed monitors
-    /// become extra probe peers.
+    /// Makes the initial monmap list exactly the monitors in `mon_initial_members`. Monitors that are dropped from the
+    /// map are still probed, through `extra_probe_peers`.
     fn apply_initial_members(&mut self, out: &mut Outcome) {
         let initial_members = self.options.mon_initial_members;
         let mut monmap = (*self.monmap).clone();
@@ -124,7 +124,7 @@ impl Monitor {
         Ok(())
     }
 
-    /// Ranks the members of a seed monmap by address, regardless of their original order.
+    /// Ranks the members of the initial (epoch 0) monmap by address, regardless of their original order.
     fn sort_seed_monmap(&mut self) {
         let mut monmap = (*self.monmap).clone();
         monmap.sort(self.edition);

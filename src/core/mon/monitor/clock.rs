@@ -9,13 +9,14 @@ impl Monitor {
         (self.paxos.lease_expire != Time::ZERO).then(|| self.paxos.lease_clock.reading(self.paxos.lease_expire))
     }
 
-    /// The virtual time at which this monitor's own clock reaches the end of its lease. `None` out of quorum, before
-    /// the first lease, during a write, and in a quorum of one, which needs no lease.
+    /// Returns the virtual time at which the lease expires according to this monitor's clock. Returns `None` out of
+    /// quorum, before the first lease, during a write, and in a quorum of one, which needs no lease.
     pub fn lease_end(&self) -> Option<Time> {
         self.lease_stamp().filter(|_| self.quorum.len() > 1).map(|timestamp| self.clock.time_of(timestamp))
     }
 
-    /// The state of the lease at `at` by this monitor's own clock, or `None` if it has no lease. (`is_lease_valid`)
+    /// Returns whether the lease is valid at `time` according to this monitor's clock, or `None` if there is no lease.
+    /// (`is_lease_valid`)
     pub fn lease_state(&self, at: Time) -> Option<LeaseState> {
         if self.quorum.len() == 1 {
             return Some(LeaseState::Valid);
@@ -23,10 +24,11 @@ impl Monitor {
         self.lease_end().map(|end| if at < end { LeaseState::Valid } else { LeaseState::Expired })
     }
 
-    /// Whether a peon holds its clients' commands back because its clock is ahead of the leader's.
+    /// Returns whether a peon must delay client commands, because its clock is ahead of the leader's and its lease is
+    /// not valid.
     ///
-    /// Ceph forwards a command only with a valid lease. The simulator applies that rule only to such a peon; other
-    /// peons forward at once, and send the command again after an election.
+    /// In Ceph, every peon needs a valid lease to forward a command. The simulator checks the lease only if the peon's
+    /// clock is ahead. Other peons forward immediately, and resend the command after an election.
     pub fn is_blocked_by_skew(&self, now: Time) -> bool {
         self.clock > self.paxos.lease_clock && self.lease_state(now) != Some(LeaseState::Valid)
     }

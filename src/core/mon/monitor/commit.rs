@@ -107,7 +107,7 @@ impl Monitor {
         Ok(())
     }
 
-    /// COMMIT-START: queues the disk write.
+    /// COMMIT-START: queues the disk write of the value that the quorum has accepted.
     fn commit_start(&mut self, out: &mut Outcome) {
         out.path.take1(Branch::CommitStart, self.store.paxos.last_committed + 1);
         let is_recovered_value = self.paxos.phase == Phase::UpdatingPrevious;
@@ -119,10 +119,10 @@ impl Monitor {
     /// COMMIT-FINISH: completes the commit after the disk write, and notifies the peons.
     pub(super) fn commit_finish(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         if !self.paxos.phase.is_writing() {
-            // `wait_for_write` has already completed this commit.
+            // Nothing to do: `wait_for_write` has already completed this commit.
             return Ok(());
         }
-        // `new_value` is always set during a write.
+        // The `else` branch is unreachable, because `new_value` is always set during a write.
         let Some(value) = self.paxos.new_value.take() else {
             return Ok(());
         };
@@ -164,7 +164,8 @@ impl Monitor {
         Ok(())
     }
 
-    /// FINISH-ROUND: makes Paxos active, queues a trim if one is due, and proposes the next value.
+    /// FINISH-ROUND: makes Paxos active, and proposes the next value. If too many versions are stored, first queues a
+    /// trim to delete the oldest.
     pub(super) fn finish_round(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         out.path.take(Branch::FinishRound);
         self.become_active(out);
@@ -174,7 +175,7 @@ impl Monitor {
             .saturating_sub(options.paxos_min)
             .min(first_committed.saturating_add(options.paxos_trim_max));
         if version_count > options.paxos_min.saturating_add(options.paxos_trim_min) && trim_to > first_committed {
-            // Ceph adds the trim to the next proposal, so it is committed before any queued value.
+            // Put the trim at the front of the queue, because Ceph includes it in the very next proposal.
             out.path.take2(Branch::FinishRoundTrim, first_committed, trim_to);
             self.paxos.proposals.push_front(Value::Trim(trim_to));
         }

@@ -11,7 +11,8 @@ use crate::mon::monmap::NameSet;
 use crate::mon::{Branch, Features, MonMap, Monitor, Rank, RankSet, State, Time, Timer};
 
 impl Monitor {
-    /// GATE: passes a message to the elector, unless the sender is unauthorized or this monitor is probing or syncing.
+    /// GATE: passes an election message to the elector. Drops it if the sender is unauthorized, or if this monitor is
+    /// probing or synchronizing.
     pub(super) fn dispatch_election(&mut self, now: Time, message: &Message, out: &mut Outcome) -> MonitorResult {
         if !message.from_monitor {
             out.path.take(Branch::Gate1);
@@ -28,7 +29,7 @@ impl Monitor {
         Ok(())
     }
 
-    /// START-ELECTION: calls an election.
+    /// START-ELECTION: leaves the quorum, and proposes this monitor as the leader.
     pub(super) fn start_election(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         self.enter_election(now, Branch::StartElection, out)?;
         self.call_elector(now, &ElectorCall::Start, out)
@@ -51,7 +52,7 @@ impl Monitor {
         self.elector.set_participating(true);
         out.path.take(Branch::Enter2);
         if self.rank.is_none() {
-            // Peers would ignore a proposal from a monitor that is not in the monmap.
+            // Skip the election, because peers ignore proposals from a monitor that is not in the monmap.
             return Ok(());
         }
         self.start_election(now, out)
@@ -72,6 +73,7 @@ impl Monitor {
         Ok(())
     }
 
+    /// Passes `call` to the elector, and applies the resulting effects. Does nothing if this monitor has no rank.
     pub(super) fn call_elector(&mut self, now: Time, call: &ElectorCall<'_>, out: &mut Outcome) -> MonitorResult {
         let Some(me) = self.rank else { return Ok(()) };
         let mut effects = std::mem::take(&mut self.effect_buffer);
@@ -104,6 +106,7 @@ impl Monitor {
         Watch::new(now, &self.monmap, self.state.in_quorum(), &self.options)
     }
 
+    /// Saves the elector's stored scores, and applies `effects` in order, stopping if one ends the process.
     fn apply_effects(&mut self, now: Time, mut effects: Vec<ElectorEffect>, out: &mut Outcome) -> MonitorResult {
         if self.store.scores.as_ref() != self.elector.stored_scores() {
             self.store.scores = self.elector.stored_scores().cloned();
@@ -118,10 +121,10 @@ impl Monitor {
         result
     }
 
-    /// Switches to `map`, and updates the elector's strategy, ranks and disallowed leaders. (`notify_new_monmap`)
+    /// Switches to `monmap`, and updates the elector's strategy, ranks and disallowed leaders. (`notify_new_monmap`)
     ///
-    /// `removed` lists the ranks removed since the previous map. If they are unknown (`None`), the scores are
-    /// discarded. If `may_elect` is set, a change in the disallowed leaders starts an election.
+    /// `removed_ranks` lists the ranks removed since the previous map. If they are unknown (`None`), the connectivity
+    /// scores are discarded. If `may_start_election` is set, a change in the disallowed leaders starts an election.
     pub(super) fn adopt_monmap(
         &mut self,
         now: Time,

@@ -18,7 +18,7 @@ impl Monitor {
             self.send_paxos(to, PaxosOp::Lease { until, clock: self.clock }, 0, out);
         }
         if self.armed(Timer::LeaseAck).is_none() {
-            // A running timer is not restarted: the timeout counts from the first lease that a peon has not acked.
+            // Start the timer only if it is not running, so that the timeout is measured from the oldest unacked lease.
             out.path.take(Branch::ExtendLease3);
             self.arm_timer(now, Timer::LeaseAck, self.lease_timeout_span(), out);
         }

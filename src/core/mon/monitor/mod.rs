@@ -73,6 +73,7 @@ pub struct DaemonSettings {
 }
 
 impl DaemonSettings {
+    /// Returns the default settings for `edition`.
     pub const fn of(edition: Edition) -> Self {
         Self { release: edition.release(), site: None, protocols: Protocols::Both }
     }
@@ -85,7 +86,7 @@ pub type Forwarder = (Addr, u64);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UnderWay {
     pub request: Request,
-    /// The value whose commit triggers the next reply.
+    /// The Paxos value that must be committed before the leader sends its next reply to this request.
     pub value: Value,
     /// The forwarding peon, or `None` if the client is connected to this monitor.
     pub by: Option<Forwarder>,
@@ -119,7 +120,9 @@ pub struct Monitor {
     pub id: MonId,
     pub name: Name,
     pub addr: Addr,
+    /// The features that this monitor supports.
     pub supported: Features,
+    /// The features that this monitor requires of its peers.
     pub required: Features,
     pub edition: Edition,
     pub options: Options,
@@ -149,19 +152,25 @@ pub struct Monitor {
     pub exited_quorum: Time,
     pub elector: AnyElector,
     pub paxos: Paxos,
+    /// The progress of copying a peer's store, or `None` if this monitor is not synchronizing.
     pub syncing: Option<Requester>,
     /// The last committed version before a full sync wiped the store. (`sync_last_committed_floor`)
     pub sync_floor: u64,
+    /// The peers that are copying this monitor's store.
     pub sync_clients: Vec<Client>,
+    /// A counter that gives each sync session a unique cookie.
     pub sync_counter: u64,
     /// Requests that are waiting for a quorum, or for a valid lease under clock skew.
     pub waiting: Vec<Request>,
     /// Requests that were forwarded to the leader and have not been answered. (`routed_requests`)
     pub routed: Vec<Forward>,
+    /// The transaction id of the most recently forwarded request.
     pub routed_tid: u64,
+    /// The requests that this monitor has accepted as the leader, but not yet committed.
     pub under_way: Vec<UnderWay>,
-    /// In stretch mode, the sites that had no quorum member when this monitor last won an election (C5).
+    /// In stretch mode, the sites that had no quorum member when this monitor last won an election.
     pub dead_sites: DeadSites,
+    /// Whether a switch to degraded stretch mode is pending.
     pub wants_degraded: bool,
     /// The pairs of quorum members that cannot reach each other. Tracked only by the leader.
     pub netsplits: Netsplits,
@@ -180,6 +189,7 @@ pub(crate) struct ProcessEnded;
 pub(crate) type MonitorResult<T = ()> = Result<T, ProcessEnded>;
 
 impl Monitor {
+    /// Creates a monitor that is not running yet. `features` holds the supported features, then the required ones.
     pub fn new(
         id: MonId,
         addr: Addr,
@@ -231,6 +241,7 @@ impl Monitor {
         }
     }
 
+    /// Returns this monitor with `settings` applied.
     pub fn with(mut self, settings: DaemonSettings) -> Self {
         self.settings = settings;
         if let Some(owner) = self.elector.modern_mut() {
@@ -254,7 +265,7 @@ impl Monitor {
     /// Handles one input at `now`. Clears `out`, then fills it with the resulting effects and branches.
     pub fn handle(&mut self, now: Time, input: Input<'_>, out: &mut Outcome) {
         out.clear();
-        // An exit or abort has already been recorded as an effect.
+        // Ignore the error, because an exit or abort has already been recorded as an effect.
         let _ended = match input {
             Input::Boot => self.boot(now, out),
             Input::Message(message) => self.dispatch(now, message, out),
@@ -267,11 +278,13 @@ impl Monitor {
         };
     }
 
-    /// Returns the rank of this monitor's address in the current monmap. `rank` is only updated on bootstrap.
+    /// Returns the rank of this monitor's address in the current monmap. This can differ from the `rank` field, which
+    /// is updated only on bootstrap.
     pub fn seat(&self) -> Option<Rank> {
         self.monmap.rank_of_addr(self.addr)
     }
 
+    /// Returns the deadline and duration of `timer`, or `None` if it is not running.
     pub const fn armed(&self, timer: Timer) -> Option<Armed> {
         self.timers[timer as usize]
     }

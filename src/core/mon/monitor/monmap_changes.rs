@@ -29,7 +29,8 @@ impl Monitor {
             }
             Request::SetStrategy(strategy) => {
                 let mut map = self.next_map(&self.newest_map(), |_| false);
-                // Stretch mode requires the connectivity strategy.
+                // Stretch mode requires the connectivity strategy, so squid and later reject this command in stretch
+                // mode.
                 if map.rules.tiebreaker.is_some() && self.settings.release >= Release::SQUID {
                     out.path.take1(Branch::RequestStretch, strategy as u32);
                     return None;
@@ -76,7 +77,8 @@ impl Monitor {
         }
     }
 
-    /// Returns the monmap with a new tiebreaker, which must not be at a data site. The old tiebreaker stays disallowed.
+    /// Returns the monmap with `name` as its tiebreaker, or `None` if that is rejected, for example because the monitor
+    /// is at a site that stores data. The old tiebreaker remains a disallowed leader.
     fn map_with_tiebreaker(&self, name: Name, out: &mut Outcome) -> Option<MonMap> {
         let mut map = self.next_map(&self.newest_map(), |_| false);
         let Some(old_tiebreaker) = map.rules.tiebreaker else {
@@ -106,6 +108,8 @@ impl Monitor {
         self.map_if_changed(map, out)
     }
 
+    /// Returns the monmap with `member` added, replacing any entry with the same name or address. Returns `None` if the
+    /// monitor is already listed, or lacks a required site.
     fn map_with_member(&self, mut member: Member, out: &mut Outcome) -> Option<MonMap> {
         let map = self.newest_map();
         let find_member = |predicate: &dyn Fn(&Member) -> bool| map.members.iter().find(|m| predicate(m)).copied();
@@ -126,6 +130,8 @@ impl Monitor {
         Some(map)
     }
 
+    /// Returns `new_map` if its rules or members differ from the newest monmap's. Always returns `None` in luminous,
+    /// whose monmap has no election rules.
     fn map_if_changed(&self, map: MonMap, out: &mut Outcome) -> Option<MonMap> {
         let strategy = map.rules.strategy as u32;
         let old_map = self.newest_map();

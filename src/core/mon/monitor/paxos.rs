@@ -55,8 +55,7 @@ impl Monitor {
         self.waiting.extend(self.under_way.drain(..).filter(|entry| entry.by.is_none()).map(|entry| entry.request));
     }
 
-    /// MON-WAITWRITE: completes the commit that is being written, and any further commit whose write starts as a
-    /// result.
+    /// MON-WAITWRITE: finishes all pending commit writes. Loops because finishing one commit can start the next.
     pub(super) fn wait_for_write(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         while self.paxos.phase.is_writing() {
             out.path.take(Branch::MonWaitWrite);
@@ -92,7 +91,7 @@ impl Monitor {
         }
         out.path.take2(Branch::PaxosGate4, envelope.source, self.leader);
         Self::assert_that(self.state == State::Leader || envelope.source == self.leader, Branch::PaxosGate4, out)?;
-        // A sender in the quorum's epoch always has a rank.
+        // The `else` branch is unreachable: a sender with the quorum's epoch always has a rank.
         let Some(from) = envelope.source else { return Ok(()) };
         match &message.op {
             PaxosOp::Collect => self.handle_collect(now, from, message, out)?,
@@ -165,7 +164,8 @@ impl Monitor {
         Ok(())
     }
 
-    /// Makes Paxos active after a round or a lease, and records the first time that this monitor joins (MON-JOINED).
+    /// Makes Paxos active. The first time that this happens with a committed monmap, also records that this monitor has
+    /// joined the cluster (MON-JOINED).
     pub(super) fn become_active(&mut self, out: &mut Outcome) {
         self.paxos.phase = Phase::Active;
         let has_committed_map = self.store.paxos.latest_map().is_some();
@@ -184,7 +184,7 @@ impl Monitor {
         }
     }
 
-    /// STORE: stores committed versions from a peer, and returns whether any were applied.
+    /// STORE: stores committed versions from a peer, and returns whether any were applied. (`Paxos::store_state`)
     pub(super) fn store_state(&mut self, share: &Share, out: &mut Outcome) -> bool {
         let last_committed = self.store.paxos.last_committed;
         let store_changed = self.store.paxos.apply(share);

@@ -1,8 +1,8 @@
 //! The modern elector's message handling and election timer. Mirrors `src/mon/Elector.cc`. Steps that are unchanged
 //! since luminous keep their luminous branch ids.
 //!
-//! The effects of `ElectionLogic` are translated in order after each call returns. This is equivalent to Ceph's inline
-//! callbacks, because no call changes the live scores after sending a message.
+//! Ceph's `ElectionLogic` calls back into the elector as it runs. Here it queues effects, which are processed after it
+//! returns. The messages are the same either way, because it never changes the connectivity scores after sending one.
 
 use std::sync::Arc;
 
@@ -30,8 +30,9 @@ pub struct Owner {
     pub release: Release,
     /// The oldest release in the latest quorum, or `None` before the first quorum.
     pub quorum_release: Option<Release>,
-    /// The monitors that may not lead. Updated on bootstrap and on a new monmap (C4).
+    /// The monitors that may not lead. Updated on bootstrap and when the monmap changes.
     pub disallowed: RankSet,
+    /// Whether the election timer is running.
     pub timer_armed: bool,
     pub pings: Pings,
     /// The monitors that acked this one, including itself, in order of arrival. Only those that are also in
@@ -41,7 +42,7 @@ pub struct Owner {
     effect_buffer: Vec<LogicEffect>,
 }
 
-/// A call into the election logic.
+/// A callback that runs one method of [`ElectionLogic`].
 type LogicCall<'a> = &'a mut dyn FnMut(&mut ElectionLogic, &LogicView, &mut LogicOut<'_>);
 
 impl Owner {
@@ -65,7 +66,7 @@ impl Owner {
         self.call_logic(view, &mut ElectionLogic::start, out);
     }
 
-    /// Handles the election timeout (TIMER-FIRE, then A-END).
+    /// Handles the election timeout. Wins with a majority, and otherwise starts over.
     pub fn expire(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
         self.timer_armed = false;
         out.path.take(Branch::TimerFire);
@@ -89,13 +90,15 @@ impl Owner {
         cancel_timer(&mut self.timer_armed, out);
     }
 
-    /// DISPATCH and B2: handles an election message. (`Elector::dispatch`)
+    /// Validates an election message, merges its connectivity scores, and passes it to its handler.
+    /// (`Elector::dispatch`)
     pub fn dispatch(&mut self, view: &Surroundings<'_>, arrival: &Arrival<'_>, out: &mut Out<'_>) {
         let _aborted = self.try_dispatch(view, arrival, out);
     }
 
     // -- Calls into the election logic
 
+    /// Runs `logic_call` on the election logic, and translates the effects that it requests.
     fn call_logic(&mut self, view: &Surroundings<'_>, call: LogicCall<'_>, out: &mut Out<'_>) {
         let rules = &view.monmap.rules;
         let tiebreaker = rules.tiebreaker;
@@ -116,6 +119,7 @@ impl Owner {
         self.effect_buffer = effects;
     }
 
+    /// Converts an effect of the election logic into effects for the monitor, such as messages and timers.
     fn translate_effect(&mut self, view: &Surroundings<'_>, effect: LogicEffect, out: &mut Out<'_>) {
         match effect {
             LogicEffect::PersistEpoch(epoch) => out.effect(ElectorEffect::PersistEpoch(epoch)),
@@ -139,13 +143,14 @@ impl Owner {
                 arm_timer(&mut self.timer_armed, view.election_timeout + DEFER_EXTRA_TIMEOUT, out);
             }
             LogicEffect::MessageVictory { epoch, quorum } => {
-                // A failed assertion has already been recorded as an effect.
+                // Ignore the error, because a failed assertion has already been recorded as an `Abort` effect.
                 let _aborted = self.message_victory(view, epoch, quorum, out);
             }
             LogicEffect::Abort(branch) => out.effect(ElectorEffect::Abort(branch)),
         }
     }
 
+    /// Sends a victory message to each peon, and makes this monitor the leader. (`Elector::message_victory`)
     fn message_victory(
         &mut self,
         view: &Surroundings<'_>,
@@ -181,6 +186,7 @@ impl Owner {
         Ok(())
     }
 
+    /// Builds the fields that only modern election messages have: the release, strategy and connectivity scores.
     fn build_scoring(&self, release: Release, frozen_scores: Option<ConnectionTracker>, out: &mut Out<'_>) -> Scoring {
         Scoring { release, strategy: self.logic.strategy, live: self.outgoing_scores(out), stable: frozen_scores }
     }
@@ -239,7 +245,7 @@ impl Owner {
                     out.path.take2(Branch::HandleNak2, required_con, message.election.mon_features);
                 }
                 out.path.take1(Branch::HandleNak3, message.from);
-                // Ceph exits without canceling the timer.
+                // Clear the flag without calling `cancel_timer`, because Ceph exits without canceling the timer.
                 self.timer_armed = false;
                 out.effect(ElectorEffect::Exit);
                 Ok(())
@@ -267,7 +273,7 @@ impl Owner {
         if lacks_features(mon_features, view.required.mon) {
             out.path.take2(Branch::B3Mon, mon_features, view.required.mon);
             nak_old_peer(view, message, Some(self.build_scoring(min_release, None, out)), out);
-            // As in luminous, Ceph lacks a `return` here.
+            // Ceph lacks a `return` here, so the rejected proposal is still handled below.
         }
         let scores = scoring.and_then(|scoring| scoring.stable.as_ref());
         out.path.take1(Branch::B3Logic, scores.is_some());

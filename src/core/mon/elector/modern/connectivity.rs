@@ -1,4 +1,5 @@
-//! The connectivity strategy: the best-connected monitor wins, according to scores that are frozen for each round.
+//! The connectivity strategy: the best-connected monitor wins. Each monitor compares candidates using a snapshot of its
+//! connectivity scores (the frozen scores), taken when the election round begins.
 
 use super::{ElectionLogic, LogicView, Out, Scores};
 use crate::mon::elector::ElectorResult;
@@ -11,7 +12,8 @@ fn beats(score: Real, rival_score: Real, has_lower_rank: bool) -> bool {
 }
 
 impl ElectionLogic {
-    /// A-SCORE: returns the total score of `rank`, or -1 if it may not lead. Uses the frozen scores if there are any.
+    /// A-SCORE: returns the total connectivity score of `rank`, or -1 if it may not lead. Uses this round's snapshot of
+    /// the scores if there is one, and otherwise the live scores.
     pub fn score(&self, view: &LogicView, rank: Option<Rank>) -> Real {
         if rank.is_some_and(|rank| view.disallowed.contains(rank)) {
             return Real::DISALLOWED;
@@ -19,6 +21,7 @@ impl ElectionLogic {
         self.stable_tracker.as_ref().unwrap_or(&self.peer_tracker).total(rank).0
     }
 
+    /// Returns the connectivity score of `rank`, and records it in the trace.
     pub(super) fn traced_score(&self, view: &LogicView, rank: Option<Rank>, out: &mut Out<'_>) -> Real {
         let score = self.score(view, rank);
         out.path.take3(Branch::AScore, rank, score, self.stable_tracker.is_some());
@@ -79,7 +82,7 @@ impl ElectionLogic {
         should_ignore
     }
 
-    /// A-CBUMP: moves to a newer epoch, and withdraws this monitor's ack if it now outscores that candidate.
+    /// A-CBUMP: moves to a newer epoch. Forgets the acked candidate if this monitor now has a higher score.
     pub(super) fn bump_epoch_in_election(&mut self, view: &LogicView, epoch: u32, out: &mut Out<'_>) -> ElectorResult {
         out.path.take2(Branch::ACbump1, epoch, self.epoch);
         out.assert_that(epoch > self.epoch, Branch::ACbump1)?;
@@ -97,6 +100,7 @@ impl ElectionLogic {
         Ok(())
     }
 
+    /// Compares the scores of this monitor, the proposer and the acked candidate, and decides whether to ack.
     fn compare_scores(&mut self, view: &LogicView, from: Rank, scores: Scores<'_>, out: &mut Out<'_>) -> ElectorResult {
         let (me, leader_acked) = (view.me, self.leader_acked);
         let my_score = self.traced_score(view, Some(me), out);
@@ -134,8 +138,10 @@ impl ElectionLogic {
         }
     }
 
-    /// A-CONN-7b: handles a proposer that outscores the already acked `leader`. Switches the vote if the proposer also
-    /// wins by the scores that `leader` sent. Otherwise starts a new round if it wins by the live scores.
+    /// A-CONN-7b: handles a proposer with a higher score than `leader`, the candidate that this monitor already acked.
+    ///
+    /// If the scores that `leader` sent also favor the proposer, switches the vote. Otherwise, starts a new round if
+    /// this monitor's live scores favor the proposer.
     fn consider_vote_switch(
         &mut self,
         view: &LogicView,
@@ -144,10 +150,10 @@ impl ElectionLogic {
         scores: Scores<'_>,
         out: &mut Out<'_>,
     ) -> ElectorResult {
-        // These raw totals ignore the list of disallowed leaders.
+        // Unlike `score`, read the totals directly, without replacing a disallowed leader's score with -1.
         let total_scores = |tracker: &ConnectionTracker| (tracker.total(Some(from)).0, tracker.total(Some(leader)).0);
         let Some((from_score, leader_score)) = self.leader_tracker.as_ref().map(total_scores) else {
-            // An acked candidate has always sent its scores. Without them, Ceph would crash here.
+            // Abort, as Ceph would crash here. This should be unreachable: acking a candidate saves its scores.
             return out.assert_that(false, Branch::AConn7b1);
         };
         if beats(from_score, leader_score, from < leader) {
@@ -164,7 +170,8 @@ impl ElectionLogic {
         Ok(())
     }
 
-    /// Acks `from` and saves the scores from its proposal. Aborts at `branch` if there are none, as Ceph would crash.
+    /// Acks `from` and saves the scores from its proposal. If the proposal has no scores, Ceph would crash, so this
+    /// reports a failed assertion at `abort_branch`.
     fn defer_with_scores(
         &mut self,
         view: &LogicView,

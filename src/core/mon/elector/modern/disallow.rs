@@ -19,7 +19,7 @@ impl ElectionLogic {
         let (me, leader_acked, disallowed) = (view.me, self.leader_acked, view.disallowed);
         let (self_allowed, proposer_allowed) = (!disallowed.contains(me), !disallowed.contains(from));
         let self_wins = self_allowed && (me < from || !proposer_allowed);
-        // A disallowed monitor is never acked, so comparing ranks with the acked candidate is enough.
+        // There is no need to check whether `leader_acked` may lead, because a disallowed monitor is never acked.
         let proposer_wins =
             proposer_allowed && (me > from || !self_allowed) && leader_acked.is_none_or(|leader| leader >= from);
         if self_wins {

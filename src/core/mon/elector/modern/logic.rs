@@ -10,7 +10,7 @@ use crate::mon::{Branch, Rank, RankSet, Strategy};
 pub struct Store {
     /// The stored `election_epoch`, or 0 if there is none.
     pub epoch: u32,
-    /// The stored `connectivity_scores`, before decoding.
+    /// The stored `connectivity_scores`, or `None` if they have never been written.
     pub scores: Option<ConnectionTracker>,
 }
 
@@ -18,10 +18,10 @@ pub struct Store {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ElectionLogic {
     pub strategy: Strategy,
-    /// The score advantage that another leader must have before a proposal from outside the quorum starts an election.
-    /// (`mon_elector_ignore_propose_margin`)
+    /// The margin by which the best score must exceed that of this monitor's last vote. Below it, a peon ignores
+    /// proposals from outside the quorum. (`mon_elector_ignore_propose_margin`)
     pub ignore_propose_margin: Real,
-    /// The election epoch, which is odd during an election, and 0 until `init` first runs.
+    /// The election epoch, which is odd during an election, and 0 until `load_epoch` first runs.
     pub epoch: u32,
     /// The state that survives a restart.
     pub store: Store,
@@ -29,23 +29,25 @@ pub struct ElectionLogic {
     pub last_election_winner: Option<Rank>,
     /// This monitor's vote in the last finished election, or `None` if it lost without acking a candidate.
     pub last_voted_for: Option<Rank>,
+    /// Whether this monitor takes part in elections. False after `quorum exit`.
     pub participating: bool,
     /// Whether this monitor is a candidate.
     pub electing_me: bool,
+    /// The monitors that acked this one, including itself.
     pub acked_me: RankSet,
     /// The candidate that this monitor acked. `bump_epoch` does not clear it, so it can be stale.
     pub leader_acked: Option<Rank>,
-    /// The live connectivity scores, which `Owner` updates from pings and from peers' reports.
+    /// The live connectivity scores, which the elector updates from pings and from peers' reports.
     pub peer_tracker: ConnectionTracker,
-    /// The scores frozen for the current round. (`stable_peer_tracker`)
+    /// A snapshot of `peer_tracker`, so that scores stay fixed during an election round. (`stable_peer_tracker`)
     pub stable_tracker: Option<ConnectionTracker>,
     /// The scores sent by the acked candidate. (`leader_peer_tracker`)
     pub leader_tracker: Option<ConnectionTracker>,
 }
 
 impl ElectionLogic {
-    /// Creates the logic for a newly started process. The live scores come from `store`, or from `default_tracker` if
-    /// none are stored. The persist interval always comes from `default_tracker`.
+    /// Creates the election state of a newly started monitor. Restores the connectivity scores from `store`, or uses
+    /// `default_tracker` if none are stored. `persist_interval` always comes from `default_tracker`.
     pub fn new(
         strategy: Strategy,
         ignore_propose_margin: Real,
@@ -77,7 +79,7 @@ impl ElectionLogic {
 
     /// A-START: becomes a candidate and proposes to all peers. (`ElectionLogic::start`)
     pub fn start(&mut self, view: &LogicView, out: &mut Out<'_>) {
-        // The entry points can ignore errors, because a failed assertion has already been recorded as an effect.
+        // Ignore the error, because a failed assertion has already been recorded as an `Abort` effect.
         let _aborted = self.try_start(view, out);
     }
 
@@ -120,8 +122,8 @@ impl ElectionLogic {
         self.try_receive_claim(view, from, epoch, out).unwrap_or(false)
     }
 
-    /// A-STANDALONE: advances the epoch for the only monitor in the monmap, which leads without an election. The epoch
-    /// may end up odd. (`ElectionLogic::declare_standalone_victory`)
+    /// A-STANDALONE: advances the epoch for the only monitor in the monmap, which leads without an election. Unlike a
+    /// normal victory, this may leave the epoch odd. (`ElectionLogic::declare_standalone_victory`)
     pub fn declare_standalone_victory(&mut self, view: &LogicView, out: &mut Out<'_>) {
         out.path.take2(Branch::AStandalone, view.monitors, view.me);
         if out.assert_that(view.monitors == 1 && view.me == Rank(0), Branch::AStandalone).is_ok() {
@@ -135,9 +137,9 @@ impl ElectionLogic {
         self.store.scores = Some(self.peer_tracker.clone());
     }
 
-    // -- Procedures
+    // -- Election steps
 
-    /// Returns the next epoch. As in Ceph, it wraps on overflow, which fails the assertion in A-BUMP-1.
+    /// Returns the next epoch. As in Ceph, it wraps to 0 on overflow, which makes `bump_epoch` abort.
     const fn next_epoch(&self) -> u32 {
         self.epoch.wrapping_add(1)
     }
@@ -148,11 +150,12 @@ impl ElectionLogic {
         out.effect(LogicEffect::PersistEpoch(self.epoch));
     }
 
+    /// Loads the stored epoch. An odd epoch means that an election was interrupted, so it is incremented.
     fn init(&mut self, out: &mut Out<'_>) {
         self.epoch = self.store.epoch;
         out.path.take1(Branch::AInit1, self.epoch);
         if self.epoch == 0 {
-            // Epoch 1 is not persisted, so every start reuses it until the first `bump_epoch`.
+            // No epoch is stored yet, so start at 1. As in Ceph, nothing is persisted until the first `bump_epoch`.
             self.epoch = 1;
             out.path.take1(Branch::AInit2, self.epoch);
         } else if self.epoch % 2 == 1 {
@@ -164,6 +167,7 @@ impl ElectionLogic {
         }
     }
 
+    /// Moves to `epoch`, which ends this monitor's quorum membership and candidacy.
     pub(super) fn bump_epoch(&mut self, epoch: u32, out: &mut Out<'_>) -> ElectorResult {
         out.path.take2(Branch::ABump1, self.epoch, epoch);
         out.assert_that(self.epoch <= epoch, Branch::ABump1)?;
@@ -194,6 +198,7 @@ impl ElectionLogic {
         out.path.take(Branch::AClear);
     }
 
+    /// Takes a new snapshot of the connectivity scores for the current election round.
     pub(super) fn reset_stable_tracker(&mut self, out: &mut Out<'_>) {
         self.stable_tracker = Some(self.peer_tracker.clone());
         out.path.take(Branch::AStable);
@@ -235,12 +240,13 @@ impl ElectionLogic {
         Ok(())
     }
 
-    /// Asks the monitor to run its part of `Monitor::start_election`, and then starts a new round inline.
+    /// Asks the monitor to leave its quorum, and starts a new election. (`Monitor::start_election`)
     pub(super) fn trigger_new_election(&mut self, view: &LogicView, out: &mut Out<'_>) -> ElectorResult {
         out.effect(LogicEffect::TriggerNewElection);
         self.try_start(view, out)
     }
 
+    /// Acks `candidate`, and gives up this monitor's own candidacy.
     pub(super) fn defer(&mut self, candidate: Rank, view: &LogicView, out: &mut Out<'_>) -> ElectorResult {
         let may_lead = match self.strategy {
             Strategy::Classic => candidate < view.me,
@@ -280,7 +286,7 @@ impl ElectionLogic {
     }
 
     /// A-PREFIX: checks a proposal's epoch for the classic and disallow strategies. Returns true if the proposal is
-    /// stale and needs no further handling.
+    /// stale and needs no further handling. (`ElectionLogic::propose_classic_prefix`)
     pub(super) fn propose_classic_prefix(
         &mut self,
         view: &LogicView,
@@ -346,7 +352,7 @@ impl ElectionLogic {
         self.last_election_winner = Some(from);
         self.last_voted_for = self.leader_acked;
         out.path.take2(Branch::AClaim2, self.last_election_winner, self.last_voted_for);
-        // Ceph clears this state even if it rejects the claim.
+        // Clear the election state even if the victory is rejected below, as Ceph does.
         self.clear_live_election_state(out);
         if !victory_makes_sense {
             out.path.take3(Branch::AClaim3, from, epoch, self.epoch);

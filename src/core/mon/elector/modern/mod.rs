@@ -43,17 +43,19 @@ named! {
     }
 }
 
-/// The scores that came with a proposal.
+/// The connectivity scores in a proposal, or `None` if it has none.
 type Scores<'a> = Option<&'a ConnectionTracker>;
 
 /// The monitor's state as seen by the election logic, fixed for the duration of one call.
 #[derive(Clone, Copy, Debug)]
 pub struct LogicView {
+    /// This monitor's rank.
     pub me: Rank,
     /// The number of monitors in the monmap. (`paxos_size`)
     pub monitors: usize,
     /// The monitor's current quorum, or empty if it is out of quorum. (`is_current_member`)
     pub quorum: RankSet,
+    /// Whether this monitor has ever been in a quorum.
     pub ever_participated: bool,
     /// The monitors that may not lead. (`get_disallowed_leaders`)
     pub disallowed: RankSet,
@@ -72,13 +74,13 @@ pub enum LogicEffect {
     ValidateStore,
     /// Reports a new epoch, so that the monitor leaves its quorum and enters the electing state.
     NotifyBumpEpoch,
-    /// Runs the monitor's part of `Monitor::start_election`. `ElectionLogic` starts its own round inline.
+    /// Makes the monitor leave its quorum, because `ElectionLogic` is calling an election. (`Monitor::start_election`)
     TriggerNewElection,
     /// BOOTSTRAP: returns to probing.
     ResetElection,
     ProposeToPeers {
         epoch: u32,
-        /// The scores frozen for this round, as the receiver decodes them. Only for the connectivity strategy.
+        /// The snapshot of the connectivity scores to send. `None` unless the strategy is connectivity.
         scores: Option<ConnectionTracker>,
     },
     /// Begins a candidacy: records this monitor's features and starts the election timer. (`_start`)
@@ -88,6 +90,7 @@ pub enum LogicEffect {
         to: Rank,
         epoch: u32,
     },
+    /// Announces this monitor's victory to the quorum. (`message_victory`)
     MessageVictory {
         epoch: u32,
         quorum: RankSet,
@@ -108,6 +111,7 @@ impl Out<'_> {
         self.effects.push(effect);
     }
 
+    /// Models a Ceph assertion: unless `condition` holds, records an `Abort` effect and returns an error.
     fn assert_that(&mut self, condition: bool, branch: Branch) -> ElectorResult {
         if condition {
             return Ok(());

@@ -18,14 +18,17 @@ const MIN_PING_INTERVAL: Span = Span::from_ms(10);
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Watch {
     pub now: Time,
+    /// The number of monitors in the monmap.
     pub monitors: usize,
     pub in_quorum: bool,
+    /// How long a peer may go without replying before it is considered dead.
     timeout: Span,
+    /// The time between checks of a live peer.
     interval: Span,
 }
 
 impl Watch {
-    /// Captures the context for a call at `now`.
+    /// Creates the ping handlers' context from the monitor's state at `now`.
     pub fn new(now: Time, monmap: &MonMap, in_quorum: bool, options: &Options) -> Self {
         let timeout = options.mon_elector_ping_timeout;
         let interval = Span(timeout.0 / options.mon_elector_ping_divisor.max(1));
@@ -33,10 +36,12 @@ impl Watch {
     }
 }
 
-/// A call from the monitor that concerns pings or scores.
+/// An event that the monitor passes to the elector's ping handlers.
 #[derive(Clone, Copy, Debug)]
 pub enum PingCall<'a> {
+    /// The elector should start pinging this peer.
     Begin(Rank),
+    /// The ping timer fired.
     Timer,
     /// A ping or a reply arrived. The rank is `None` if the sender is not in the monmap.
     Message(Option<Rank>, &'a Ping),
@@ -54,21 +59,26 @@ pub enum PingCall<'a> {
     Clear,
 }
 
+/// The timestamps of the latest pings to one peer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct PingTimes {
-    /// The time up to which the link has been scored, normally that of the last answered ping. (`peer_acked_ping`)
+    /// The send time of the last ping that the peer answered. Also reset when pinging begins, and whenever the link is
+    /// reported dead. (`peer_acked_ping`)
     last_acked: Option<Time>,
     /// The time of the last ping sent to the peer. (`peer_sent_ping`)
     last_sent: Option<Time>,
 }
 
+/// A pending check of whether a peer still replies to pings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct ScheduledCheck {
     deadline: Time,
     peer: Rank,
+    /// Whether the peer was considered dead when the check was scheduled.
     is_dead: bool,
 }
 
+/// The state of a monitor's pings to its peers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Pings {
     /// The peers that are being pinged. (`live_pinging`)
@@ -78,7 +88,7 @@ pub struct Pings {
     /// The peers to start pinging once this monitor joins a quorum. (`pending_pings`)
     pub pending: RankSet,
     peers: Vec<PingTimes>,
-    /// Ceph's per-peer timers, in the order in which they were set.
+    /// The pending checks, in the order in which they were scheduled. Each models one of Ceph's per-peer timers.
     checks: Vec<ScheduledCheck>,
     timer_deadline: Option<Time>,
     /// The monitor features of the latest quorum, or 0 if this process has not been in one.
@@ -99,6 +109,7 @@ impl Pings {
 }
 
 impl Owner {
+    /// Handles one ping event, and then reschedules the ping timer.
     pub fn ping(&mut self, context: &Watch, call: &PingCall<'_>, out: &mut Out<'_>) {
         match *call {
             PingCall::Begin(peer) => self.begin_peer_ping(context, peer, out),
@@ -171,7 +182,7 @@ impl Owner {
         self.logic.persist_scores();
     }
 
-    /// D3: merges the newer reports from another monitor's scores.
+    /// Merges another monitor's connectivity scores into this monitor's, keeping the newer version of each report.
     pub(super) fn merge_scores(&mut self, scores: &ConnectionTracker, out: &mut Out<'_>) -> Merge {
         let merge = self.logic.peer_tracker.receive_peer_report(scores);
         if merge == Merge::default() {
@@ -186,7 +197,7 @@ impl Owner {
         merge
     }
 
-    /// Returns this monitor's scores as a receiver would decode them.
+    /// Returns the connectivity scores to put in a message, as they would be after Ceph encodes and decodes them.
     pub(super) fn outgoing_scores(&self, out: &mut Out<'_>) -> ConnectionTracker {
         let tracker = &self.logic.peer_tracker;
         if let Some(rank) = tracker.rank
@@ -203,9 +214,11 @@ impl Owner {
             return;
         }
         let features = self.pings.quorum_features;
-        // Before 18.2.8, 19.2.4 and 20.2.0, Ceph drops these pings, so after a cold start no peer is pinged until the
-        // next probe. The simulator queues them in every release, because its initial cold start stands in for a
-        // long-running cluster. In the recordings of 16.2.15, such a cluster pings all peers.
+        // Postpone pinging until this monitor has joined its first quorum.
+        //
+        // Before 18.2.8, 19.2.4 and 20.2.0, Ceph drops these pings instead, so a new cluster sends none until the next
+        // probe. That is not simulated, because a run represents a long-running cluster, which pings all peers (as
+        // recorded on 16.2.15).
         if features == 0 && !context.in_quorum {
             out.path.take1(Branch::B9Pending, peer);
             self.pings.pending.insert(peer);
@@ -220,14 +233,15 @@ impl Owner {
         self.report_connection(peer, Span::ZERO, true, out);
         self.pings.live.insert(peer);
         self.pings.dead.remove(peer);
-        // Ceph reads the clock again to send the ping, so `last_acked` is slightly earlier than `last_sent`. If they
-        // were equal, the first check (B9-CHECK-3) would treat the ping as answered.
+        // Set `last_acked` just before `last_sent`, as happens in Ceph, which reads the clock twice. If they were
+        // equal, `check_live_peer` would treat the first ping as answered.
         self.pings.times_mut(peer).last_acked = Some(Time(context.now.0.saturating_sub(1)));
         if self.send_peer_ping(context, peer, out) {
             self.pings.schedule_check(context.now + context.interval, peer, false);
         }
     }
 
+    /// Pings `peer`. Returns false, and stops pinging it, if its rank is no longer in the monmap.
     fn send_peer_ping(&mut self, context: &Watch, peer: Rank, out: &mut Out<'_>) -> bool {
         if peer.index() >= context.monitors {
             out.path.take1(Branch::B9Gone, peer);
@@ -260,6 +274,7 @@ impl Owner {
         }
     }
 
+    /// Marks `peer` as dead if it has timed out, or pings it again if it has replied. (`Elector::ping_check`)
     fn ping_check(&mut self, context: &Watch, peer: Rank, out: &mut Out<'_>) {
         if !self.pings.live.contains(peer) && !self.pings.dead.contains(peer) {
             out.path.take1(Branch::B9CheckStop, peer);
@@ -286,6 +301,7 @@ impl Owner {
         self.pings.schedule_check(context.now + context.interval, peer, false);
     }
 
+    /// Stops pinging `peer`, and schedules the check that lowers its score. (`Elector::begin_dead_ping`)
     fn begin_dead_ping(&mut self, context: &Watch, peer: Rank, out: &mut Out<'_>) {
         if self.pings.dead.contains(peer) {
             out.path.take1(Branch::B9StillDead, peer);
@@ -297,7 +313,7 @@ impl Owner {
         self.pings.schedule_check(context.now + context.timeout, peer, true);
     }
 
-    /// Lowers a dead peer's score. The peer is not pinged again until a message arrives from it.
+    /// Lowers a dead peer's score. The peer is not pinged again until a message arrives from it. (`Elector::dead_ping`)
     fn dead_ping(&mut self, context: &Watch, peer: Rank, out: &mut Out<'_>) {
         if !self.pings.dead.contains(peer) {
             out.path.take1(Branch::B9DeadStop, peer);
@@ -322,7 +338,7 @@ impl Owner {
         self.begin_peer_ping(context, from, out);
         self.merge_scores(&ping.scores, out);
         if !ping.reply {
-            // An incoming ping does not count as a reply: both ends of a link send their own pings.
+            // Reply without scoring the link. Only replies to this monitor's own pings show that the link works.
             out.path.take1(Branch::B9Answer, from);
             self.send_ping(from, true, ping.stamp, out);
             return;
@@ -349,12 +365,14 @@ impl Owner {
 
     // -- Rank changes
 
-    /// C3: removes `ranks` from the scores and the ping state, highest first.
+    /// Removes `ranks` from the scores and the ping state. Starts with the highest, because each removal renumbers the
+    /// ranks above it.
     fn remove_ranks(&mut self, context: &Watch, ranks: RankSet, new_rank: Option<Rank>, out: &mut Out<'_>) {
         let Some(new_rank) = new_rank else { return };
         let (release_asserts_rank, old_rank) = (self.release < Release::TENTACLE, self.logic.peer_tracker.rank);
         for removed in (0..64).rev().map(Rank).filter(|rank| ranks.contains(*rank)) {
-            // Skip this monitor's own rank: its entry was replaced, and the next bootstrap handles the rank change.
+            // Never remove this monitor's own rank. It is listed only if its monmap entry was replaced, and the next
+            // bootstrap handles that change.
             let own_rank = if release_asserts_rank { self.logic.peer_tracker.rank } else { old_rank };
             if own_rank == Some(removed) {
                 continue;
@@ -381,8 +399,8 @@ impl Owner {
         }
     }
 
-    /// Shifts the live and dead peers above `removed` down by one rank. A peer whose new rank is already in the same
-    /// set inherits that rank's scheduled checks. Timestamps are not shifted.
+    /// Renumbers the live and dead peers above `removed_rank` to close the gap. Scheduled checks and ping timestamps
+    /// are not renumbered, so a peer can inherit those of its new rank.
     fn shift_ranks_down(&mut self, context: &Watch, removed: Rank, out: &mut Out<'_>) {
         let last_rank = context.monitors as u8;
         for old_rank in (removed.0 + 1..=last_rank).map(Rank) {

@@ -5,7 +5,7 @@ use crate::mon::decision::Path;
 use crate::mon::tracker::{ConnectionTracker, Real};
 use crate::mon::{Branch, Rank, RankSet, Strategy};
 
-/// Returns the view of rank 1 in a full quorum of three, with no disallowed leaders.
+/// Returns the monitor state for rank 1 in a full quorum of three, with no disallowed leaders.
 fn rank_1_view() -> LogicView {
     LogicView {
         me: Rank(1),
@@ -102,7 +102,7 @@ fn connectivity_aborts_without_scores() {
     let mut without_vote = new_logic(Strategy::Connectivity, 3);
     assert_eq!(propose(&mut without_vote, 0, None), [defer_to(0), LogicEffect::Abort(Branch::AConn7a)]);
 
-    // Switching to rank 2 requires the scores that the acked candidate sent.
+    // Switching the vote from rank 0 to rank 2 aborts unless both candidates have sent their scores.
     let mut no_scores = new_logic(Strategy::Connectivity, 3);
     no_scores.peer_tracker = scores_favoring_rank_2();
     no_scores.leader_acked = Some(Rank(0));
