@@ -1,4 +1,4 @@
-//! Renders styled text, message icons and provenance marks as yew nodes.
+//! Renders styled text, message icons, and the icons for observed, inferred and unknown facts as yew nodes.
 
 use monscope_core::mon::State;
 use monscope_core::view::Known;

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::svg::line;
 use crate::page::state::{Pace, PageHandle, use_page, use_run_at};
 
-/// Renders the verdict, followed by the current note if `has_notes` is set.
+/// Renders the headline, followed by the story's current note if `has_notes` is set.
 pub fn view_with_note(page: &PageHandle, has_notes: bool) -> Html {
     html! {
         <div class="verdict" part="verdict">

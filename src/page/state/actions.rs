@@ -135,7 +135,7 @@ impl PageHandle {
         self.load(scenario, at, false);
     }
 
-    /// Like [`Self::show`], but stays paused if the page was asked not to play automatically.
+    /// Like [`Self::open_playing`], but stays paused if autoplay is disabled.
     pub fn open(&self, scenario: Scenario, at: Time) {
         self.load(scenario, at, !self.run.is_autoplay_disabled());
     }
@@ -151,7 +151,7 @@ impl PageHandle {
         self.dispatch(Change::RunLoaded);
     }
 
-    /// Returns the label for restoring the previous run, which [`Self::undo`] does once this run has no actions left.
+    /// Returns the label of the "Back to" button, which restores the previous run, or `None` if there is no such run.
     pub fn previous_run_label(&self) -> Option<String> {
         self.run.with_previous(|scenario| {
             let title = title(scenario, self.lang);

@@ -83,11 +83,12 @@ impl Submission {
 }
 
 pub struct OpenCase {
+    /// The files that were diagnosed.
     pub evidence: Shared<Submission>,
     pub case: Case,
     /// The original recording and the anonymized one.
     recordings: [Option<Rc<Recording>>; 2],
-    /// Whether a reload would lose the case, although this page normally stores it.
+    /// Whether saving the case to session storage failed, so that a reload would lose it.
     pub is_unsaved: bool,
 }
 
@@ -122,12 +123,13 @@ pub struct CaseState {
     pub is_anonymous: bool,
     /// The label of the simulation that was started last, and the run's load count at that time.
     pub simulation: Option<(String, u32)>,
-    /// Set while a loaded document has yet to be checked for evidence. The value is whether to keep showing its run.
+    /// `Some` while a newly loaded document has not been checked for an imported cluster. `Some(true)` means that the
+    /// page keeps showing the run instead of switching to the report.
     pub unexamined_document: Option<bool>,
     /// The text of the loaded document, unless only part of it could be parsed.
     pub document_text: Option<Rc<str>>,
-    /// The cluster keys of scenarios derived from evidence. Kept when the case closes, because the scenarios remain
-    /// usable.
+    /// The `cluster_key` of every scenario derived from evidence. Kept when the case closes, so that those scenarios
+    /// are still recognized as containing real data.
     pub derived_keys: Vec<String>,
     /// Changes when the player gets the case's scenario, so that an open Share dialog renders its link again.
     scenario_load_count: u32,
@@ -135,8 +137,8 @@ pub struct CaseState {
 
 #[derive(Clone, PartialEq)]
 pub enum CaseChange {
-    /// The player has loaded a document from a URL or from the element. `keeps_run` is set if a specific time was
-    /// requested, so that the run should stay in view.
+    /// The player has loaded a document from a URL or from the element. `stays_in_run_view` is set if a specific time
+    /// was requested, in which case the report must not open.
     DocumentLoaded {
         keeps_run: bool,
         text: Option<Rc<str>>,
@@ -155,7 +157,7 @@ pub enum CaseChange {
     Method(Method),
     Anonymize(bool),
     Simulate(String, u32),
-    /// A restored scenario with this key was made from evidence.
+    /// Records that the scenario with this cluster key was derived from evidence.
     MarkDerived(String),
     Close,
     Reopen,
@@ -188,8 +190,8 @@ impl CaseState {
                     self.is_anonymous = false;
                 }
                 self.derived_keys.extend(open.case.named.keys.iter().chain(&open.case.anonymous.keys).cloned());
-                // Keep the simulation label only for a restored case, which is loaded after the simulation derived from
-                // it.
+                // A new case invalidates the simulation's label, unless the case was just restored after a reload: the
+                // simulation then belongs to it.
                 self.simulation = self.simulation.take().filter(|_| open.evidence.is_restored);
                 self.open = Some(open);
             }
@@ -254,6 +256,7 @@ impl CaseState {
         self.chosen_method.or_else(|| Some(self.open.as_ref()?.case.method)).unwrap_or_default()
     }
 
+    /// Returns the original or the anonymized version of the open case, as the user has chosen.
     pub fn variant(&self) -> Option<&Variant> {
         let case = &self.open.as_ref()?.case;
         Some(if self.is_anonymous { &case.anonymous } else { &case.named })

@@ -77,6 +77,7 @@ pub enum Dialog {
     Help,
     Share,
     Embed,
+    /// The manual's section about a branch of the election code.
     Reference(Branch),
 }
 
@@ -142,7 +143,7 @@ pub struct UiState {
     pub parts: VisibleParts,
     /// The id of the open panel, or empty for the first one.
     pub tab: &'static str,
-    /// The failed monitors of the case that is selected in the What if panel.
+    /// The monitors that fail in the row selected in the What if panel.
     pub failed_mons: Vec<MonId>,
 
     pub is_dragging: bool,
@@ -169,6 +170,7 @@ pub struct UiState {
     pub editor: EditorHandle,
 }
 
+/// An update to [`UiState`].
 #[derive(Clone, PartialEq)]
 pub enum Change {
     /// Activates a tool, or deactivates it if it is already active.
@@ -352,7 +354,7 @@ impl UiState {
         THEMES[index.map_or(0, |index| index + 1) % THEMES.len()].0
     }
 
-    /// The name of the sheet that covers the panels.
+    /// Returns the name of the open Settings or Experiments sheet, which covers the panels.
     pub fn sheet(&self) -> Option<&'static str> {
         self.shows_settings.then_some("settings").or(self.experiment.map(|_| "experiments"))
     }

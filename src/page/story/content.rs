@@ -1,4 +1,4 @@
-//! The scrolling part of the story: the note, question, verdicts or task.
+//! The scrolling part of the story panel: a note, a question, feedback on an answer, or a task.
 
 use monscope_core::internal::task_summary;
 use monscope_core::lesson::{AnswerLabel, Command, Lesson, Phase, TaskStatus, Verdict, answer_labels};
@@ -136,8 +136,8 @@ fn answered_question(page: &PageHandle, position: &StoryPosition, ask_index: usi
     }
 }
 
-/// Renders the verdicts that are due and, separately, the explanations for questions that were revealed without an
-/// answer. The explanations are long, and must not push the note out of view.
+/// Returns the feedback for the questions whose outcome has now occurred, and the explanations for those that the
+/// learner skipped. The latter are returned separately so that they can go below the note, because they are long.
 fn render_verdicts(page: &PageHandle) -> (Html, Html) {
     let due_verdicts: Vec<(Verdict, bool)> = page.run.story().with_lesson(|lesson, player| {
         let verdict = |ask_index| {

@@ -12,7 +12,7 @@ use crate::page::browser::{SizeObserver, prefers_reduced_motion, scroll_into_vie
 use crate::page::state::PageHandle;
 use crate::page::widgets::focus;
 
-/// How long a lesson plays before it skips to the next step. Some runs take minutes.
+/// Maximum time to play toward a lesson's next step before skipping to it, because the wait could take minutes.
 const MAX_STEP_PLAYBACK_MS: u32 = 15_000;
 
 /// Sends the commands that need no user input: going to a lesson's first step, starting a loop, and advancing on a

@@ -37,7 +37,7 @@ pub struct Highlights {
     pub picked: Vec<MonId>,
 }
 
-/// A shared handle to the cluster drawing of a run.
+/// A shared handle to the drawing of a cluster, whose monitors are arranged in a ring.
 #[derive(Clone)]
 pub struct Ring(Rc<RingInner>);
 
@@ -62,7 +62,7 @@ struct RingInner {
     size: Cell<(f32, f32)>,
     /// Whether the headline is beside or above the ring, rather than overlapping it.
     is_unobstructed: Cell<bool>,
-    /// Whether the ring is in a figure, where monitors and links are not interactive.
+    /// Whether the ring belongs to a `<mon-figure>`, where monitors and links are not interactive.
     is_figure: Cell<bool>,
     /// Keeps the repaint and resize callbacks registered for the lifetime of the ring.
     observers: RefCell<Option<Observers>>,
@@ -72,7 +72,7 @@ type Observers = (Subscription, Option<SizeObserver>);
 
 struct DrawState {
     canvas: Canvas,
-    /// The width of the page's font relative to the core's table of character widths.
+    /// The ratio of actual text widths in the page's font to the widths that the layout code estimates.
     text_scale: f32,
     /// The animated content of the current frame.
     frame: Moving,
@@ -88,6 +88,7 @@ struct DrawState {
     on_partition: Callback<Option<PartitionControls>>,
 }
 
+/// The inputs of the layout. It is recomputed only when they change.
 #[derive(Clone, PartialEq)]
 struct LayoutKey {
     room: Room,
@@ -272,7 +273,7 @@ impl RingInner {
         if self.size.get().0 <= 0.0 {
             return;
         }
-        // The redraw count is part of the key, because countdowns advance between events.
+        // Include the redraw count in `version`, so that countdowns are redrawn even if no event has occurred.
         let version = (run.with_source(|source| source.version()), scene.now, run.revision().redraws);
         if state.drawn_version != Some(version) {
             state.drawn_version = Some(version);
@@ -342,7 +343,7 @@ impl RingInner {
                 monitor.prepare_slide((position.x, position.y));
             }
         }
-        // An animation restarts only if its name changes, so two identical ones alternate.
+        // Alternate between two identical CSS animations, because an animation restarts only when its name changes.
         let is_odd = self.element.get_attribute("data-slide").is_some_and(|parity| parity == "odd");
         set_attr(&self.element, "data-slide", if is_odd { "even" } else { "odd" });
     }

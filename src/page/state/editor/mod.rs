@@ -53,7 +53,7 @@ struct EditorState {
     last_search_load_count: Cell<Option<u32>>,
 }
 
-/// An open draft. It stays open while a story or a report replaces its run.
+/// The draft being edited. It is kept while the page temporarily shows a story or a report instead.
 struct Session {
     draft: Draft,
     /// The run's load count when this draft was loaded. A different count means that the run was replaced.
@@ -92,7 +92,7 @@ impl EditorHandle {
         self.0.is_unsaved.get()
     }
 
-    /// Whether the open draft must not outlive the tab.
+    /// Whether the open draft contains data from a real cluster, and so may be saved only in session storage.
     pub fn is_private(&self) -> bool {
         self.0.session.borrow().as_ref().is_some_and(|session| session.is_private)
     }
@@ -109,7 +109,7 @@ impl EditorHandle {
 }
 
 impl PageHandle {
-    /// Reads the draft, if the run is playing it.
+    /// Calls `read` with the open draft. Returns `None` unless the current run was loaded from that draft.
     pub fn with_draft<T>(&self, read: impl FnOnce(&Draft) -> T) -> Option<T> {
         let (session, load_count) = (self.editor.0.session.borrow(), self.run.first().revision().loads);
         session.as_ref().filter(|session| session.load_count == load_count).map(|session| read(&session.draft))

@@ -1,4 +1,4 @@
-//! Decides which draft belongs to the run, and moves between the editor and a story.
+//! Finds the draft that matches the current run, and switches between editing and previewing it.
 
 use monscope_core::internal::{Draft, Strings, playable_scenario};
 use monscope_core::mon::Time;
@@ -112,7 +112,8 @@ impl PageHandle {
         session.as_ref().is_some_and(|session| self.run.with_player(|player| session.describes(player.scenario())))
     }
 
-    /// Links a restored run to its draft. If no draft matches, closes the open draft, unless the run simulates a fix.
+    /// Opens the saved draft that matches a restored run. If none matches, closes the open draft, unless the run is a
+    /// simulation started from a diagnosis.
     fn link_run_to_draft(&self) {
         // Never link a built-in run to a draft, so that its behavior does not depend on the saved drafts.
         let is_built_in = self.is_default_sandbox() || self.run.with_player(Player::built_in).is_some();
@@ -135,7 +136,8 @@ impl PageHandle {
             return true;
         }
         let (drafts, run_hash) = (self.editor.drafts(), fingerprint(&playable_scenario(&scenario)));
-        // For the default cluster, consider only the latest draft, so that an older one cannot take its place.
+        // Many drafts may match the default sandbox cluster. Consider only the latest, so that an old one is not
+        // reopened.
         let candidates = drafts.iter().take(if self.is_default_sandbox() { 1 } else { drafts.len() });
         // Prefer a link's own text to another tab's draft of the same run, whose comments or questions may differ.
         let is_overridden = |saved: &SavedDraft| {

@@ -37,7 +37,7 @@ impl RunHandle {
         self.0.first().map_or_else(|| self.clone(), Self)
     }
 
-    /// The run that is shown beside this one now.
+    /// Returns the second run, if one is currently shown beside this run.
     pub fn second(&self) -> Option<Self> {
         self.0.second().filter(|_| self.comparison(|_| ()).is_some())
     }

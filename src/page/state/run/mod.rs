@@ -1,6 +1,7 @@
 //! The simulation or recording that a page shows, with its playback state and caches.
 //!
-//! The run lives outside yew. The frame loop advances it and notifies its subscribers, each at its own [`Pace`].
+//! The run's state is stored outside yew. The frame loop advances it, and notifies each subscriber at its
+//! [`UpdateRate`].
 
 mod comparison;
 mod phases;
@@ -45,9 +46,9 @@ impl PartialEq for RunHandle {
 /// Change counters, for use as cache keys and with [`use_run`].
 #[derive(Clone, Copy, Default, PartialEq)]
 pub struct Revision {
-    /// Counts actions, overlay changes and seeks, after which cached results may be outdated.
+    /// Incremented by every action, overlay change and seek, any of which can invalidate cached results.
     pub history: u32,
-    /// Counts jumps in time, including undo and loads. The events that they skip are not reported.
+    /// Incremented by every jump in time, including undo and loads, so that listeners can ignore the skipped events.
     pub seeks: u32,
     /// Counts loaded scenarios.
     pub loads: u32,
@@ -57,7 +58,7 @@ pub struct Revision {
     pub commands: u32,
     /// Counts redraws: one after each command, and several per second during playback.
     pub redraws: u32,
-    /// The last event that the log shows as having happened.
+    /// The id of the latest event shown in the Log panel, which can lag behind playback.
     pub last_logged: u32,
     /// The event to explain if none is selected. Commands update it; playback does not.
     pub explained_event: Option<EventId>,
@@ -66,13 +67,15 @@ pub struct Revision {
 struct RunState {
     weak_self: Weak<Self>,
     role: ComparisonRole,
+    /// Rebuilds the second run. A no-op in a run created by `without_comparison`.
     comparison_updater: Cell<fn(&Self)>,
     player: RefCell<Player>,
     /// The run's phases, computed on first use.
     phases: RefCell<Option<Phases>>,
     /// The recording that is shown instead of the player.
     recording: RefCell<Option<Rc<Recording>>>,
-    /// Plays `recording`. It is a trait object so that its code is left out of the figure's wasm.
+    /// Plays `recording`. Using a trait object lets the linker drop the replay code from `<mon-figure>`, which never
+    /// uses it.
     replay: RefCell<Option<Box<dyn Source>>>,
     playback: Rc<Playback>,
     /// Set by `autoplay=0`.
@@ -88,7 +91,7 @@ struct RunState {
     story: story::StoryState,
     /// The runs that were replaced, oldest first.
     previous_runs: RefCell<Vec<previous::PreviousRun>>,
-    /// A seek that is too long for one frame.
+    /// A seek in progress that is spread over several frames.
     background_seek: RefCell<Option<seek::BackgroundSeek>>,
     export_progress: Cell<Option<u8>>,
     cached_scene: RefCell<Option<(u64, Rc<Scene>)>>,
@@ -526,7 +529,7 @@ impl PlaybackTarget for RunState {
             return self.after_seek();
         }
         if in_steps {
-            // This frame stays on screen for a while, so all text must match it.
+            // In stepped playback a frame stays on screen for a while, so update all the text to match it.
             return self.after_command();
         }
         let has_new_event = self.version() != self.drawn_version.get();

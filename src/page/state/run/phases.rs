@@ -1,4 +1,4 @@
-//! The phases of the run, and playback that follows them.
+//! Playback and seeking by election phase.
 
 use monscope_core::internal::{Phases, stop_playback_at};
 use monscope_core::mon::{MonId, Span, Time};
@@ -7,7 +7,7 @@ use monscope_core::view::Direction;
 
 use super::{RunHandle, RunState};
 
-/// Length of the final part of a steady phase that plays in real time when playing to a stop. The rest is
+/// How long playback runs in real time before a steady phase ends or a stop is reached. Earlier idle time is
 /// fast-forwarded.
 const REAL_TIME_LEAD_IN: Span = Span::from_secs(2);
 
@@ -30,7 +30,7 @@ impl RunHandle {
         }
     }
 
-    /// In a partition, makes the phases describe the side of `monitor`.
+    /// During a network partition, shows the phases of the side that contains `monitor`.
     pub fn follow_side(&self, monitor: MonId) {
         self.0.with_phases_mut(|_, phases| phases.follow(Some(monitor)));
         self.0.after_command();
@@ -70,7 +70,7 @@ impl RunHandle {
 }
 
 impl RunState {
-    /// Keeps the next frame from passing `stop`. Returns whether a steady phase should be fast-forwarded.
+    /// Makes playback stop at `stop_time`. Returns whether enough of the current phase remains to fast-forward it.
     pub(super) fn prepare_stop(&self, stop: Time) -> bool {
         self.with_phases_mut(|player, phases| {
             stop_playback_at(player, stop);

@@ -41,7 +41,8 @@ pub(super) trait PlaybackTarget {
 #[derive(Default)]
 pub(super) struct Playback {
     pub clock: RefCell<Clock>,
-    /// Whether `clock` drives a simulation. Otherwise `phase_clock` does, and only the speed of `clock` applies.
+    /// Whether playback follows real time, using `clock`. Otherwise `phase_clock` paces it by election phase, at the
+    /// speed set in `clock`.
     pub is_real_time: Cell<bool>,
     pub phase_clock: RefCell<PhaseClock>,
     pub is_playing: Cell<bool>,

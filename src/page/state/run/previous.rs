@@ -31,7 +31,7 @@ impl RunHandle {
         self.load(scenario);
     }
 
-    /// Remembers a run as if it had just been replaced.
+    /// Adds a run to the history, so that the user can return to it.
     pub fn push_previous(&self, scenario: Scenario, moment: (Time, Option<u32>), was_playing: bool) {
         let lesson_bookmark = String::new();
         self.0.push_previous_run(PreviousRun {

@@ -52,7 +52,7 @@ impl StoryHandle<'_> {
         self.run.0.has_questions()
     }
 
-    /// Whether the page shows a story or lesson, including one that the user has left by acting.
+    /// Whether the page shows a story or lesson, even if the user has departed from it by applying an action.
     pub fn is_shown(&self) -> bool {
         self.run.first().0.has_story()
     }
@@ -223,7 +223,7 @@ impl RunState {
         next_loop
     }
 
-    /// Arms and returns the story's next stop. Called before each frame.
+    /// Makes the player stop at the story's next note or question, and returns that time. Called before each frame.
     pub(super) fn next_story_stop(&self) -> Option<Time> {
         self.story.frame_start.set(self.player.borrow().now());
         let after = self.note_pauses_start().filter(|_| self.has_story()).unwrap_or(Time(u64::MAX));

@@ -51,8 +51,8 @@ impl RunState {
     }
 }
 
-/// Returns the selected value, and renders the component again when it changes. The selector runs at [`Pace::Text`],
-/// so it should be cheap. Most components select a field of [`RunHandle::revision`].
+/// Returns the selected value, and renders the component again when it changes. The selector runs at
+/// [`UpdateRate::Text`], so it should be cheap. Most components select a field of [`RunHandle::revision`].
 #[hook]
 pub fn use_run<T>(run: &RunHandle, select: fn(&RunHandle) -> T) -> T
 where
@@ -61,7 +61,7 @@ where
     use_run_at(Pace::Text, run, select)
 }
 
-/// Like [`use_run`], but runs the selector at the given pace.
+/// Like [`use_run`], but runs the selector at the given rate.
 #[hook]
 pub fn use_run_at<T, F>(pace: Pace, run: &RunHandle, select: F) -> T
 where
