@@ -9,14 +9,15 @@ use crate::diagnosis::Cause;
 use crate::input::observation::Fact;
 use crate::text::{Phrase, Said, Strings};
 
+/// How many monitor failures the current quorum can survive.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Tolerance {
-    /// The quorum tolerates the loss of this many monitors, whichever they are, if the links between peons work. Status
-    /// output does not show those links.
+    /// The quorum survives the loss of any monitors, up to this number. This assumes that the peons can reach each
+    /// other, which status output does not show.
     Any(usize),
     /// The quorum is a bare majority, but a monitor outside it may be able to replace a member.
     NoSpareInQuorum,
-    /// The number of members beyond a majority. The input does not show which monitors may lead.
+    /// The quorum has this many members more than a majority needs, but the input does not show which of them may lead.
     SpareMembers(usize),
     /// The leader does not have the lowest rank in the quorum, and the input does not show why.
     UnknownRules,
@@ -40,8 +41,8 @@ impl Tolerance {
         if failures.flat_map(|(_, detection)| &detection.monitors).any(|name| quorum.contains(name)) {
             return None;
         }
-        // The quorum may still grow unless all absent monitors are stopped: a monitor that is cut off only from the
-        // leader rejoins when the leader stops.
+        // Unless all absent monitors are known to be stopped, assume that one may still join. For example, a monitor
+        // that is cut off only from the leader rejoins when that leader stops.
         let absent = cluster.monitors.iter().filter(|it| !quorum.contains(it.name));
         let stopped_count = absent.filter(|it| it.is_stopped() && cluster.is_member(it.name) == Some(true)).count();
         let may_grow = quorum.members.len() + stopped_count < size;
@@ -76,6 +77,7 @@ impl Tolerance {
         })
     }
 
+    /// Finds the members whose loss would leave no eligible leader that can reach a majority.
     fn find_critical_members(
         members: &[String],
         eligible: &[&str],
@@ -99,8 +101,8 @@ impl Tolerance {
         matches!(self, Self::Any(1..) | Self::SpareMembers(_))
     }
 
-    /// Whether a simulation would mislead, because the imported cluster has no broken links and may have a guessed
-    /// strategy.
+    /// Whether simulating this cluster could give a wrong tolerance. The simulation omits broken links, and may have to
+    /// guess the election strategy.
     pub(crate) const fn would_simulation_mislead(&self) -> bool {
         matches!(self, Self::Critical { .. } | Self::Doubtful | Self::UnknownRules)
     }

@@ -1,4 +1,4 @@
-//! The first line of a report: whether there is a quorum.
+//! Builds the first line of a report, which says whether the cluster has a quorum.
 
 use serde::Serialize;
 
@@ -15,7 +15,7 @@ use crate::text::{Phrase, Said, Strings};
 #[non_exhaustive]
 pub struct QuorumSummary {
     pub state: QuorumState,
-    /// `headline` and `detail` together.
+    /// The full summary: the headline, followed by any detail.
     pub text: String,
     /// The quorum's members. Empty unless the state is `shown` and the input lists them.
     pub members: Vec<String>,

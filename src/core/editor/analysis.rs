@@ -11,17 +11,19 @@ use crate::scenario::syntax::{Node, Value};
 use crate::scenario::{Origin, Scenario};
 use crate::text::Said;
 
+/// The result of parsing the editor's text: the runnable scenario, and any errors and warnings.
 #[derive(Default)]
 pub struct Analysis {
-    /// The scenario without the skipped lines. `None` if the text cannot run at all.
+    /// The scenario parsed from the valid lines. `None` if the text cannot run at all.
     pub scenario: Option<Scenario>,
     pub problems: Vec<EditorProblem>,
     /// Remarks on a scenario that is valid, but may not do what its author intends.
     pub warnings: Vec<Said>,
+    /// The indexes of the lines that were left out of the scenario because of errors.
     pub skipped: BTreeSet<usize>,
     /// Whether the text contains a secret key, or was imported from a real cluster.
     pub is_sensitive: bool,
-    /// The line of each of the scenario's expectations.
+    /// The line index of each `expect` statement, sorted by the expectation's time.
     pub(super) expectation_lines: Vec<usize>,
     /// The time and line of each action, note and question, sorted by time.
     lines_by_time: Vec<(Time, usize)>,
@@ -77,6 +79,7 @@ fn sorted_by_time(mut lines: Vec<(Time, usize)>) -> Vec<(Time, usize)> {
     lines
 }
 
+/// Returns the time and line index of each item in the list named `key`.
 fn timed_lines(parent: &Value, key: &str) -> Vec<(Time, usize)> {
     let read_time_us = |node: Node<'_>| node.get("at_ms").or_else(|| node.get("by_ms"))?.as_number()?.scaled(1_000);
     list_items(parent, key)

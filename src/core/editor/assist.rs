@@ -55,7 +55,7 @@ pub fn highlight(line: &str) -> Vec<(Range<usize>, TokenRole)> {
 /// The words that can replace the one being typed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Completion {
-    /// The index of the line.
+    /// The zero-based index of the line that contains the caret.
     pub line: usize,
     /// The byte range of the partly typed word.
     pub range: Range<usize>,
@@ -80,7 +80,7 @@ impl Completion {
     }
 }
 
-/// The time in the line that contains the caret.
+/// Parses the time from the line that contains the caret, such as `5s` in `at 5s kill a`.
 pub fn time_at_caret(text: &str, caret: usize) -> Option<Time> {
     lines::time_of(lines::with_offsets(text).find(|(offset, line)| caret <= offset + line.len())?.1)
 }

@@ -4,12 +4,13 @@ use super::Draft;
 use crate::mon::Time;
 use crate::player::{Met, Player};
 
-/// The check gives up after this many steps of the simulation.
+/// Maximum number of simulation steps before the check gives up.
 const MAX_STEPS: usize = 2_000_000;
 
 /// An incremental check of a draft's expectations, so that a long scenario does not block the caller.
 pub struct ExpectationCheck {
     player: Player,
+    /// The time of the last expectation.
     end: Time,
     steps_taken: usize,
 }
@@ -27,7 +28,7 @@ impl ExpectationCheck {
                 return true;
             }
             if self.player.next_at().is_none_or(|next| next > self.end) {
-                // An expectation is decided once its time has passed.
+                // Advance just past the end, because an expectation gets its result only after its time has passed.
                 self.player.advance_to(Time(self.end.0 + 1));
                 return true;
             }

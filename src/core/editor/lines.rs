@@ -30,7 +30,7 @@ pub(super) fn time_of(line: &str) -> Option<Time> {
     parse_time(line.split('"').next()?.split_whitespace().nth(time_word_index)?).map(Time)
 }
 
-/// The bytes of a line between its indentation and its comment.
+/// Returns the byte range of a line without its indentation and trailing comment.
 pub(super) fn code_range(line: &str) -> Range<usize> {
     let comment = highlight_tokens(line).pop().filter(|(_, role)| *role == TokenRole::Comment);
     let code = line[..comment.map_or(line.len(), |(range, _)| range.start)].trim_end();
@@ -63,7 +63,7 @@ pub(super) fn remove_last(text: &str, target: &str) -> String {
     lines.join("\n")
 }
 
-/// Rewrites the settings that differ between two scenarios. A replaced line keeps its comment.
+/// Updates the setting lines in `text` that differ between `old` and `new`. Trailing comments are kept.
 pub(super) fn with_settings(text: &str, old: &Scenario, new: &Scenario) -> String {
     let (old, mut new) = (setting_lines_by_name(old), setting_lines_by_name(new));
     let changed_names: Vec<String> =

@@ -28,6 +28,7 @@ pub struct Draft {
     insertions: Vec<Insertion>,
 }
 
+/// A user action that was written into the text, recorded so that it can be undone.
 struct Insertion {
     action: Scripted,
     /// Each inserted line, and how often it occurred in the text right after insertion. A lower count later means that
@@ -152,15 +153,16 @@ impl Draft {
     }
 }
 
-/// Returns the scenario as the editor plays it. A question would hide the rest of the run, so each is replaced by the
-/// actions of its correct answer.
+/// Returns the scenario to play in the editor. Each quiz question is replaced by the actions of its correct answer,
+/// because an unanswered question would hide the rest of the run.
 pub fn playable_scenario(scenario: &Scenario) -> Scenario {
     let mut run = Scenario { script: scenario.plain().script, asks: Vec::new(), ..scenario.clone() };
     run.lesson.questions.clear();
     run
 }
 
-/// Returns the time for a new line: the current time, rounded up as coarsely as possible without reaching an event.
+/// Returns the time to write in a new line: the current time, rounded up to 100, 10 or 1 ms. Uses the largest unit that
+/// keeps the result before the next event.
 pub fn rounded_now(player: &Player) -> Time {
     let candidates = [100_000, 10_000, 1_000].map(|unit_us| Time(player.now().0.next_multiple_of(unit_us)));
     candidates.into_iter().find(|at| player.next_at().is_none_or(|next| *at < next)).unwrap_or(player.now())

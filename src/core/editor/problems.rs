@@ -12,7 +12,7 @@ use crate::text::{Arg, Phrase, Said, Strings};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EditorProblem {
-    /// The index of the line. `None` if the error is about the whole text.
+    /// The zero-based index of the line with the error. `None` if the error is about the whole text.
     pub line: Option<usize>,
     /// The bytes of the text to underline.
     pub range: Range<usize>,

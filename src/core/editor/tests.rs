@@ -164,7 +164,6 @@ const SAMPLE_LINES: &[&str] = &[
 enum EditorStep {
     AddLine(Index, &'static str),
     DeleteLine(Index),
-    /// Replaces one character.
     Type(Index, &'static str),
     Fix,
     Seek(u64),
@@ -260,7 +259,8 @@ proptest! {
         for step in steps {
             apply_step(step, &mut draft, &mut now);
             prop_assert_eq!(parse(&draft.text).is_ok(), draft.analysis.problems.is_empty(), "{}", draft.text);
-            // The shared text must pass the strict parser, which the CLI and the custom elements use.
+            // Text for links and exports must pass the strict parser, because the CLI and the custom elements use that
+            // parser.
             let shared = parse(&draft.valid_text()).expect("the shared text is valid");
             prop_assert_eq!(&playable_scenario(&shared), draft.run());
             prop_assert!(player_at(&shared, now).events() == player_at(draft.run(), now).events(), "{}", draft.text);

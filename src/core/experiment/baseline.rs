@@ -68,7 +68,7 @@ impl Baseline {
         }
     }
 
-    /// The scenario that replays [`Self::simulate`].
+    /// Returns a scenario that reproduces the run of [`Self::simulate`] with these actions.
     pub fn document(&self, actions: &[(Span, Action)]) -> Scenario {
         let to_script_entry = |(delay, action): &(Span, Action)| Scripted {
             at: self.at() + *delay,
@@ -79,9 +79,9 @@ impl Baseline {
     }
 }
 
-/// Returns the time at which an imported cluster reaches the state in Ceph's status output, and its leader. The
-/// simulation has to hold an election first, so this lowers the stored epochs to make that election end in the reported
-/// epoch.
+/// Adjusts an imported scenario to match Ceph's status output, and returns when its quorum has settled and who leads
+/// it. The simulation must hold an election first, so the stored epochs are lowered to make that election end in the
+/// reported epoch.
 ///
 /// Returns `None` if the cluster has no quorum, was not imported, or is from a saved run, which is already adjusted.
 pub fn as_printed(scenario: &mut Scenario) -> Option<(Time, MonId)> {

@@ -12,7 +12,8 @@ use crate::text::{Phrase, Said, Strings};
 /// at slightly different times.
 const MIN_DIFFERENCE_DURATION: Span = Span::from_secs(1);
 
-/// Maximum events per run when searching for the first difference. The search blocks the page's main thread.
+/// Maximum events per run when searching for the first difference. Kept low, because the search blocks the page's main
+/// thread.
 const MAX_EVENTS: u32 = 300_000;
 
 /// A player's run paired with a second run, with the time of their first difference and any warnings.
@@ -20,8 +21,10 @@ const MAX_EVENTS: u32 = 300_000;
 pub struct Comparison {
     /// The player's scenario, with all its actions so far.
     first: Scenario,
+    /// The scenario with the changes from its `compare` lines applied.
     second: Scenario,
-    /// The recording that replaces `second`. Empty if it cannot be parsed.
+    /// A recording of real monitors to compare with, instead of simulating `second`. Has no events if it could not be
+    /// parsed.
     real_run: Option<RealRun>,
     /// The time after which the runs are no longer compared.
     cutoff: Option<Time>,
@@ -31,7 +34,8 @@ pub struct Comparison {
 }
 
 impl Comparison {
-    /// Returns `None` if the player's scenario is not a comparison.
+    /// Creates the comparison that the player's scenario describes, or returns `None` if it has no valid `compare`
+    /// lines.
     pub fn of(player: &Player) -> Option<Self> {
         if player.scenario().compare.is_empty() {
             return None;
@@ -61,7 +65,7 @@ impl Comparison {
         &self.second
     }
 
-    /// Whether the runs are compared at this time.
+    /// Whether `at` is within the period in which the runs are compared.
     pub fn includes(&self, at: Time) -> bool {
         self.cutoff.is_none_or(|until| at <= until)
     }
@@ -86,8 +90,8 @@ impl Comparison {
         self.first_difference
     }
 
-    /// Returns the action for the first run that applies `action` to both runs. If `uses_second_ids` is set, `action`
-    /// refers to the second run's monitors.
+    /// Checks that both runs can perform `action`, and returns it with the first run's monitor ids. Set
+    /// `uses_second_ids` if `action` has the second run's ids.
     ///
     /// # Errors
     /// Fails if only one of the runs can perform the action.
@@ -104,7 +108,8 @@ impl Comparison {
 
         let mut mapped_action = action.clone();
         match &mut mapped_action {
-            // The second run adapts a partition to its own monitors.
+            // Drop monitors that the first run lacks instead of failing, because the second run adapts a partition to
+            // its own monitors.
             Action::Partition { groups, .. } => {
                 groups.iter_mut().for_each(|group| group.retain(|mon| index_in(&self.first, *mon).is_some()));
             }

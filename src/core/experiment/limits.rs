@@ -12,6 +12,7 @@ const MAX_SIMULATED_SECONDS: u64 = 1_000_000_000;
 /// Maximum number of events in one run. This bounds the delay before a job notices that it was canceled.
 pub(super) const MAX_EVENTS_PER_RUN: u32 = 20_000_000;
 
+/// Checks that `run_count` runs, each simulated up to `until`, are within the limits.
 pub(super) fn check(runs: u64, until: Time) -> Result<(), Said> {
     if runs == 0 || runs > MAX_RUNS.into() {
         return Err(Phrase::ExperimentRuns.with("runs", runs).with("most", u64::from(MAX_RUNS)));

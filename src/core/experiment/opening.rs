@@ -6,7 +6,7 @@ use crate::player::lead_in::LeadIn;
 use crate::scenario::Scenario;
 
 const SECOND_US: u64 = 1_000_000;
-/// How long before a run's first action playback starts.
+/// The time between the start of playback and the run's first action.
 const LEAD_IN: Span = Span::from_secs(1);
 
 /// Returns the time at which playback starts: after the initial election, unless the scenario is a lesson or a story

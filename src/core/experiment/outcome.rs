@@ -3,7 +3,7 @@
 use crate::mon::{MonId, Span};
 use crate::sim::World;
 
-/// The result of a run so far. Startup is left out, unless the cluster has never had a quorum.
+/// The metrics of a run so far. They exclude the cluster's startup, unless it has never formed a quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Outcome {
     /// The leader of the working quorum, or `None` if map updates are blocked.

@@ -35,7 +35,8 @@ impl GoalPreset {
     pub fn spec(self) -> SearchSpec {
         match self {
             Self::TwoLeaders => SearchSpec::new("two_leaders"),
-            // Seven elections are more than the default of three faults can cause by restarts alone.
+            // Require seven elections, so that restarts alone cannot reach the goal within the default limit of three
+            // faults.
             Self::RepeatedElections => SearchSpec::new("all_up elections >= 7 from 60s to 120s"),
             // Allow only one cut link. Other faults reach this goal trivially: a restarted or isolated monitor is not
             // in the quorum.

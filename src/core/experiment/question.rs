@@ -1,4 +1,5 @@
-//! Suggests faults for Compare and Sweep to add when a scenario has none, and thus no recovery to measure.
+//! Suggests faults to add to a scenario that has none, so that the Compare and Sweep experiments have a recovery to
+//! measure.
 
 use super::settle::{STARTUP_TIMEOUT, SettlingRun, live_monitors};
 use super::simulation::Simulation;
@@ -13,7 +14,7 @@ const FAULT_TIME_GRANULARITY: Span = Span::from_secs(10);
 pub enum FaultQuestionKind {
     LeaderCrash,
     BrokenLink,
-    /// One crash more than the cluster tolerates.
+    /// Just enough monitors crash that the rest cannot form a majority.
     LostMajority,
 }
 

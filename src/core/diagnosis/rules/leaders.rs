@@ -1,4 +1,4 @@
-//! Election settings that make the quorum depend on one monitor.
+//! Detects election settings that allow only one quorum member to be the leader.
 
 use super::Confidence::Observed;
 use super::steps::step;

@@ -1,4 +1,4 @@
-//! Planned changes: restarts, membership and election settings.
+//! Rules that report planned changes: restarts, added or removed monitors, and new election settings.
 
 use super::Confidence::Observed;
 use super::Severity::Note;

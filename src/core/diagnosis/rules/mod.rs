@@ -93,38 +93,45 @@ impl Severity {
     }
 }
 
+/// Describes how to detect one cause, and how to report it.
 pub(super) struct Rule {
     pub cause: Cause,
     pub severity: Severity,
     pub role: Role,
-    /// Whether the rule also applies to a monitor that already has an explanation, because both faults must be fixed.
+    /// Whether to run this rule even if an earlier rule has explained why the monitor is out of quorum. Set for faults
+    /// that need their own fix.
     is_independent: bool,
     detector: Detector,
     pub title: Phrase,
     /// The title for several monitors. If it is set, identical detections are merged into one finding.
     pub plural_title: Option<Phrase>,
+    /// The sentence that describes the likely cause.
     pub likely: Option<Phrase>,
     pub steps: &'static [Step],
-    /// The incidents in the timeline that a finding of this rule accounts for.
+    /// The kinds of logged incident that this rule's cause can produce.
     pub explains: &'static [Kind],
     /// The ids of the story and the lesson that explain the cause.
     pub learn_more: Option<(&'static str, &'static str)>,
 }
 
+/// The purpose that a rule's findings serve in the report.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Role {
-    /// One of Ceph's health checks, which precede other findings of the same severity.
+    /// A failing Ceph health check. Listed before other findings of the same severity.
     HealthCheck,
     /// The reason why a monitor is out of quorum.
     Explanation,
-    /// A finding that is reported in addition to any explanation.
+    /// A finding that is reported whether or not another rule explains why the monitor is out of quorum.
     Remark,
 }
 
+/// How a rule finds its matches.
 enum Detector {
     /// Matches a monitor that has logged one of these messages and has not recovered since.
     Messages(&'static [Message]),
+    /// A function that is called for each monitor.
     Monitor(for<'a> fn(&Context<'a, '_>, &Monitor<'a>) -> Option<Detection<'a>>),
+    /// A function that is called once for the whole cluster.
     Cluster(for<'a> fn(&Context<'a, '_>) -> Vec<Detection<'a>>),
 }
 
@@ -145,7 +152,7 @@ impl Rule {
         }
     }
 
-    /// Creates a rule for a warning that is reported in addition to any explanation.
+    /// Creates a warning rule, which runs even if an earlier rule has explained why the monitor is out of quorum.
     const fn warning(cause: Cause, title: Phrase, detector: Detector, steps: &'static [Step]) -> Self {
         Self::new(cause, title, detector, steps).severity(Severity::Warning).role(Role::Remark)
     }
@@ -190,7 +197,7 @@ pub(super) struct Detection<'a> {
     pub template_args: Vec<(&'static str, Arg)>,
     /// When the monitor was last seen. Fills the `{time}` placeholder, in the report's time zone.
     pub last_seen: Option<Instant>,
-    /// Sentences that precede the likely cause.
+    /// Extra sentences that the report prints before the likely cause.
     pub remarks: Vec<Said>,
     /// Overrides the rule's severity.
     severity: Option<Severity>,
@@ -224,6 +231,7 @@ impl<'a> Detection<'a> {
         (!evidence.is_empty()).then(|| Self::new(vec![monitor.name], confidence, evidence))
     }
 
+    /// Sets the value of the `{name}` placeholder in the finding's text.
     fn with(mut self, name: &'static str, value: impl Into<Arg>) -> Self {
         self.template_args.push((name, value.into()));
         self
@@ -253,18 +261,19 @@ impl<'a> Detection<'a> {
 
 pub(super) type Match<'a> = (&'static Rule, Detection<'a>);
 
-/// The cluster, and what earlier rules have found in it.
+/// The input to a detector: the cluster, and the matches of the rules that have already run.
 struct Context<'a, 'b> {
     cluster: &'b Cluster<'a>,
     matches: &'b [Match<'a>],
 }
 
 impl Context<'_, '_> {
+    /// Whether an earlier rule has found why the named monitor is out of quorum.
     fn is_explained(&self, name: &str) -> bool {
         self.matches.iter().any(|(rule, it)| rule.role == Role::Explanation && it.monitors.contains(&name))
     }
 
-    /// Whether a finding already shows a message of this kind.
+    /// Whether an earlier finding has a message of this kind in its evidence.
     fn cites_message(&self, kind: Message) -> bool {
         self.matches.iter().any(|(_, detection)| detection.evidence.iter().any(|it| it.is(kind)))
     }
@@ -304,7 +313,8 @@ pub(super) fn apply<'a>(cluster: &Cluster<'a>) -> Vec<Match<'a>> {
             Detector::Monitor(detect) => monitors.filter_map(|monitor| detect(&context, monitor)).collect(),
             Detector::Cluster(detect) => detect(&context),
         };
-        // Drop the unnamed monitor's detection: standard error repeats a monitor's log lines without its name.
+        // If a named monitor also matched, drop the unnamed match as a duplicate: stderr repeats a monitor's log lines
+        // without its name.
         if detections.len() > 1 {
             detections.retain(|detection| detection.monitors != [""]);
         }

@@ -155,9 +155,11 @@ fn links_from_probes<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
     detections
 }
 
+/// Finds broken links among the incidents that were inferred from the logs.
 fn links_from_timeline<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
-    // Under the connectivity strategy, both ends of a broken link can be in the quorum.
+    // If Ceph reports a netsplit without naming the monitors, keep even links that look repaired: under the
+    // connectivity strategy, both ends of a broken link can be in the quorum.
     let mut cited_evidence = context.matches.iter().flat_map(|(_, it)| &it.evidence);
     let has_unnamed_split = cited_evidence.any(|it| it.is_netsplit()) && !context.has_found(&[Cause::Netsplit]);
     let detect = |incident: &'a Observation| {
@@ -167,7 +169,8 @@ fn links_from_timeline<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
             cluster.observations.iter().filter(|it| matches!(it.fact, Fact::Election(_)) && it.is_after(incident));
         let is_repaired = later_elections.next_back().is_some_and(includes_both_ends)
             || cluster.quorum().is_some_and(|it| includes_both_ends(it.observation));
-        // Without an ongoing storm, the link is only a suspect: the monitor at one end may have been stopped since.
+        // Lower the confidence if the repeated elections have ended, because one of the two monitors may have been
+        // stopped since.
         let confidence = if cluster.verdict.storm.is_empty() { Possible } else { Inferred };
         (has_unnamed_split || !is_repaired).then(|| {
             link_detection([a, b], confidence, vec![incident]).with_evidence(cluster.verdict.storm.last().copied())
@@ -209,7 +212,8 @@ fn links_from_storm<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
     ]
 }
 
-/// Whether the status output was collected across an election: the quorum has ended, or a member had yet to join it.
+/// Whether an election took place while the status output was being collected. If so, the reported quorum has already
+/// ended, or one of its members reports that it is out of quorum.
 fn spans_election(cluster: &Cluster<'_>) -> bool {
     let mut members = cluster.monitors.iter().filter(|it| it.in_quorum == Some(true));
     !cluster.verdict.is_current || members.any(|it| it.answer().is_some_and(|(_, answer)| !answer.state.in_quorum()))
@@ -224,7 +228,7 @@ fn links_from_status<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
         let mut left_out = cluster.monitors.iter().filter(|it| !quorum.contains(it.name) && !it.is_stopped());
         let monitor = left_out.next().filter(|_| left_out.next().is_none())?;
         let (answer, _) = monitor.out_of_quorum_state().filter(|(_, state)| *state == State::Electing)?;
-        // A monitor that causes the elections is at most one election behind.
+        // Require a recent epoch: a monitor that triggers the elections lags the quorum's epoch by at most 1.
         let epochs = monitor.answer().and_then(|(_, status)| status.epoch).zip(quorum.epoch);
         let has_recent_epoch =
             epochs.is_none_or(|(own_epoch, quorum_epoch)| quorum_epoch.saturating_sub(own_epoch) <= 1);
@@ -248,7 +252,8 @@ fn detect_mtu<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<De
     (is_first_election && !lacks_peers && monitor.out_of_quorum_state().is_some()).then_some(detection)
 }
 
-/// Detects a monitor that is electing but whose epoch lags. A participating monitor raises its epoch every few seconds.
+/// Detects a monitor that has stopped taking part in elections, as after `quorum exit`. Its state is `electing`, but
+/// its epoch lags the quorum's; a participant would raise its epoch every few seconds.
 fn detect_left_election<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let quorum = context.cluster.quorum().filter(|_| context.cluster.has_quorum())?;
     let (observation, answer) = monitor.answer().filter(|_| monitor.in_quorum == Some(false))?;
@@ -275,6 +280,7 @@ fn detect_stale_monmap<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> 
     )
 }
 
+/// Detects a monitor that is in `state` and out of quorum, while other monitors report a quorum.
 fn detect_cut_off<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>, state: State) -> Option<Detection<'a>> {
     let cluster = context.cluster;
     let (observation, _) = monitor.out_of_quorum_state().filter(|(_, actual)| *actual == state)?;
@@ -289,21 +295,23 @@ fn detect_cut_off<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>, state: S
 
 fn detect_partition<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let detection = detect_cut_off(context, monitor, State::Electing)?;
-    // Only the monitor's log or the quorum's election epoch can rule out `quorum exit`.
+    // `quorum exit` looks like a partition. Mention both, unless the input has the monitor's log or the quorum's epoch
+    // to tell them apart.
     let may_have_left = monitor.log_end().is_none() && context.cluster.quorum().is_none_or(|it| it.epoch.is_none());
     Some(if may_have_left { detection.with_likely(Strings::PartitionOrExitLikely) } else { detection })
 }
 
 fn detect_unreachable<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let detection = detect_cut_off(context, monitor, State::Probing)?;
-    // A monitor logs that it is probing when it starts, but not that it goes on to synchronize.
+    // If the monitor was only seen probing right after startup, report just that it has not joined. It may be
+    // synchronizing, which is not logged.
     let start = latest(monitor.messages(&[Message::Started]).into_iter()).and_then(Observation::at);
     if detection.evidence[0].at().zip(start).is_some_and(|(seen_at, start)| seen_at.since(start) <= MAX_STARTUP_US) {
         return Some(
             detection.with_title(Strings::NotJoinedSinceStart).with_likely(Strings::NotJoinedSinceStartLikely),
         );
     }
-    // A wrong key would appear in the monitor's log.
+    // Suggest a wrong key as a cause only if the monitor's log is missing, because the log would show that error.
     let (causes, likely) = match monitor.log_end() {
         Some(_) => (Phrase::UnreachableCauses, Phrase::UnreachableLikely),
         None => (Phrase::UnreachableOrKeyCauses, Phrase::UnreachableOrKey),
@@ -311,7 +319,8 @@ fn detect_unreachable<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> O
     Some(detection.with("causes", causes).with_likely(likely))
 }
 
-/// Detects that a majority is running but has no quorum, or that the files disagree about it.
+/// Detects a majority of monitors that are running without a quorum. Also matches if the input files disagree on
+/// whether there is a quorum.
 fn detect_no_leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
     let unexplained = cluster.monitors.iter().filter(|it| !context.is_explained(it.name));

@@ -37,7 +37,7 @@ pub(super) const NON_MONITOR_RULES: &[Rule] =
 fn failing_checks<'a>(cluster: &Cluster<'a>) -> Vec<(&'a Observation, &'a Check)> {
     let has_health_output = cluster.health_lines().next().is_some();
     let mut checks: Vec<(&Observation, &Check)> = Vec::new();
-    // Status output lists every failing check, so the logs add nothing to it.
+    // Skip log lines (which have a `period`) if there is health output, because that already lists every failing check.
     for line in cluster.observations.iter().filter(|line| line.period.is_none() || !has_health_output) {
         let Some(Detail::Check(check)) = line.detail.as_deref() else { continue };
         let is_known = checks.iter().any(|(known_line, known)| {
@@ -50,7 +50,7 @@ fn failing_checks<'a>(cluster: &Cluster<'a>) -> Vec<(&'a Observation, &'a Check)
     checks
 }
 
-/// The monitors that are out of quorum, and for which the input has no output from their own host.
+/// Returns the monitors that are out of quorum for no known reason, and whose own status is not in the input.
 fn missing_monitors<'a>(context: &Context<'a, '_>) -> Vec<&'a str> {
     let monitors = context.cluster.monitors.iter().filter(|it| !context.is_explained(it.name) && it.answer().is_none());
     monitors.filter(|monitor| detect_absent(context, monitor).is_some()).map(|monitor| monitor.name).collect()
@@ -61,7 +61,7 @@ fn detect_site_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     checks.retain(|(_, check)| check.topic <= Topic::HostDown);
     let site = checks.iter().find_map(|(_, it)| if let Topic::SiteDown(site) = it.topic { Some(site) } else { None });
     let is_stretched = checks.iter().any(|(_, check)| check.topic == Topic::DegradedStretch);
-    // A rack or zone with a single host is reported as down whenever that host is.
+    // Do not treat one failed host as a site failure: Ceph also reports a rack or zone as down if its only host is.
     let is_one_host =
         checks.iter().filter(|(_, it)| it.topic == Topic::HostDown).filter_map(|(_, it)| it.count).max() == Some(1);
     let monitors = missing_monitors(context);
@@ -90,7 +90,7 @@ fn detect_host_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let host_count_lines = checks.iter().filter(|(_, check)| check.host.is_none()).map(|(line, _)| *line);
     let (mut detections, mut unmatched) = (Vec::new(), Vec::new());
     for name in missing_monitors(context) {
-        // Most deployment tools name a monitor after its host.
+        // Match hosts to monitors by name, because most deployment tools name a monitor after its host.
         match checks.iter().find(|(_, check)| check.host.as_deref() == Some(name)) {
             Some((line, _)) => detections.push(
                 Detection::new(vec![name], Inferred, vec![*line])

@@ -79,7 +79,7 @@ pub(super) const FALLBACK_RULES: &[Rule] = &[
 
 fn detect_stopped<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let evidence = monitor.stop_evidence();
-    // Standard error repeats a named monitor's fatal error without the name.
+    // Avoid reporting an error twice: stderr repeats a monitor's fatal error without the monitor's name.
     let is_already_cited =
         |obs: &&Observation| matches!(obs.fact, Fact::Message(kind, _) if context.cites_message(kind));
     if monitor.in_quorum == Some(true) || monitor.name.is_empty() && evidence.iter().any(is_already_cited) {
@@ -107,7 +107,7 @@ fn detect_stopped<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Optio
         () if has_message(Message::SocketRefused) => Some(Phrase::StoppedAbruptly),
         () => None,
     };
-    // A log shows that the process ended, but not that it has stayed down.
+    // With only log lines as evidence, the finding is inferred: the process may have restarted after the log ended.
     let confidence = if evidence.iter().any(|it| it.period.is_none()) { Observed } else { Inferred };
     let is_orderly = has_message(Message::Terminated);
     let has_failed = !is_orderly && evidence.iter().any(|it| matches!(it.detail.as_deref(), Some(Detail::Exit(_))));
@@ -140,7 +140,7 @@ fn detect_isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let isolated_state = |monitor: &Monitor<'a>| {
         let probing =
             monitor.logged_state().filter(|(_, state)| *state == State::Probing && monitor.in_quorum.is_none());
-        // The monitor may have exited with an unrecognized error.
+        // Ignore the probing state if an unrecognized error follows it, because the monitor may have exited.
         let has_failed = |state_obs: &Observation| {
             monitor.messages(&[Message::Unrecognized]).iter().any(|error| !state_obs.is_after(error))
         };
@@ -167,7 +167,8 @@ fn detect_isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let evidence = running.iter().filter_map(|it| Some(isolated_state(it)?.0)).collect();
     let is_probing = running.iter().all(|it| isolated_state(it).is_some_and(|(_, state)| state == State::Probing));
     let mut detection = Detection::new(running.iter().map(|it| it.name).collect(), Possible, evidence);
-    // Only `mon_status` shows which monitors have answered the probes.
+    // Choose a more cautious title without `mon_status` output, because only that shows which peers answered the
+    // probes.
     let has_answer = running.iter().any(|it| it.answer().is_some());
     if is_probing && running.len() > 1 && silent_peers.is_empty() && !has_answer {
         return vec![
@@ -189,6 +190,7 @@ fn detect_isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     }]
 }
 
+/// Detects a member that is missing from the quorum, with no sign that it is running.
 pub(super) fn detect_absent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
     let departure = unreported_departure(context, monitor);
@@ -199,13 +201,15 @@ pub(super) fn detect_absent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>
         return None;
     }
     let quorum = cluster.quorum().map(|quorum| quorum.observation);
-    // A quorum says nothing about a monitor that was added after its monmap.
+    // Skip a monitor that was added to the monmap after this quorum was reported, since it could not have been a
+    // member.
     let monmap = quorum.and_then(Observation::monmap).filter(|monmap| monmap.epoch.is_some());
     if cluster.is_member(monitor.name) == Some(true) && monmap.is_some_and(|it| it.member(monitor.name).is_none()) {
         return None;
     }
     let notices = monitor.messages(&[Message::OutOfQuorum]);
-    // Without a monmap, a monitor that the logs named earlier may have been removed since.
+    // Report nothing if the quorum is known to be complete: a monitor that older log lines name may have been removed
+    // since.
     let may_lack_members =
         cluster.quorum().is_none_or(|quorum| quorum.size.is_none_or(|size| size > quorum.members.len()));
     let detection =
@@ -221,7 +225,8 @@ pub(super) fn detect_absent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>
     })
 }
 
-/// Returns the timeline incident in which a monitor left. This is the only evidence if no quorum lists its members.
+/// Returns the incident in which the monitor stopped or was lost, unless it has returned or is already reported. Used
+/// as evidence when there is no quorum that shows who is missing.
 fn unreported_departure<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<&'a Observation> {
     let departure = monitor.find_latest(|fact| matches!(fact, Fact::Incident(Kind::Stop | Kind::Lost)))?;
     let is_reported = context.matches.iter().any(|(_, it)| it.peers.contains(&monitor.name));
@@ -254,7 +259,8 @@ fn detect_absent_unnamed<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     detection.map(|it| it.with("count", missing_count as u64)).into_iter().collect()
 }
 
-/// Detects a stopped monitor that the quorum still lists. The quorum notices a dead member only after ten seconds.
+/// Detects a stopped monitor that the quorum still lists. This can happen because Ceph takes ten seconds to notice a
+/// dead member.
 fn detect_disagreement<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let mut conflicts = context.cluster.verdict.conflicts.iter().filter(|it| it.is_member_failure());
     if let Some(conflict) = conflicts.find(|it| it.disputed_monitor == Some(monitor.name)) {

@@ -1,4 +1,4 @@
-//! Faults that no other rule has reported.
+//! Fallback rules for errors that no earlier rule has covered.
 
 use super::Confidence::Observed;
 use super::Role::{Explanation, Remark};
@@ -14,7 +14,7 @@ use crate::input::observation::{Message, Observation};
 use crate::shell::Command::{ClusterErrors, MonDump, Scrub};
 use crate::text::{Phrase, Said, Strings};
 
-/// Messages that, like fatal errors, are reported even if the fault is over or its own rule does not apply.
+/// Nonfatal errors that `detect_other_errors` reports if no other finding cites them, even if the fault has ended.
 const FAULT_MESSAGES: &[Message] = &[
     Message::AddressMismatch,
     Message::ForeignFsid,
@@ -23,7 +23,8 @@ const FAULT_MESSAGES: &[Message] = &[
     Message::ClockSkew,
     Message::DiskCritical,
 ];
-/// Messages with many possible causes. They are cited in the finding that explains the monitor's failure.
+/// Messages that have many possible causes, and so are added as evidence to the finding that explains the monitor's
+/// failure.
 const SYMPTOM_MESSAGES: &[Message] = &[
     Message::Crashed,
     Message::Exited,
@@ -33,7 +34,7 @@ const SYMPTOM_MESSAGES: &[Message] = &[
     Message::SlowOps,
     Message::LeaseTimeout,
 ];
-/// Messages that other rules report even if they are no longer current.
+/// Messages that `detect_other_errors` skips, because their own rules report even past occurrences.
 const ALWAYS_REPORTED: &[Message] = &[Message::Terminated, Message::OutOfMemory, Message::Removed];
 const MAX_UNRECOGNIZED_LINES: usize = 6;
 /// The exit statuses with which systemd reports that it could not set up the process; see `systemd.exec(5)`.
@@ -79,8 +80,8 @@ pub(super) const RULES: &[Rule] = &[
     .plural_title(Phrase::Unrecognized),
 ];
 
-/// Detects a scrub mismatch. No later line can clear it: it is not a health check, and `scrub ok` covers only one batch
-/// of keys.
+/// Detects stores that differed during a scrub. Even an old mismatch is reported, because no log line proves that it
+/// was fixed: `scrub ok` covers only one batch of keys, and there is no health check to clear.
 fn detect_store_mismatch<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
     let has_mismatch = |monitor: &&Monitor<'a>| !monitor.messages(&[Message::ScrubMismatch]).is_empty();
@@ -144,13 +145,13 @@ fn detect_catching_up<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> O
     detect_recent(context, monitor, &[Message::CatchingUp]).filter(|_| !has_joined)
 }
 
-/// Adds each uncited symptom to the evidence of the finding that explains it, with remarks on details such as wait
-/// times and exit statuses.
+/// Adds each monitor's `SYMPTOM_MESSAGES` to the evidence of the finding that explains them, unless they are already
+/// cited. Also adds remarks on details such as wait times and exit statuses.
 pub(super) fn cite_symptoms<'a>(cluster: &Cluster<'a>, matches: &mut [Match<'a>]) {
     for monitor in &cluster.monitors {
         let mut symptoms = monitor.current_messages(SYMPTOM_MESSAGES);
         let remarks = describe_symptoms(monitor, &symptoms);
-        // Quorum members also have slow operations during clock skew or repeated elections.
+        // Include the slow operations of quorum members, because clock skew and repeated elections delay them too.
         let slow_ops = monitor.messages(&[Message::SlowOps]).into_iter().filter(|_| monitor.in_quorum == Some(true));
         symptoms.extend(slow_ops.filter(|line| is_ongoing(cluster, monitor, line)));
         let is_cited = |line: &Observation| {

@@ -1,10 +1,11 @@
-//! The next steps that rules share.
+//! Troubleshooting steps that a report suggests, shared by several rules.
 
 use crate::input::logs::Kind;
 use crate::shell::Command::{self, *};
 use crate::shell::Method;
 use crate::text::{Phrase, Said, Strings};
 
+/// A troubleshooting instruction, and the shell commands that perform it.
 #[derive(Clone, Copy)]
 pub(in crate::diagnosis) struct Step {
     pub text: Phrase,
@@ -16,20 +17,23 @@ pub(in crate::diagnosis) struct Step {
 /// The monitors whose names and addresses are substituted into a step's commands.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(in crate::diagnosis) enum Scope {
+    /// The monitors that the finding is about.
     Monitors,
     /// Only the last of the finding's monitors.
     LastMonitor,
+    /// The other monitors that the finding involves.
     Peers,
 }
 
+/// Determines when a report shows a step.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(in crate::diagnosis) enum StepCondition {
     Always,
-    /// Shown only if status output shows a quorum without the affected monitor, whose store could otherwise be the last
-    /// good copy.
+    /// Shown only if status output proves that the other monitors have a quorum. Otherwise, the affected monitor's
+    /// store could be the last good copy.
     WithQuorum,
     WithoutQuorum,
-    /// Shown only for monitors whose output of the step's commands is not already in the input.
+    /// Skipped for a monitor if the input already has the output of the step's commands.
     UnlessKnown,
     /// Replaced by this phrase, without commands, if the input already has the commands' output for every monitor.
     ShortenedIfKnown(Phrase),
@@ -145,7 +149,7 @@ pub(in crate::diagnosis) const COLLECTION_STEPS: &[Step] = &[
     step(Phrase::StepCollectHealth, &[ClusterStatus, HealthDetail]),
 ];
 
-/// The first step for an incident in the timeline of the logs.
+/// Returns the first troubleshooting step to suggest for this kind of logged incident.
 pub(in crate::diagnosis) const fn step_for_incident(kind: Kind) -> Option<Step> {
     Some(match kind {
         Kind::CrashLoop | Kind::Crash => READ_LOG,

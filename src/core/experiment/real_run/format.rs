@@ -1,6 +1,6 @@
 //! Parses and formats the text of a `compare real` line, as described in `docs/lab.md`.
 //!
-//! The scenario parser treats the text as opaque, which keeps this code out of the figure's wasm.
+//! The scenario parser stores this text unparsed, so that the wasm module of `<mon-figure>` does not need this code.
 
 use std::fmt;
 
@@ -11,6 +11,7 @@ use crate::text::{Said, Strings};
 const FORMAT_VERSION: &str = "v1";
 const MAX_VERSION_BYTES: usize = 64;
 
+/// The keyword of each event that takes no arguments.
 const SIMPLE_EVENTS: [(&str, RealEvent); 6] = [
     ("start", RealEvent::Start),
     ("stop", RealEvent::Stop),

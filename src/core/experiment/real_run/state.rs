@@ -1,4 +1,5 @@
-//! The state of a real cluster at one instant. "Leader" and "serving" mean the same as in the simulator's `World`.
+//! The state of a real cluster at one instant, rebuilt from recorded events. The leader is determined by the same rules
+//! as in the simulator's `World`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -27,7 +28,7 @@ pub struct RealState {
     votes: BTreeMap<(MonId, u32), Vec<MonId>>,
     /// Both directions of each link that is cut.
     pub cuts: BTreeSet<(MonId, MonId)>,
-    /// The monitors that have been in a quorum.
+    /// The monitors that have been in a quorum at any time so far.
     pub ever_in_quorum: BTreeSet<MonId>,
     pub victory_count: u32,
 }
@@ -71,12 +72,12 @@ impl RealState {
         self.quorum_by_leader.get(&leader).map_or(&[], Vec::as_slice)
     }
 
-    /// The monitors in the state `leader`.
+    /// Returns every monitor that considers itself the leader.
     pub fn leaders(&self) -> impl Iterator<Item = MonId> {
         self.monitors.iter().filter(|(_, monitor)| monitor.state == State::Leader).map(|(mon, _)| *mon)
     }
 
-    /// The leader whose whole quorum follows it.
+    /// Returns the leader that all members of its quorum follow in the same epoch, if there is one.
     pub fn leader(&self) -> Option<MonId> {
         self.leaders().find(|leader| {
             let (epoch, quorum) = (self.monitor(*leader).epoch, self.quorum_of(*leader));

@@ -1,4 +1,4 @@
-//! Random sequences of faults.
+//! Generates the random fault sequences that a search tries.
 
 use serde::{Deserialize, Serialize};
 
@@ -14,14 +14,14 @@ named! {
     pub enum FaultKind by name {
         Kill => "kill",
         Restart => "restart",
-        /// Pauses a monitor, or resumes one that the sequence has paused.
+        /// Pauses a monitor, or resumes it if an earlier fault paused it.
         Pause => "pause",
         /// Cuts a link in one or both directions.
         Cut => "cut",
         Partition => "partition",
         /// Heals all links.
         Heal => "heal",
-        /// `quorum exit`, or `quorum enter` for a monitor that the sequence has taken out.
+        /// Runs `quorum exit` on a monitor, or `quorum enter` if an earlier fault made it exit.
         QuorumExit => "quorum-exit",
         /// Sets a monitor's clock ahead or back.
         Clock => "clock",
@@ -87,7 +87,8 @@ impl FaultGenerator {
 
     /// Returns between one and the maximum number of faults, in order of time. Times are whole milliseconds.
     pub fn generate(&self, rng: &mut Chance) -> Vec<Scripted> {
-        // Favor long sequences: shrinking removes the faults that are not needed.
+        // Take the larger of two random counts to favor long sequences. Unneeded faults are removed once the goal is
+        // reached.
         let count = 1 + rng.below(self.max_faults.into()).max(rng.below(self.max_faults.into()));
         let mut at = Time::from_ms(self.start.0 / 1_000 + 1);
         let mut faults: Vec<Scripted> = Vec::new();

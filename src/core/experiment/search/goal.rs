@@ -13,7 +13,7 @@ use crate::text::{Phrase, Said, Strings};
 pub(super) struct Goal {
     conditions: Vec<Condition>,
     is_negated: bool,
-    /// The goal is checked from this time on.
+    /// The earliest time at which the goal is checked.
     check_from: Time,
     until: Time,
     /// Whether the goal can become true or false between two events.
@@ -79,8 +79,10 @@ impl Goal {
     }
 }
 
-/// Parses conditions as in an `expect` line, and returns whether they are negated. `unwritable >= 60s` becomes
-/// `never unwritable <= 60s`, which works only for a single condition, because `never` applies to the whole line.
+/// Parses a goal in the syntax of an `expect` line. Returns whether it is negated, and its conditions.
+///
+/// A lower bound such as `unwritable >= 60s` is rewritten as `never unwritable <= 60s`. It must be the only condition,
+/// because `never` negates the whole line.
 fn read_goal(text: &str, scenario: &Scenario) -> Result<(bool, Vec<Condition>), Said> {
     let parse_conditions = |text: &str| read_conditions(text, scenario).map_err(|error| error.said.clone());
     let mut bounds = text.char_indices().filter_map(|(offset, _)| Some((offset, as_upper_bound(&text[offset..])?)));

@@ -24,7 +24,7 @@ use goal::Goal;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SearchSpec {
-    /// Conditions, as in an `expect` line.
+    /// The conditions to search for, in the syntax of an `expect` line.
     pub goal: String,
     /// Whether to look for a run in which the conditions do not hold.
     pub violate: bool,
@@ -77,7 +77,7 @@ impl Scan {
     }
 }
 
-/// A run in which the goal holds, and from which no fault can be removed.
+/// A minimal run that reaches the goal: removing any one fault would make it miss the goal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found {
     /// A scenario with the faults, and an expectation for the goal.
@@ -87,7 +87,7 @@ pub struct Found {
     pub at: Time,
 }
 
-/// A validated search.
+/// A search for faults that reach a goal, validated and ready to run.
 #[derive(Clone, Debug)]
 pub struct Search {
     spec: SearchSpec,
@@ -196,7 +196,7 @@ impl Search {
 
 /// Returns the time of the first quorum of all running monitors, or else of the first quorum of any size.
 fn first_full_quorum_time(scenario: &Scenario, until: Time) -> Option<Time> {
-    /// A late message from the initial election can undo a quorum within this time.
+    /// How long a quorum must last to count as formed, since a late message from the initial election can still end it.
     const ELECTION_RACE_WINDOW: Span = Span::from_secs(1);
     let (script, mut run) = (scenario.timeline(), Simulation::from_scenario(scenario));
     let (mut formed_at, mut deadline) = (None, until);
