@@ -18,7 +18,8 @@ pub(super) const STARTUP_TIMEOUT: Span = Span::from_secs(120);
 /// How long to wait for a lasting quorum after a fault.
 pub(super) const RECOVERY_TIMEOUT: Span = Span::from_secs(90);
 
-/// A working quorum. A fault ends it immediately, even before the monitors detect the fault.
+/// A quorum that can commit map updates. It is considered lost as soon as a fault breaks it, even if the monitors have
+/// not yet detected the fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Quorum {
     pub leader: MonId,
@@ -33,6 +34,7 @@ impl Quorum {
     }
 }
 
+/// A simulation that runs until its quorum is stable or its deadline passes.
 #[derive(Clone, Debug)]
 pub(super) struct SettlingRun {
     pub run: Simulation,
@@ -84,7 +86,7 @@ pub(super) fn live_monitors(world: &World) -> impl Iterator<Item = MonId> + '_ {
     world.monitors().iter().filter(|mon| mon.state != State::Down).map(|mon| mon.id)
 }
 
-/// The scenario's cluster, without its script.
+/// Returns a copy of the scenario with no scripted or repeated actions.
 pub(super) fn without_script(scenario: &Scenario) -> Scenario {
     Scenario { script: Vec::new(), every: Vec::new(), ..scenario.plain() }
 }

@@ -1,4 +1,5 @@
-//! A run without history, trace or invariant checks. It takes the same steps as a [`Player`], at a lower cost.
+//! A lightweight simulation for experiments. It behaves like a [`Player`], but is faster because it skips the history,
+//! the trace and invariant checks.
 
 use super::limits::MAX_EVENTS_PER_RUN;
 use crate::mon::Time;
@@ -9,7 +10,7 @@ use crate::sim::{Cluster, Trace, World};
 #[derive(Clone, Debug)]
 pub struct Simulation {
     pub world: World,
-    /// The remaining actions, in reverse order.
+    /// The scripted actions not yet applied, latest first, so that `pop` returns the next one.
     pending_actions: Vec<Scripted>,
     /// The event number at which the run is stopped.
     event_limit: u32,
@@ -71,7 +72,7 @@ impl Simulation {
         let Some(at) = self.next_at().filter(|at| *at <= until) else {
             return false;
         };
-        // Events come before actions at the same time.
+        // If a simulator event and a scripted action are due at the same time, run the event first.
         if self.world.next_at() == Some(at) {
             self.world.step(&mut self.trace);
         } else if let Some(scripted) = self.pending_actions.pop() {
@@ -82,7 +83,7 @@ impl Simulation {
         true
     }
 
-    /// Runs up to and including `until`.
+    /// Runs every event and action that is due by `until`, and sets the clock to that time.
     pub fn advance_to(&mut self, until: Time) {
         while self.step_if_due(until) {}
         self.world.wait_until(until);

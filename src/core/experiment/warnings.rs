@@ -1,4 +1,4 @@
-//! Finds the changes of a sweep or comparison that may not do what the user expects.
+//! Warns about settings in a sweep or comparison that may not have the effect that the user expects.
 
 use crate::mon::Options;
 use crate::mon::release::options::OPTIONS;
@@ -8,7 +8,8 @@ use crate::text::{Said, Strings};
 /// Returns warnings about the `variants` produced by applying `changes` to `base`. A warning about one setting names it
 /// in the `option` argument.
 pub(super) fn check_changes(base: &Scenario, changes: &[Change], variants: &[&Scenario]) -> Vec<Said> {
-    // Remarks that do not depend on the changes were shown when the scenario was loaded.
+    // Omit warnings that also arise with the changed options at their defaults: the user saw those when loading the
+    // scenario.
     let mut unchanged = base.clone();
     for change in changes {
         if let Change::Option(index, _) = change {

@@ -1,7 +1,8 @@
 //! Simulates the loss of each monitor and each pair, to find the resulting quorum, leader and outage.
 //!
-//! The cluster settles, loses the monitors, and runs until it has settled again. Each case takes several runs, because
-//! the result depends on the age of the lease. The work is done in slices, so that the page stays responsive.
+//! Each run waits for a stable quorum, kills the monitors, and waits for a stable quorum again. Each case is run
+//! several times, because the outage depends on when the lease was last renewed. The caller simulates a few events at a
+//! time, so that the page stays responsive.
 
 use super::settle::{RECOVERY_TIMEOUT, STARTUP_TIMEOUT, SettlingRun, live_monitors, without_script};
 use super::simulation::Simulation;
@@ -15,6 +16,7 @@ pub const RUNS: usize = 3;
 /// The offset between the failure times of consecutive runs. It spreads the runs over the 3 s lease renewal interval.
 const RUN_STAGGER: Span = Span::from_ms(1_100);
 
+/// The result of simulating one case once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Run {
     pub seed: u64,
@@ -26,16 +28,18 @@ pub struct Run {
     pub outage: Span,
 }
 
+/// The loss of one monitor or one pair of monitors, and the results so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Case {
     pub lost: Vec<MonId>,
     /// How many members of the quorum remain.
     pub left: usize,
-    /// The finished runs. A case that leaves no majority needs none.
+    /// The finished runs. Empty if too few monitors remain for a majority, because such a case is not simulated.
     pub runs: Vec<Run>,
     pub done: bool,
 }
 
+/// A summary of the outages in the runs of one case.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Answer {
     /// The run with the median outage.
@@ -64,7 +68,7 @@ impl Case {
     }
 }
 
-/// A settled cluster, which is copied to simulate each case.
+/// A cluster with a stable quorum, which is copied as the starting point for each simulated failure.
 #[derive(Clone, Debug)]
 struct SettledCluster {
     seed: u64,
@@ -78,7 +82,7 @@ pub struct WhatIf {
     initial_state: Option<Simulation>,
     /// The members of the settled quorum.
     members: Vec<MonId>,
-    /// The settled cluster, once for each run of a case.
+    /// The starting points for the failures: run `n` of every case starts from entry `n`.
     baselines: Vec<SettledCluster>,
     cases: Vec<Case>,
     /// The run in progress. It produces the next entry of `baselines` or, once those are complete, a result for the
@@ -95,15 +99,15 @@ impl WhatIf {
 
     /// Examines the cluster at the player's current time. Scripted actions after that time are ignored.
     pub fn at(player: &Player) -> Self {
-        // Actions at 0 s set the cluster up, even if the run has not been played yet.
+        // Always include the actions at 0 s, even if they have not been played yet, because they set up the cluster.
         let setup_len = player.script().partition_point(|entry| entry.at == Time::ZERO);
         let script_end = player.applied_action_count().max(setup_len);
         let scenario = Scenario { script: player.script()[..script_end].to_vec(), ..without_script(player.scenario()) };
         Self { scenario, initial_state: Some(Simulation::fork(player, script_end)), ..Self::default() }
     }
 
-    /// Returns a key that changes with each action and each election victory, which make the results of [`Self::at`]
-    /// outdated.
+    /// Returns a cache key for the results of [`Self::at`]. The key changes whenever an action is applied or an
+    /// election is won.
     pub const fn revision(player: &Player) -> (usize, u32) {
         (player.applied_action_count(), player.world().victories())
     }
@@ -125,7 +129,7 @@ impl WhatIf {
         &self.cases
     }
 
-    /// Whether the cluster fails to settle even without a loss.
+    /// Whether the cluster fails to reach a stable quorum even when no monitor is killed.
     pub const fn is_hopeless(&self) -> bool {
         self.failed_to_settle
     }
@@ -147,8 +151,8 @@ impl WhatIf {
         monmap.map_or(self.scenario.seats(), |monmap| monmap.len())
     }
 
-    /// Returns how many more monitors can be lost. With broken links, this can be fewer than the members beyond a
-    /// majority.
+    /// Returns how many more monitor failures the cluster tolerates. With broken links, quorum can be lost even though
+    /// a majority is still running.
     pub fn spare(&self) -> usize {
         let fatal_cases = self.cases.iter().filter(|case| case.survives() == Some(false));
         fatal_cases.map(|case| case.lost.len() - 1).fold(self.alive().saturating_sub(self.needed()), usize::min)

@@ -1,4 +1,4 @@
-//! The actions that a figure offers to its reader.
+//! Parses and labels the actions, such as killing a monitor, that a reader can trigger in an embedded figure.
 
 use crate::mon::MonId;
 use crate::player::Player;

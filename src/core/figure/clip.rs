@@ -1,4 +1,4 @@
-//! The part of a run that a figure plays, divided into phases for the scrubber.
+//! The time range that an embedded figure plays, divided into election phases for its scrubber (seek bar).
 
 use super::spec::{FigureSpec, last_scripted_time};
 use crate::mon::{Span, Time};
@@ -26,11 +26,12 @@ const MAX_EVENTS: u32 = 200_000;
 /// How far to advance the simulation at a time during a phase whose end is not yet known.
 const SKIP_INTERVAL: Span = Span::from_secs(60);
 
-/// Minimum relative width of a segment, in microseconds of playback time. It leaves room for the phase's label.
+/// Minimum playback duration used to size a segment in the scrubber, so that a short phase has room for its label.
 const MIN_WEIGHT_US: u64 = 1_400_000;
-/// Maximum relative width of a segment, in microseconds of playback time.
+/// Maximum playback duration used to size a segment in the scrubber.
 const MAX_WEIGHT_US: u64 = 2_000_000;
 
+/// One section of the scrubber, normally covering one election phase.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ClipSegment {
     /// The segment's phase, or `None` for the remainder of a clip that has too many phases.
@@ -54,8 +55,8 @@ impl ClipSegment {
 pub struct Clip(Vec<ClipSegment>);
 
 impl Clip {
-    /// Creates a clip of the author's time range or, once the reader has acted, of the consequences of the reader's
-    /// last action.
+    /// Creates a clip of the time range in `spec`. If the reader has applied an action, the clip instead runs from the
+    /// last such action until the cluster settles.
     pub fn new(spec: &FigureSpec, player: &Player) -> Self {
         if let Some(entry) = player.script().iter().rfind(|entry| entry.by == By::User) {
             return Self::from_range(player, entry.at, entry.at, true);
@@ -74,7 +75,8 @@ impl Clip {
         Self::from_range(player, start, self.end().max(at), false)
     }
 
-    /// Builds a clip from `start` to `until`. With `until_settled`, continues to the next lasting steady phase.
+    /// Builds a clip from `start` to `until`. If `until_settled` is set, the clip continues past `until` until the
+    /// cluster's state stops changing.
     fn from_range(player: &Player, start: Time, until: Time, until_settled: bool) -> Self {
         let next_action_at = player.script().iter().map(|entry| entry.at).find(|at| *at > until);
         let mut player = player.clone();
@@ -87,8 +89,8 @@ impl Clip {
             phases.update(&player);
             let index = phases.current(&player);
             let (phase, now) = (phases.all()[index], player.now());
-            // A phase without a known end stops at the next action, which in a large cluster can be beyond the
-            // lookahead of `Phases`.
+            // If the phase's end is unknown, stop no later than the next action. In a large cluster, `Phases` may not
+            // have simulated far enough ahead to see that action.
             let action_times = player.script().iter().map(|entry| entry.at).filter(|at| *at > now);
             let end = phase.end.unwrap_or_else(|| action_times.fold(now + SKIP_INTERVAL, Time::min));
             let starts_round = phases.round_at(index).start == index;
@@ -154,7 +156,7 @@ impl Clip {
         self.0.partition_point(|segment| segment.start <= at).saturating_sub(1)
     }
 
-    /// The first phase of this kind in a round with a victory, or else in any round.
+    /// Returns the first segment of this kind, preferring election rounds that produced a leader.
     pub fn find(&self, kind: PhaseKind) -> Option<ClipSegment> {
         let has_victory = |round| {
             self.0.iter().any(|segment| segment.round_index == round && segment.kind == Some(PhaseKind::Victory))
@@ -188,7 +190,7 @@ impl Clip {
         self.0.iter().map(|segment| progress(segment) * segment.weight() as f64).sum::<f64>() / self.total_weight()
     }
 
-    /// The inverse of [`Self::position`].
+    /// Returns the simulated time at a scrubber position from 0 to 1.
     pub fn time_at(&self, position: f64) -> Time {
         let mut remaining = position.max(0.0) * self.total_weight();
         for segment in &self.0 {
@@ -219,7 +221,7 @@ impl Clip {
     }
 }
 
-/// Makes the clock stop at `at`. Call it before each frame.
+/// Makes playback pause on reaching `at`. Must be called before each animation frame.
 pub const fn stop_playback_at(player: &mut Player, at: Time) {
     player.pause_at(Some(at));
 }

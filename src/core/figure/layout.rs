@@ -1,10 +1,10 @@
-//! Arranges the cluster of a figure.
+//! Positions the monitors within an embedded figure.
 
 use crate::text::Lang;
 use crate::view::{Layout, Rect, Room, Scene};
 
-/// Lays out the cluster, avoiding the clock and the link in the upper corners. In a wide, short area, a small ring
-/// becomes an ellipse, which gives its messages more space.
+/// Positions the monitors, keeping the upper corners free for the figure's clock and link. In a wide, short area, a
+/// small cluster is drawn as an ellipse instead of a circle, to leave more room for messages.
 pub fn figure_layout(room: &Room, scene: &Scene, lang: Lang) -> Layout {
     let corner = |left, right| Rect { left, right, top: 0.0, bottom: 22.0 };
     let room = Room { clear: vec![corner(0.0, 96.0), corner(room.width - 28.0, room.width)], ..*room };

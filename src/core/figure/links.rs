@@ -1,4 +1,4 @@
-//! The links in the prose around a figure: `data-do`, `data-play` and `data-mon`.
+//! Links in the surrounding text that control a figure through the `data-do`, `data-play` and `data-mon` attributes.
 
 use super::actions::{is_redundant, parse_actions};
 use super::clip::Clip;
@@ -23,6 +23,7 @@ const PHASES: [(&str, PhaseKind); 8] = [
     ("commit", PhaseKind::Commit),
 ];
 
+/// The election phase or time that a `data-play` link refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PlayTarget {
     Phase(PhaseKind),
@@ -58,8 +59,8 @@ impl ProseLink {
         })
     }
 
-    /// Returns a replacement run if this link does not apply to the current one, because the reader skipped or repeated
-    /// links. The replacement is the author's run, followed by the actions of `earlier_links`.
+    /// Returns a new player in the state that this link expects, if the reader has skipped or repeated links. The new
+    /// player replays the actions of `earlier_links` from the start of the figure. Returns `None` to keep `player`.
     pub fn assumed_run(
         &self,
         earlier_links: &[Self],
@@ -87,7 +88,7 @@ impl ProseLink {
     }
 }
 
-/// The colors of the badge in a `data-mon` link: its edge, its numeral and its fill.
+/// Returns the border, text and fill colors of the monitor badge in a `data-mon` link.
 pub fn badge_hues(monitor: &MonScene) -> [&'static str; 3] {
     Look::of(monitor).hues()
 }
@@ -97,7 +98,7 @@ fn replay_links(links: &[ProseLink], spec: &FigureSpec) -> Player {
     let mut player = spec.player();
     for link in links.iter().filter(|link| !link.actions.is_empty()) {
         for action in &link.actions {
-            // The parser has already validated the action.
+            // Ignore the result, because the parser has already validated the action.
             let _ = player.apply(action.clone());
         }
         player.seek(Clip::new(spec, &player).end());

@@ -11,12 +11,14 @@ use crate::scenario::syntax::quoted;
 use crate::scenario::{Action, By, Change, DocError, Place, Scenario, gallery, read_change};
 use crate::text::{Phrase, Strings};
 
-/// Maximum simulation steps in one seek. A figure seeks synchronously, which blocks its page.
+/// Maximum simulation steps in one seek. The limit is needed because seeking blocks the web page that embeds the
+/// figure.
 const MAX_SEEK_STEPS: usize = 500_000;
 
 /// By default, a figure opens this long before the first action.
 const LEAD_IN: Span = Span::from_secs(2);
 
+/// The diagram that a figure shows, as chosen by its `view` attribute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FigureView {
     Cluster,
@@ -72,7 +74,7 @@ impl FigureSpec {
         })
     }
 
-    /// The author's run, at the start of the figure.
+    /// Creates a player for the unmodified scenario, positioned at the figure's start time.
     pub(super) fn player(&self) -> Player {
         let mut player = Player::new(self.scenario.clone());
         player.seek(self.from);
@@ -95,7 +97,8 @@ fn load_scenario(text: &str, options: &PageOptions) -> Result<Scenario, DocError
         return Err(DocError::new(find_keyword("compare", text), Strings::FigureComparison));
     }
     scenario.seed = options.seed.unwrap_or(scenario.seed);
-    // Treat a shared run's user actions as the author's, and drop the later notes, which no longer apply.
+    // A shared scenario may include actions that a user applied during playback. Treat them as scripted, and drop the
+    // notes and expectations from that point on, which may no longer be true.
     if let Some(at) = scenario.script.iter().find(|entry| entry.by == By::User).map(|entry| entry.at) {
         scenario.notes.retain(|note| note.at < at);
         scenario.expects.retain(|expect| expect.when.time() < at);

@@ -106,7 +106,7 @@ impl Evidence {
     }
 }
 
-/// Says which monitor each placeholder stands for, given the names that [`Evidence::anonymize`] returns.
+/// Formats a legend such as `MON_1 = a, MON_2 = b` from the names that [`Evidence::anonymize`] returns.
 pub fn name_mapping(names: &[String]) -> String {
     let format_pair = |(index, name)| format!("{} = {name}", placeholder_name(index, names));
     names.iter().enumerate().map(format_pair).collect::<Vec<_>>().join(", ")

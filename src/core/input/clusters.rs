@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::observation::{Evidence, Fact, Message, Observation};
 use crate::shell::is_uuid;
 
-/// Maximum number of fsid claims to compare. Damaged input can name any number of monitors.
+/// Maximum number of (monitor, fsid) pairs to compare. This bounds the work on corrupt input that names many monitors.
 const MAX_CLAIMS: usize = 256;
 
 /// A monitor's fsid, according to one file.
@@ -21,8 +21,10 @@ pub(super) fn find_mixed(evidence: &Evidence) -> Option<[usize; 2]> {
     find_mixed_folders(evidence).or_else(|| find_mixed_fsids(evidence))
 }
 
-/// Finds two files in folders named after different fsids, as in cephadm's `/var/log/ceph/FSID`. Elsewhere, a UUID can
-/// name a pod or an attachment, so the folders must also mention the same monitor.
+/// Finds two files in folders named after different fsids, as in cephadm's `/var/log/ceph/FSID`.
+///
+/// Outside a `ceph` folder, a UUID might name a pod or an attachment instead, so the files conflict only if they also
+/// mention the same monitor.
 fn find_mixed_folders(evidence: &Evidence) -> Option<[usize; 2]> {
     let mut first_seen: BTreeMap<&[String], (&str, usize)> = BTreeMap::new();
     evidence.observations.iter().find_map(|observation| {
@@ -35,7 +37,8 @@ fn find_mixed_folders(evidence: &Evidence) -> Option<[usize; 2]> {
     })
 }
 
-/// Finds conflicting fsids. Status output can be separated by fsid unless monitor names collide; logs never can.
+/// Finds two files with different fsids whose contents cannot be kept apart: either they use the same monitor name, or
+/// one is a log and their monitors are unrelated.
 fn find_mixed_fsids(evidence: &Evidence) -> Option<[usize; 2]> {
     let claims = collect_claims(evidence);
     let is_mixed = |a: &FsidClaim<'_>, b: &FsidClaim<'_>| {

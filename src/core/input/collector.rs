@@ -20,12 +20,13 @@ use crate::scenario::{DocError, Place, Scenario};
 use crate::shell::Method;
 use crate::text::{Arg, Phrase, Strings};
 
-/// How many lines at the start of a file are checked for the installation method and for `@` characters that a mail
-/// archive replaced.
+/// The number of lines at the start of each file that get two extra steps: detecting how Ceph was installed, and
+/// restoring `@` characters that a mailing list archive replaced.
 const HEAD_LINES: u64 = 1_000;
 /// Maximum length of a log line. Longer lines are assumed to be compact JSON.
 const MAX_LOG_LINE_BYTES: usize = 8_192;
 
+/// Accumulates observations and errors from the decoded lines of all input files.
 #[derive(Default)]
 pub(super) struct Collector {
     pub logs: LogReader,
@@ -45,8 +46,8 @@ pub(super) struct Collector {
     step_results: Vec<Observation>,
     /// The file index and guessed monitor name for each file whose monitor is known only from the file name.
     guessed_monitors: Vec<(usize, String)>,
-    /// The indexes of empty files that are named after a `ceph` command. Without a quorum, `timeout ceph ...` writes
-    /// nothing.
+    /// The indexes of empty files that are named after a `ceph` command. These suggest a lost quorum, because the
+    /// command then times out without printing anything.
     empty_outputs: Vec<usize>,
     problems: Vec<(usize, DocError)>,
     /// Errors by file index, reported only if the file yields no observations and has no other problem.
@@ -57,12 +58,14 @@ pub(super) struct Collector {
     pub progress: Progress,
 }
 
+/// Parsing state for the file that is being read.
 #[derive(Default)]
 struct OpenFile {
     line_count: u64,
     timestamped_line_count: u64,
-    /// Whether any line is nonempty. Even spaces show that a command has answered.
+    /// Whether any line is nonempty. Whitespace counts, because it shows that the command responded rather than hung.
     has_output: bool,
+    /// Whether any line contains more than whitespace.
     has_text: bool,
     has_ceph_log: bool,
     is_other_daemon_log: bool,
@@ -155,7 +158,7 @@ impl Sink for Collector {
                 }
             }
             match document {
-                // Lines were dropped, so the remaining text is not a complete document.
+                // Report the input as too long: lines were dropped, so the remaining text is not a complete document.
                 _ if file.status.has_dropped_lines && outputs.is_empty() => {
                     error = Some(refusal(Strings::InputLongText))
                 }
@@ -164,7 +167,8 @@ impl Sink for Collector {
                     observations.iter_mut().for_each(|observation| observation.source.file = file_index);
                     error = Some(refusal(Phrase::InputScenario));
                     self.scenario.get_or_insert(scenario);
-                    // A scenario's notes may quote Ceph's messages.
+                    // Discard anything parsed as a log message, because a scenario's notes may merely quote Ceph's
+                    // messages.
                     file_observations.clear();
                 }
                 Ok(FoundScenario::Derived(_)) => {}
@@ -210,7 +214,7 @@ impl Sink for Collector {
             Problem::Truncated => Phrase::InputTruncated.into(),
             Problem::Damaged => Phrase::InputDamaged.into(),
         });
-        // Log rotation leaves empty logs.
+        // Report an empty file as an error unless it is a log, because log rotation leaves empty logs.
         let error = if file.has_text || is_log { error } else { Some(refusal(Phrase::GivenEmpty)) };
         match problem.or(file.report_filter.first_line.map(|line| Strings::InputOwnReport.with("line", line))) {
             Some(message) => self.problems.push((file_index, DocError::new(Place::NOWHERE, message))),
@@ -227,7 +231,8 @@ impl Collector {
 
     pub fn finish(mut self) -> Reading {
         if self.has_container_log && self.evidence.install.method == Method::Packages {
-            // Rook names monitors with letters, and cephadm after their hosts.
+            // Tell the two container deployments apart by monitor names: Rook uses letters, and cephadm uses host
+            // names.
             let is_host_name = |name: &String| name.len() > 2 && parse_placeholder(name).is_none();
             let has_host_names = self.evidence.observations.iter().flat_map(|it| &it.monitors).any(is_host_name);
             self.evidence.install.method = if has_host_names { Method::Cephadm } else { Method::Rook };
@@ -271,7 +276,8 @@ impl Collector {
                 name.unwrap_or("?").clone_into(&mut monitor.name);
             }
         }
-        // One empty file with an unknown name may be a leftover, but several are probably named after hosts.
+        // Ignore a single empty file whose name matches no monitor, because it may be unrelated. Keep several, because
+        // they are probably the output of unresponsive monitors, named by host.
         let is_unnamed_no_answer = |it: &Observation| it.fact == Fact::NoAnswer && it.monitors == [""];
         if observations.iter().filter(|it| is_unnamed_no_answer(it)).count() == 1 {
             observations.retain(|it| !is_unnamed_no_answer(it));
@@ -342,7 +348,7 @@ fn refusal(reason: Phrase) -> DocError {
     DocError::new(Place::NOWHERE, with_next_step(reason))
 }
 
-/// Replaces ranks by names wherever a log or a monmap gives them.
+/// Replaces rank placeholders with monitor names, where a log or a monmap shows which monitor has the rank.
 fn resolve_ranks(observations: &mut [Observation], rank_by_name: &BTreeMap<String, u8>) {
     let monmaps = observations.iter().filter_map(Observation::monmap).filter(|monmap| monmap.is_ranked);
     let monmap = monmaps.max_by_key(|monmap| (monmap.epoch, monmap.members.len())).cloned().unwrap_or_default();

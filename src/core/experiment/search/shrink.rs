@@ -1,4 +1,4 @@
-//! Simplifies a sequence of faults while it still reaches the goal.
+//! Minimizes the faults that a search found, keeping only the simplifications that still reach the search's goal.
 
 use crate::mon::Time;
 use crate::scenario::Scripted;
@@ -6,8 +6,8 @@ use crate::scenario::Scripted;
 /// The units that times are rounded to, in microseconds, the coarsest first.
 const ROUNDING_UNITS_US: [u64; 6] = [10_000_000, 5_000_000, 1_000_000, 100_000, 10_000, 1_000];
 
-/// Removes the faults that the goal does not need, and rounds the times of the rest. All faults remain later than
-/// `start`.
+/// Simplifies `faults` by removing some and rounding the times of the rest, as long as `reaches_goal` still accepts
+/// them. No fault is moved to `start` or earlier.
 pub(super) fn shrink(
     mut faults: Vec<Scripted>,
     start: Time,
@@ -16,7 +16,7 @@ pub(super) fn shrink(
     remove_faults(&mut faults, reaches_goal);
     loop {
         (0..faults.len()).for_each(|index| round_fault_time(&mut faults, index, start, reaches_goal));
-        // Rounding the times can make another fault unnecessary.
+        // Try removing faults again, because rounding the times can make another one unnecessary.
         if !remove_faults(&mut faults, reaches_goal) {
             return faults;
         }

@@ -1,4 +1,4 @@
-//! A varied setting and its values, as in `mon_lease=2s,5s,10s`.
+//! Parses the axes of a sweep. An axis is a setting and the values to try for it, as in `mon_lease=2s,5s,10s`.
 
 use crate::experiment::MAX_VARIANTS;
 use crate::mon::release::options::OPTIONS;
@@ -13,9 +13,10 @@ const SCENARIO_SETTINGS: [&str; 5] = ["monitors", "strategy", "edition", "latenc
 /// Value separators, including the commas that Chinese input methods produce.
 const SEPARATORS: [char; 3] = [',', '，', '、'];
 
+/// A setting that a sweep varies, and the values to try.
 pub(super) struct Axis {
     name: String,
-    /// Each value's source text, and the parsed change.
+    /// Each value as the user wrote it, paired with the scenario change that applies it.
     pub values: Vec<(String, Change)>,
 }
 
@@ -75,6 +76,7 @@ fn parse_value(name: &str, value: &str, scenario: &Scenario) -> Result<Change, S
     read_change(&format!("{prefix}{name} {value}"), scenario).map_err(|error| error.said.clone())
 }
 
+/// One value from each axis, both as `(setting, value)` text and as scenario changes.
 type Combination = (Vec<(String, String)>, Vec<Change>);
 
 /// Returns every combination of the axes' values, each as `(setting, value)` text pairs and as parsed changes.

@@ -3,7 +3,7 @@
 use super::{Sweep, Tally, Variant, lower_bounds};
 use crate::text::{Arg, Said, Strings};
 
-/// Warnings about the sweep's settings. They are known before it runs.
+/// Returns the warnings about the sweep's settings, which are available before the sweep runs.
 pub fn sweep_warnings(sweep: &Sweep) -> &[Said] {
     &sweep.warnings
 }

@@ -1,4 +1,4 @@
-//! The default end of a sweep's runs.
+//! Chooses how long each run of a sweep lasts if the user gives no end time.
 
 use crate::experiment::MAX_UNTIL;
 use crate::mon::{Span, Time};
@@ -16,12 +16,12 @@ pub(super) fn default_end<'a>(scenario: &Scenario, variants: impl Iterator<Item 
     (end + extension).min(MAX_UNTIL).max(end)
 }
 
-/// Returns the interval at which the leader renews its lease, which also bounds the random delay of a run's actions.
+/// Returns the interval at which the leader renews its lease. A sweep delays each run's actions by up to this long.
 pub(super) fn lease_renew_interval(scenario: &Scenario) -> Span {
     scenario.options.mon_lease.times_milli(scenario.options.mon_lease_renew_interval_factor)
 }
 
-/// An estimate of the longest time from a scripted fault to the next quorum, if that takes two elections.
+/// Estimates the worst-case time from a scripted fault to the next quorum, allowing for two elections.
 fn failover_time(scenario: &Scenario) -> Span {
     /// The number of message delays in two elections, including probing and Paxos recovery.
     const MESSAGE_HOPS: u64 = 16;
@@ -29,7 +29,7 @@ fn failover_time(scenario: &Scenario) -> Span {
     let actions = || scenario.script.iter().map(|scripted| &scripted.action);
     let lease_factor = options.mon_lease_ack_timeout_factor.max(options.mon_accept_timeout_factor);
     let detection_time = options.mon_lease.times_milli(lease_factor).max(options.mon_elector_ping_timeout);
-    // The election timeout of a monitor that has voted is one second longer than the candidate's.
+    // Add one second, because a monitor that has voted waits that much longer than the candidate before timing out.
     let election_time = options.mon_election_timeout + Span::from_secs(1);
     let latencies =
         actions().filter_map(|action| if let Action::Latency { range, .. } = action { Some(range.1) } else { None });

@@ -22,6 +22,7 @@ use crate::sim::random::Chance;
 use crate::text::{Phrase, Said};
 use axis::Axis;
 
+/// Maximum number of settings that one sweep can vary.
 const MAX_AXES: usize = 2;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -34,7 +35,7 @@ pub struct SweepSpec {
     pub until: Option<Time>,
 }
 
-/// One combination of the varied values.
+/// A version of the scenario with one value chosen for each varied setting.
 #[derive(Clone, Debug)]
 pub struct Variant {
     /// Each varied setting and its value, as they were written.
@@ -83,7 +84,7 @@ impl Variant {
     }
 }
 
-/// A validated sweep.
+/// A validated plan to simulate each variant of a scenario many times.
 #[derive(Clone, Debug)]
 pub struct Sweep {
     variants: Vec<Variant>,
@@ -115,7 +116,7 @@ impl Sweep {
 
         let all_changes: Vec<Change> = axes.iter().flat_map(|axis| &axis.values).map(|entry| entry.1.clone()).collect();
         let mut base = scenario.plain().prepared_for(&all_changes)?;
-        // Expand repeated actions, so that each occurrence is shifted separately.
+        // Expand repeating actions into individual ones, so that a run's random delay applies to each occurrence.
         (base.script, base.every) = (base.timeline(), Vec::new());
         let build_variant = |(values, changes): (Vec<(String, String)>, Vec<Change>)| {
             let scenario = base.variant(&changes)?;
@@ -146,7 +147,8 @@ impl Sweep {
         self.until
     }
 
-    /// Whether any run ends before the scenario's last action, which each run delays by its own offset.
+    /// Whether any run ends before the scenario's last action, taking into account the run's random delay of its
+    /// actions.
     pub fn ends_early(&self) -> bool {
         self.variants.iter().any(|variant| variant.ends_early(self.runs, self.until))
     }

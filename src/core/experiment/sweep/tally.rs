@@ -17,7 +17,7 @@ pub struct Tally {
     pub elections: Distribution,
     /// For each monitor id, the number of runs that end with that monitor as leader.
     leaders: BTreeMap<u8, u32>,
-    /// The number of runs whose first fault came during startup.
+    /// The number of runs whose first fault occurred while the cluster was still starting.
     pub(super) early_faults: u32,
 }
 
@@ -53,11 +53,13 @@ impl Tally {
     }
 }
 
+/// Counts the runs that measured one particular value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Occurrences {
     count: u32,
     /// The number of runs that ended too soon, so that the value is only a lower bound.
     cut_off: u32,
+    /// The index of the first run that measured the value.
     first_run: u32,
 }
 
@@ -96,8 +98,8 @@ impl Distribution {
         self.0.values().map(|entry| entry.cut_off).sum()
     }
 
-    /// Returns the minimum, median, 95th percentile and maximum, each with a flag that is set if runs that ended too
-    /// soon make it only a lower bound.
+    /// Returns the minimum, median, 95th percentile and maximum as `(value, is_lower_bound)`. A value is only a lower
+    /// bound if it depends on runs that ended before the measurement was complete.
     fn percentiles(&self) -> Option<[(u64, bool); 4]> {
         let runs: u64 = self.0.values().map(|entry| u64::from(entry.count)).sum();
         let percentile = |percent: u64| {
@@ -143,7 +145,7 @@ pub fn marked_quantiles(distribution: &Distribution, format: impl Fn(u64) -> Str
     Some(distribution.percentiles()?.map(format_with_mark))
 }
 
-/// The number of runs whose value is in this range, and is only a lower bound.
+/// Counts the runs with a value in `values` that ended before the measurement was complete.
 pub fn cut_off_runs(distribution: &Distribution, values: Range<u64>) -> u32 {
     distribution.0.range(values).map(|(_, entry)| entry.cut_off).sum()
 }

@@ -10,7 +10,8 @@ pub(crate) fn is_stray_solo_monmap(monmap: &Monmap, observations: &[Observation]
         else {
             return false;
         };
-        // A monmap that was cut down to one survivor has a higher epoch than the one it replaces.
+        // If the one-member monmap is the newer one, the cluster was really reduced to that monitor, so the larger
+        // monmap is obsolete.
         let is_replaced = larger_monmap.epoch.is_some()
             && larger_monmap.epoch < monmap.epoch
             && observations.iter().any(|solo| solo.monmap() == Some(monmap) && !other.is_after(solo));
@@ -36,7 +37,8 @@ pub(crate) fn is_unrelated(observation: &Observation, cluster_monmap: Option<&Mo
         && !reported_monmap.members.iter().any(|member| is_shared(member) || member.name.starts_with("noname-"))
 }
 
-/// Returns the newest monmap of the cluster with the most evidence. Ties go to the most detailed monmap.
+/// Picks the cluster (by fsid) that the observations support best, and returns its newest monmap. Ties go to the most
+/// detailed monmap.
 pub(crate) fn choose_monmap(observations: &[Observation]) -> Option<&Monmap> {
     let monmaps =
         || observations.iter().filter_map(|it| Some((it, it.monmap().filter(|monmap| !monmap.members.is_empty())?)));
@@ -61,7 +63,8 @@ pub(crate) fn choose_monmap(observations: &[Observation]) -> Option<&Monmap> {
     let newest = candidates().max_by_key(|(observation, monmap)| {
         (monmap.epoch, observation.period.is_none(), matches!(observation.fact, Fact::Quorum(_)), monmap.is_ranked)
     })?;
-    // `ceph status` prints no epoch, but is newer than a monmap in the logs or of a monitor that is out of quorum.
+    // Prefer the members in `ceph status` to a monmap from a log or an out-of-quorum monitor. That command prints no
+    // monmap epoch, but its output is more recent.
     let has_other_members = |monmap: &Monmap| {
         monmap.members.len() != newest.1.members.len()
             || monmap.members.iter().any(|it| newest.1.member(&it.name).is_none())

@@ -3,7 +3,7 @@
 use super::is_stray_solo_monmap;
 use crate::input::observation::{Election, Fact, Monmap, Observation, Quorum};
 
-/// A quorum that was reported at some time.
+/// A quorum as reported by one command output or log line. It may be outdated.
 #[derive(Clone)]
 pub(crate) struct QuorumClaim<'a> {
     pub observation: &'a Observation,
@@ -40,6 +40,7 @@ impl<'a> QuorumClaim<'a> {
         !answer.state.in_quorum() && is_newer.unwrap_or(self.is_logged() || !self.observation.is_after(status))
     }
 
+    /// Whether the quorum comes from a health message.
     fn is_from_health(&self) -> bool {
         matches!(self.observation.fact, Fact::Quorum(Quorum { is_from_health: true, .. }))
     }
@@ -49,7 +50,7 @@ impl<'a> QuorumClaim<'a> {
     }
 }
 
-/// The quorums in the status output of the cluster that has `monmap`.
+/// A view of the quorums reported by status commands, excluding logs and output from other clusters.
 #[derive(Clone, Copy)]
 pub(crate) struct StatusClaims<'a> {
     pub observations: &'a [Observation],

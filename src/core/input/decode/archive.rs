@@ -6,9 +6,10 @@ use tar::{EntryType, Header, PaxExtensions};
 use super::{Decoder, Problem, Sink};
 
 const BLOCK_BYTES: usize = 512;
-/// Limit for a long name or a set of pax attributes.
+/// Maximum size of a tar extension entry: a GNU long file name, or pax attributes.
 const MAX_EXTENSION_BYTES: u64 = 64 << 10;
 
+/// A streaming tar reader that passes each file in the archive to its own decoder.
 pub(super) struct Archive {
     name: String,
     depth: u8,
@@ -25,6 +26,7 @@ pub(super) struct Archive {
     is_damaged: bool,
 }
 
+/// The destination of the current tar entry's contents.
 enum EntryBody {
     Skipped,
     File(Decoder),
@@ -92,7 +94,8 @@ impl Archive {
 
     /// Starts an entry from the buffered header. Returns `None` if the header is invalid.
     fn begin_entry(&mut self) -> Option<()> {
-        // Empty blocks end an archive, but `cat` may have appended another.
+        // Skip all-zero blocks instead of stopping. They mark the end of an archive, but another may be concatenated to
+        // it.
         if self.header.iter().all(|byte| *byte == 0) {
             return Some(());
         }

@@ -6,7 +6,7 @@ pub(super) const ESCAPE: u8 = 0x1b;
 
 /// Removes escape sequences, and color codes whose escape character was lost in a paste: `[01;31m`.
 pub(in crate::input) fn strip_colors(text: &str) -> String {
-    // Only ASCII is removed, so the rest is still UTF-8.
+    // The conversion cannot fail, because removing ASCII bytes leaves valid UTF-8.
     String::from_utf8(strip(text.as_bytes())).unwrap_or_default()
 }
 
@@ -21,7 +21,7 @@ pub(super) fn strip(mut bytes: &[u8]) -> Vec<u8> {
     text
 }
 
-/// The length of the sequence at the start of `bytes`; `None` for an ordinary bracket.
+/// Returns the length of the escape sequence at the start of `bytes`, or `None` for a `[` that is ordinary text.
 fn sequence_length(bytes: &[u8]) -> Option<usize> {
     match bytes {
         [ESCAPE, b'[', rest @ ..] => {

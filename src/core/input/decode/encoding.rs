@@ -32,6 +32,7 @@ pub(crate) fn decode(bytes: &[u8]) -> Result<String, DocError> {
     Err(DocError::new(Place::NOWHERE, message))
 }
 
+/// Concatenates all decoded lines into one buffer.
 #[derive(Default)]
 struct TextSink {
     bytes: Vec<u8>,

@@ -10,7 +10,7 @@ use crate::text::{Phrase, Said};
 /// The number of leading bytes used to detect a format. It must be enough for a whole binary monmap.
 pub(super) const HEAD_BYTES: usize = 8 << 10;
 
-/// MIME type, name, and the command that unpacks the format.
+/// Archive formats that the user must unpack first, as `(MIME type, display name, unpack command)`.
 const UNSUPPORTED_ARCHIVES: [(&str, &str, &str); 5] = [
     ("application/zstd", "zstd", "zstd -d FILE"),
     ("application/x-xz", "xz", "xz -dk FILE"),
@@ -76,7 +76,7 @@ fn describe_binary_format(head: &[u8]) -> Option<Said> {
         (MatcherType::Text, _) => return None,
         (MatcherType::Image, _) => refusal(Phrase::GivenPicture),
         (MatcherType::Doc | MatcherType::Book, _) => refusal(Phrase::GivenDocument),
-        // Office documents are ZIP files.
+        // Look for Word and Excel folder names, because Office documents are also detected as ZIP files.
         (_, "application/zip") if contains(b"word/") || contains(b"xl/") => refusal(Phrase::GivenDocument),
         (MatcherType::Archive, mime) => match UNSUPPORTED_ARCHIVES.iter().find(|(known, ..)| *known == mime) {
             Some((_, format, command)) => Phrase::GivenThen

@@ -30,7 +30,7 @@ impl Gzip {
                 chunk = &chunk[consumed..];
                 drain(member, output);
             } else {
-                // The member is complete, or invalid.
+                // The decoder accepts no more input, so this gzip member has either ended or is corrupt.
                 self.is_damaged = !finish_member(member, output);
                 self.member = None;
             }
@@ -51,7 +51,7 @@ impl Gzip {
     }
 }
 
-/// Passes on the remaining output, and returns whether the member is complete and matches its checksum.
+/// Flushes the decoder to `on_output`. Returns whether the gzip member is complete and matches its checksum.
 fn finish_member(member: &mut GzDecoder<Vec<u8>>, output: &mut dyn FnMut(&[u8])) -> bool {
     let is_valid = member.flush().and_then(|()| member.try_finish()).is_ok();
     drain(member, output);

@@ -1,4 +1,4 @@
-//! Converts log records in JSON to the lines that the same tool prints as text.
+//! Converts JSON output of `journalctl` and `ceph log last` to plain-text log lines.
 
 use jiff::Timestamp;
 use memchr::memmem;
@@ -19,7 +19,7 @@ struct ClusterRecord {
     message: String,
 }
 
-/// Passes the converted lines to the sink. Returns false, and passes nothing, if `line` has no log records.
+/// If `line` holds JSON log records, passes them to `sink` as plain-text lines. Returns whether it did.
 #[inline]
 pub(super) fn convert(line: &[u8], sink: &mut impl Sink) -> bool {
     matches!(line, [b'{' | b'[', ..]) && convert_records(line, sink)

@@ -9,7 +9,7 @@ use std::ops::Range;
 use memchr::memchr3_iter;
 
 const MASK: &[u8] = b"KEY_REDACTED";
-/// Contexts in which any value is a key, however malformed: the label, the separator, and the bytes that end the value.
+/// Text that always introduces a secret key, even a malformed one, as `(label, separator, bytes that end the key)`.
 const LABELS: [(&str, &str, &[u8]); 5] = [
     ("type=key", " val=", b":"),
     ("decode key", " '", b"'"),
@@ -44,6 +44,7 @@ fn find_key(text: &[u8], from: usize) -> Option<Range<usize>> {
     })
 }
 
+/// Returns the range of a key that begins with `AQ` or `Ag` at `start`.
 fn match_prefix(text: &[u8], start: usize) -> Option<Range<usize>> {
     let (before, rest) = text.split_at(start);
     let has_exact_prefix = matches!(rest, [_, b'Q' | b'g', b'A'..=b'D', ..]);
@@ -82,6 +83,7 @@ fn end_of_key(text: &[u8], from: usize) -> usize {
     end + text[end..].iter().take_while(|byte| **byte == b'=').count()
 }
 
+/// Returns the range of a key that follows a label, such as `--key`, which ends at `offset`.
 fn match_label(text: &[u8], offset: usize) -> Option<Range<usize>> {
     let (before, after) = text.split_at(offset);
     let (_, separator, terminators) = LABELS
@@ -92,7 +94,8 @@ fn match_label(text: &[u8], offset: usize) -> Option<Range<usize>> {
     (length > 0).then_some(start..start + length)
 }
 
-/// Matches the end of a key that was wrapped, or whose start was cut off.
+/// Finds the tail of a key by its `=` padding at `offset`. This catches keys that were line-wrapped or lost their
+/// start.
 fn match_padding(text: &[u8], offset: usize) -> Option<Range<usize>> {
     const MIN_CHARS: usize = 8;
     let end = if text[offset..].starts_with(b"==") { offset + 2 } else { offset + 1 };

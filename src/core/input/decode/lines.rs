@@ -13,7 +13,8 @@ pub(super) struct LineSplitter {
     utf16_decoder: Option<encoding_rs::Decoder>,
     /// The start of a line whose end has not arrived.
     partial_line: Vec<u8>,
-    /// Carriage returns since the last line ended. Before a line feed, any number of them is one line break.
+    /// The number of consecutive `\r` bytes just read. If `\n` follows, they form a single line break. Otherwise each
+    /// is a line break.
     carriage_returns: usize,
     /// The number of bytes read if all were zero, or `None` after the first nonzero byte.
     leading_zeros: Option<usize>,
@@ -34,7 +35,7 @@ impl LineSplitter {
     }
 
     pub(super) fn feed(&mut self, chunk: &[u8], sink: &mut impl Sink) {
-        // Small pieces stay in the processor's cache for the several passes over them.
+        // Process 32 KiB at a time, so that the data stays in the CPU cache while it is scanned several times.
         for piece in chunk.chunks(32 << 10) {
             if let Some(zeros) = self.leading_zeros {
                 self.leading_zeros = piece.iter().all(|byte| *byte == 0).then(|| zeros.saturating_add(piece.len()));
@@ -57,7 +58,7 @@ impl LineSplitter {
     fn transcode<'a>(&mut self, bytes: &'a [u8], is_last: bool) -> Cow<'a, [u8]> {
         let Some(decoder) = &mut self.utf16_decoder else { return bytes.into() };
         let mut text = String::with_capacity(decoder.max_utf8_buffer_length(bytes.len()).unwrap_or_default());
-        // The capacity suffices for all of the input.
+        // Ignore the result: `text` has enough capacity, so all of the input is decoded.
         let _ = decoder.decode_to_string(bytes, &mut text, is_last);
         text.into_bytes().into()
     }

@@ -26,7 +26,7 @@ use crate::text::{Phrase, Said, Strings};
 /// that contains itself.
 const MAX_NESTING: u8 = 6;
 
-/// Receives the text files in an input. An archive has several.
+/// Receives decoded text line by line, between `begin` and `end` calls for each file. An archive yields several files.
 pub(super) trait Sink {
     fn begin(&mut self, name: &str);
     /// Receives a line without its line break, in UTF-8 or another encoding that is compatible with ASCII.
@@ -35,7 +35,7 @@ pub(super) trait Sink {
     fn unterminated_line(&mut self, line: &[u8]) {
         self.line(line);
     }
-    /// Called before a line in which a key was masked.
+    /// Called before delivering a line in which a secret key was redacted.
     fn key_masked(&mut self) {}
     fn end(&mut self, problem: Option<Problem>);
 }
@@ -98,7 +98,7 @@ impl Decoder {
         }
     }
 
-    /// Whether the rest of the input would be ignored.
+    /// Whether the input has been identified as unsupported, so that any further chunks will be ignored.
     pub(super) fn is_refused(&self) -> bool {
         match &self.state {
             DecoderState::Text(lines) => lines.leading_zeros() > Some(encoding::FILE_MAX),
@@ -148,7 +148,7 @@ impl Decoder {
             }
             DecoderState::Gzip(gzip, mut inner) => {
                 let problem = gzip.finish(&mut |data| inner.feed(data, sink));
-                // A refused file is not read to its end, so do not report it as truncated.
+                // Reading stops early for an unsupported file, so do not report it as truncated.
                 let problem = problem.filter(|problem| *problem != Problem::Truncated || !inner.is_refused());
                 return inner.close(container_problem.or(problem), sink);
             }

@@ -1,8 +1,8 @@
 //! Quoted-printable email text, in which `=22` is a quote and a trailing `=` (a soft break) continues the line.
 
-/// Whether a pasted text appears to be encoded. A paste rarely includes the header that would say so.
+/// Guesses whether `text` is quoted-printable from its content, because pasted text rarely includes the email headers.
 pub(in crate::input) fn is_encoded(text: &str) -> bool {
-    // `a=203.0.113.1` is an address, not an encoded space.
+    // Do not mistake the `=20` in an IP address such as `a=203.0.113.1` for an encoded space.
     let is_address =
         |rest: &str| rest.split('.').take(3).filter(|octet| octet.replace('\n', "").parse::<u8>().is_ok()).count() == 3;
     let has_code = |code: &str| {
@@ -29,7 +29,8 @@ pub(in crate::input) fn decode(text: &str) -> String {
 
 /// Removes an encoded space or a soft break from the end of a line, and returns whether there was a soft break.
 ///
-/// Logs are streamed, so [`is_encoded`] cannot be checked, and decoding a whole line would corrupt fields like `cs=20`.
+/// Logs get only this partial decoding, because they are streamed and [`is_encoded`] needs the whole text. Fully
+/// decoding a line that is not encoded would corrupt fields like `cs=20`.
 pub(in crate::input) fn strip_line_ending(line: &mut Vec<u8>) -> bool {
     line.truncate(line.strip_suffix(b"=20").unwrap_or(line).len());
     !line.ends_with(b"==") && line.pop_if(|last| *last == b'=').is_some()

@@ -10,7 +10,7 @@ use super::encoding::{FILE_MAX, decode};
 use super::{Decoder, Problem, Sink};
 use crate::text::Lang;
 
-/// Records the calls as `<name>line|line|problem;`.
+/// A sink that records each file it receives as `<name>line|line|problem;`.
 #[derive(Default)]
 struct Transcript(String);
 

@@ -1,4 +1,4 @@
-//! Starts each monitor that answered `mon_status` with its own state and monmap.
+//! Sets each simulated monitor's initial state and monmap from its `mon_status` output.
 
 use super::members::find_monitor;
 use super::{ObservedCluster, is_same_member, known_to_differ};
@@ -51,11 +51,12 @@ fn apply_answer(scenario: &mut Scenario, index: usize, answer: &Answer, cluster_
         let mon = &mut scenario.monitors[index];
         (mon.own_map, mon.monmap_epoch, mon.fsid, mon.public_addr) = (members, Some(epoch), foreign_fsid, new_addr);
     }
-    // The recorded quorum already implies the state of its members.
+    // Leave the state unset for an ordinary quorum member, because the scenario's quorum already implies it.
     scenario.monitors[index].state = Some(answer.state).filter(|state| has_own_monmap || !state.in_quorum());
 }
 
-/// Starts `mon` running but out of quorum. Its own monmap keeps it out of the simulated quorum too.
+/// Marks `mon` as initially running but out of quorum. It does not need to be stopped, because its conflicting monmap
+/// prevents it from joining.
 fn start_out_of_quorum(scenario: &mut Scenario, mon: MonId) {
     scenario.monitors[mon.index()].starts = Starts::Up;
     if let Origin::Ceph { down, led, .. } = &mut scenario.origin {

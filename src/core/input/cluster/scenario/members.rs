@@ -54,7 +54,7 @@ pub(super) fn find_monitor(scenario: &Scenario, name: &str) -> Option<MonId> {
     scenario.monitors.iter().position(|mon| mon.name == name).map(|index| MonId(index as u8))
 }
 
-/// Looks up a list of names, and adds a remark for each that is not in the monmap.
+/// Converts comma- or space-separated monitor names to ids. Adds an import warning for each unknown name.
 pub(super) fn resolve_names(scenario: &mut Scenario, names: &str) -> Vec<MonId> {
     let mut ids = Vec::new();
     for name in names.split([',', ' ']).filter(|name| !name.is_empty()) {

@@ -1,5 +1,5 @@
-//! Derives a scenario from the chosen monmap and quorum. Each command's monitor list (`Listing`) only supplies details
-//! that the observations lack.
+//! Builds a scenario that simulates a real cluster. The monmap and quorum come from the observations. Missing details
+//! come from the monitor lists (`Listing`) parsed from command output.
 
 mod answers;
 mod members;
@@ -21,11 +21,12 @@ const MAX_ANSWERS: usize = 64;
 /// The monitors that one command listed, with the observations from the same output.
 type CommandOutput<'a> = (&'a Listing, &'a [Observation]);
 
+/// The parsed input about the one real cluster that will be simulated.
 struct ObservedCluster<'a> {
     observations: &'a [Observation],
     /// The chosen monmap, or `None` if the input has only lists of processes or hosts.
     monmap: Option<&'a Monmap>,
-    /// The outputs of the chosen cluster.
+    /// The command outputs, excluding those from other clusters.
     outputs: Vec<CommandOutput<'a>>,
     /// The last `mon_status` of each monitor.
     answers: Vec<(&'a Observation, &'a str, &'a Answer)>,
@@ -50,6 +51,7 @@ pub(in crate::input) fn derive_scenario(
     Some(scenario)
 }
 
+/// Whether both values are present and unequal.
 fn known_to_differ<T: PartialEq>(a: &Option<T>, b: &Option<T>) -> bool {
     a.is_some() && b.is_some() && a != b
 }
@@ -147,6 +149,7 @@ impl<'a> ObservedCluster<'a> {
         }
     }
 
+    /// Returns a warning if the input contains monmaps of this cluster that the scenario ignores.
     fn unused_monmaps_remark(&self) -> Option<Said> {
         let chosen_monmap = self.monmap?;
         let Some(epoch) = chosen_monmap.epoch else {
@@ -169,6 +172,7 @@ impl<'a> ObservedCluster<'a> {
         (!epochs.iter().all(is_used)).then_some(remark)
     }
 
+    /// Returns a warning if the input describes other clusters that the scenario ignores.
     fn unused_clusters_remark(&self, scenario: &Scenario) -> Option<Said> {
         let mut fsids: BTreeSet<&String> =
             self.observations.iter().filter_map(|it| it.monmap()?.fsid.as_ref()).collect();
@@ -179,7 +183,7 @@ impl<'a> ObservedCluster<'a> {
         (count > 1 && !fsids.is_empty()).then(|| Phrase::GivenClusters.with("count", count))
     }
 
-    /// Sets the monitors' releases, but only if they differ or the monmap requires a newer one.
+    /// Sets each monitor's Ceph release, but only if the releases are mixed or older than the monmap's minimum.
     fn set_releases(&self, scenario: &mut Scenario) {
         let release_of = |name: &str| {
             self.observations.iter().rev().find_map(|observation| match observation.fact {

@@ -9,6 +9,7 @@ use crate::scenario::format::keywords::{IMPORT_COMMANDS, UNKNOWN_COMMAND_LABEL};
 use crate::scenario::{Led, Origin, Scenario, Starts, limits};
 use crate::text::{Phrase, Said};
 
+/// The observed state in which the simulated cluster starts.
 struct InitialState<'a> {
     command: &'static str,
     epoch: Option<u64>,
@@ -71,7 +72,8 @@ fn state_from_quorum<'a>(model: &ObservedCluster<'a>, scenario: &mut Scenario) -
     if model.answers.iter().any(|(answer, name, _)| newest.contains(name) && newest.is_ended_by(answer)) {
         start.led = Led::Nobody;
     } else if let Some((listing, _)) = output.filter(|(it, _)| it.running_names().len() > newest.members.len()) {
-        // With `"as_now": false`, every monitor starts, so the scenario cannot record the quorum.
+        // The input asks to start more monitors than were in quorum (`"as_now": false`), so leave the leader
+        // unspecified.
         (start.running, start.led) = (listing.running_names(), Led::Unsaid);
     }
     Some(start)
@@ -98,6 +100,7 @@ fn state_without_quorum<'a>(model: &ObservedCluster<'a>, scenario: &Scenario) ->
     })
 }
 
+/// Updates the import warnings to say whether the ranks, the quorum, or both had to be guessed.
 fn note_assumptions(remarks: &mut Vec<Said>, is_quorum_known: bool) {
     let ranks_and_quorum = Said::from(Phrase::PrintedRanksGuessed);
     match remarks.iter_mut().find(|remark| **remark == ranks_and_quorum) {
