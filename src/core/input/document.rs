@@ -7,7 +7,7 @@ use crate::scenario::syntax::{Cursor, Value, json};
 use crate::scenario::{self, DocError, Place, Scenario, format, limits};
 use crate::text::Phrase;
 
-/// A cluster that can be simulated.
+/// A parsed input document: a scenario, either written by the user or derived from Ceph's status output.
 pub struct Document {
     pub scenario: Scenario,
     /// The status output that the scenario was derived from, if any.
@@ -46,7 +46,7 @@ pub(crate) fn parse_own_format(document: &str) -> Result<Scenario, DocError> {
         .map_err(|error| without_keys(document).and_then(|masked| scenario::parse(&masked).err()).unwrap_or(error))
 }
 
-/// Returns the document with its keys masked, or `None` if it has none.
+/// Returns the document with its secret keys masked, or `None` if it has none.
 pub(crate) fn without_keys(document: &str) -> Option<String> {
     let masked = keys::mask(document.as_bytes());
     (masked != document.as_bytes()).then(|| String::from_utf8_lossy(&masked).into_owned())
@@ -82,7 +82,7 @@ pub fn read_value(value: &Value) -> Result<Scenario, DocError> {
     Outputs::from_value(value).merge().map_err(|error| error.unwrap_or_else(|| import::no_monitors_error(value)))
 }
 
-/// Opens a file in any supported encoding.
+/// Decodes and parses a file's contents, in any supported encoding.
 pub fn open_document(bytes: &[u8]) -> Result<Document, DocError> {
     parse_document(&encoding::decode(bytes)?)
 }
@@ -97,13 +97,14 @@ pub(crate) fn parse_document(text: &str) -> Result<Document, DocError> {
 }
 
 pub(super) enum FoundScenario {
+    /// A scenario that the document itself contains.
     Written(Scenario),
     /// A scenario derived from status output.
     Derived(Scenario),
 }
 
-/// Finds or derives the document's scenario. Also returns its command outputs, which can be evidence even if they
-/// describe no cluster.
+/// Finds a scenario in the document, or derives one from its status output. Also returns the Ceph command outputs
+/// found, which the diagnosis can use even if they yield no scenario.
 pub(super) fn find_or_derive(document: &str) -> (Result<FoundScenario, DocError>, Outputs) {
     if document.len() > FILE_MAX {
         return (refusal::reject(Phrase::GivenLong), Outputs::default());
@@ -129,7 +130,7 @@ pub(super) fn find_or_derive(document: &str) -> (Result<FoundScenario, DocError>
     (found, outputs)
 }
 
-/// Looks for a scenario in a text without usable status output, or explains what the text is.
+/// Looks for a scenario in text that has no usable status output. On failure, the error says what the text seems to be.
 fn find_scenario(
     text: &str,
     stripped: &str,
@@ -158,8 +159,8 @@ fn find_scenario(
     if is_json && has_scenario_fields(stripped) {
         return Err(scenario_error);
     }
-    // Explain truncated JSON from the original text, because stripping can mistake the start of each line for a log
-    // prefix.
+    // For truncated JSON, build the error from the original text: `strip_formatting` may have removed the start of each
+    // line, mistaking it for a log prefix.
     let text_to_explain = if status_error.is_none() && hint::is_truncated(text) { text } else { stripped };
     Err(refusal::explain(text_to_explain, status_error, values.first().map(|(value, _)| value)))
 }

@@ -3,7 +3,7 @@
 const MAX_EXCERPT_CHARS: usize = 160;
 const MAX_LEADING_BYTES: usize = MAX_EXCERPT_CHARS * 2 / 3;
 
-/// The part of a line that shows the match at `offset`, without the headers of the cluster log and the journal.
+/// Returns an excerpt of `text` that includes the byte at `offset`, omitting any cluster log or journal header.
 pub(super) fn excerpt_at(text: &str, offset: usize) -> String {
     const HEADER_ENDS: [&str; 6] = ["] : ", "[WRN] ", "[ERR] ", "[INF] ", "[DBG] ", "]: "];
     let start = HEADER_ENDS.iter().find_map(|end| Some(text[..offset].rfind(end)? + end.len())).unwrap_or_default();

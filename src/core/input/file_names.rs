@@ -62,8 +62,8 @@ pub(super) struct KnownNames {
 }
 
 impl KnownNames {
-    /// Collects the names in `observations`, except those taken from file names. `guesses` lists these, sorted by file
-    /// index.
+    /// Collects the monitor names in `observations`, except those guessed from file names. `guesses` holds each file's
+    /// index and guessed name, sorted by index.
     pub fn new(observations: &[Observation], guesses: &[(usize, String)]) -> Self {
         let members = observations.iter().filter_map(Observation::monmap).flat_map(|monmap| &monmap.members);
         let is_guess = |observation: &Observation, name: &String| {
@@ -74,7 +74,8 @@ impl KnownNames {
         Self { members: members.map(|member| member.name.clone()).collect(), mentioned: mentioned.cloned().collect() }
     }
 
-    /// The monitor that a name such as `b.20260301` or `b.example.com` stands for. `None` if a monmap contradicts it.
+    /// Returns the monitor that a name such as `b.20260301` or `b.example.com` refers to. Returns `None` if the name is
+    /// ambiguous, or if there is a monmap and no monitor matches.
     pub fn resolve<'a>(&'a self, guess: &'a str) -> Option<&'a str> {
         let known = || self.members.union(&self.mentioned).map(String::as_str).filter(|name| !name.is_empty());
         if known().any(|name| name == guess) {
@@ -93,7 +94,7 @@ impl KnownNames {
 
 /// Reassigns a file's observations from `guess` to `name`. If `name` is `None`, drops those that require a name.
 pub(super) fn reassign_monitor(observations: &mut Vec<Observation>, file: usize, guess: &str, name: Option<&str>) {
-    // Timeline observations combine all files, so they may cite a different file.
+    // Include elections, incidents and changes whichever file they cite, because they are derived from all files.
     let is_affected = |it: &Observation| {
         it.source.file == file || matches!(it.fact, Fact::Election(_) | Fact::Incident(_) | Fact::Change(_))
     };
@@ -113,7 +114,7 @@ pub(super) fn is_standard_error(path: &str) -> bool {
     base_name(path).split(SEPARATORS).skip(1).any(|part| ["err", "stderr"].contains(&part))
 }
 
-/// Whether the file is named after a command that only a quorum answers.
+/// Whether the file is named after a command that needs a quorum, such as `ceph status`.
 pub(super) fn is_cluster_command_output(path: &str) -> bool {
     const COMMANDS: [&str; 6] =
         ["ceph-s", "ceph-status", "ceph-health", "health-detail", "quorum-status", "ceph-quorum"];
@@ -127,8 +128,8 @@ fn base_name(path: &str) -> &str {
     path.rsplit(['/', '\\']).next().unwrap_or(path)
 }
 
-/// Whether `text` is the monitor name `word`, possibly with affixes such as a date or domain. A short numeric suffix
-/// makes a different name: `node-1-2` does not match `node-1`.
+/// Whether `text` is the monitor's `name`, possibly with affixes such as a date or domain. A short numeric suffix makes
+/// a different name: `node-1-2` does not match `node-1`.
 fn contains_name(text: &str, word: &str) -> bool {
     let is_ignorable_suffix = |part: &str, separator: &str| {
         let is_index = part.len() < 4 && part.parse::<u16>().is_ok();
@@ -154,6 +155,7 @@ fn without_suffixes(name: &str) -> &str {
     name.match_indices(SEPARATORS).find(is_suffix).map_or(name, |(offset, _)| &name[..offset])
 }
 
+/// Whether `part` is a word commonly added to the name of a saved or copied file.
 fn is_copy_suffix(part: &str) -> bool {
     ["txt", "json", "out", "old", "new", "bak", "orig", "copy", "before", "after"].contains(&part)
 }

@@ -14,14 +14,16 @@ const SIGNALS: [(&str, &str); 5] = [
 const RUNTIME_PREFIXES: [&str; 8] =
     ["ceph::__", "ceph::BackTrace", "ceph::ClibBackTrace", "ceph::buffer", "std::", "boost::", "tcmalloc::", "__"];
 
+/// The information in one line of a crash report.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Crash {
-    /// The expression that was false.
+    /// A failed assertion, with the expression that was false.
     Assertion(String),
     /// The argument of `ceph_abort_msg`.
     Abort(String),
     /// The type of an uncaught exception.
     Exception(String),
+    /// The `what()` text of an uncaught exception.
     ExceptionMessage(String),
     Signal(&'static str),
     /// A stack frame that may identify the cause. Depth 0 is the function that an assertion names.
@@ -44,7 +46,7 @@ impl Crash {
         }
         let logged_signal = text_after(line, "Caught signal (");
         let systemd_signal = text_after(line, "signal=").or_else(|| text_after(text_after(line, "status=")?, "/"));
-        // A shell or a Go program reports how its child process ended.
+        // `(core dumped)` follows the signal's description when a shell or a Go program reports a child's crash.
         let core_dump_prefix =
             line.split_once("(core dumped)").map(|(before, _)| before.trim_end().to_ascii_lowercase());
         let is_signal_mentioned = |(description, signal_name): &&(&str, &str)| {
@@ -66,7 +68,7 @@ impl Crash {
         }
         let (depth, signature) = match text_after(line, ": In function '") {
             Some(signature) => (0, signature),
-            // `3: (MonMap::add(mon_info_t const&)+0x78) [0x7f41ba2a5ed8]`
+            // Parse a backtrace line, such as `3: (MonMap::add(mon_info_t const&)+0x78) [0x7f41ba2a5ed8]`.
             None => {
                 let signature = text_after(line, ": (")?;
                 (line[..line.len() - signature.len() - 3].rsplit(' ').next()?.parse().ok()?, signature)
@@ -94,7 +96,7 @@ impl Crash {
     }
 }
 
-/// The text before the parenthesis that closes a call. `None` if the line is cut off.
+/// Given the text after a call's `(`, returns the part before the matching `)`, or `None` if the line is cut off.
 fn call_argument(text: &str) -> Option<&str> {
     let mut depth = 1;
     let end = text.find(|c| {

@@ -2,10 +2,12 @@
 
 use super::{leading_number, text_after};
 
+/// The part of the cluster or the kind of failure that a health check reports on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Topic {
     /// All OSDs in a CRUSH bucket of this type are down.
     SiteDown(&'static str),
+    /// The cluster is in degraded stretch mode, because one of its sites is down.
     DegradedStretch,
     /// All OSDs on a host are down, or cephadm cannot reach it.
     HostDown,
@@ -43,6 +45,7 @@ const KEYWORDS: [(Option<Topic>, &[&str]); 7] = [
     (Some(Topic::Unknown), &["daemon", "stray", "cephadm", "upgrade", "stretch", "service"]),
 ];
 
+/// A failed Ceph health check, other than the checks on monitors.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Check {
     pub code: Option<String>,
@@ -61,7 +64,7 @@ impl Check {
         let text = format!("{summary} {}", code.unwrap_or_default()).to_ascii_lowercase();
         let words: Vec<&str> = text.split(|c: char| !c.is_ascii_alphanumeric()).collect();
         let has_word = |word: &&str| words.iter().any(|it| it == word || it.strip_suffix('s') == Some(word));
-        // `1 host (3 osds) down`
+        // In a summary such as `1 host (3 osds) down`, the second word is the CRUSH bucket type.
         let bucket_type = words.get(1).filter(|_| text.contains(" osds) down"));
         let site = SITE_TYPES.into_iter().find(|site| bucket_type.is_some_and(|bucket| bucket.starts_with(site)));
         let osd_mentions =
@@ -73,7 +76,8 @@ impl Check {
                 Topic::HostDown
             }
             _ if text.contains("missing stretch mode buckets") => Topic::DegradedStretch,
-            // These can concern monitors without naming one. Ceph lists at most ten daemons with slow operations.
+            // A failed cephadm service or a truncated list of daemons (Ceph prints at most ten) may involve a monitor
+            // without naming it, so leave the topic unknown.
             _ if text.contains("failed to apply") || text.contains("]...") => Topic::Unknown,
             _ if !slow_osds.is_empty() => Topic::Osds,
             _ => KEYWORDS

@@ -9,6 +9,7 @@ const SECTION_HEADINGS: [&str; 8] = ["services:", "data:", "mon:", "mgr:", "osd:
 /// Maximum number of health checks to keep. This bounds memory use on damaged input.
 const MAX_CHECKS: usize = 500;
 
+/// The kind of health check list that the parser is currently in, if any.
 #[derive(Clone, Copy, PartialEq)]
 enum Section {
     Outside,
@@ -18,6 +19,7 @@ enum Section {
     Details,
 }
 
+/// Returns an observation for each health check in the most recent health output in `text`.
 pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
     let mut all_checks: Vec<(Source, Check)> = Vec::new();
     let mut section = Section::Outside;
@@ -29,8 +31,8 @@ pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
         let mut checks: Vec<(&str, Check)> = Vec::new();
         let status = line.trim_start_matches("health").trim_start_matches([':', ' ']).strip_prefix("HEALTH_");
         if status.is_some() || line.contains("\"checks\"") {
-            // New health output replaces the earlier checks. Keep the names of failed hosts unless it is `HEALTH_OK`,
-            // because it may give only their number.
+            // Discard the earlier checks, because new health output starts here. Unless it is `HEALTH_OK`, keep those
+            // that name a failed host: the new output may only say how many hosts are down.
             all_checks.retain(|(_, check)| check.host.is_some() && !line.contains("HEALTH_OK"));
         }
         if let Some(rest) = status {
@@ -46,7 +48,8 @@ pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
         } else if ends_list(line) {
             section = Section::Outside;
         } else if section == Section::Summaries && !line.starts_with("(muted") {
-            // The line may be truncated or wrapped, unless another check or section follows it.
+            // Treat the line as a complete summary only if another check or section follows. Otherwise it may be
+            // truncated or wrapped.
             let next = lines.clone().map(|(next, _)| next.trim_start_matches('>')).find(|next| !next.trim().is_empty());
             let is_complete = is_indented && next.is_some_and(|next| next.starts_with("  "));
             checks.extend(if is_complete { parse_known_summary(line) } else { parse_summary(line) });
@@ -68,6 +71,7 @@ pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
     all_checks.into_iter().map(to_observation).collect()
 }
 
+/// Parses text that may be a health check's summary. Returns `None` if no keyword identifies its topic.
 fn parse_summary(text: &str) -> Option<(&str, Check)> {
     Some((text, Check::new(None, text)?))
 }

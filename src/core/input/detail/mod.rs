@@ -15,6 +15,7 @@ pub(crate) use system_error::{ErrorClass, SystemError};
 
 const MAX_VALUE_CHARS: usize = 120;
 
+/// Values extracted from a log line or health check, for the report to quote.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Detail {
     Crash(Crash),
@@ -23,7 +24,7 @@ pub(crate) enum Detail {
     Check(Check),
     /// The process exited with an error. Holds the exit status, if the line gives it.
     Exit(Option<u8>),
-    /// The two sides of a network split between whole sites.
+    /// The names of two sites that cannot reach each other.
     Sites([String; 2]),
 }
 
@@ -50,7 +51,7 @@ impl Detail {
         Some(Box::new(detail))
     }
 
-    /// Returns the deduplication key: messages with different keys are not repetitions.
+    /// Returns a key for merging repeated messages. Messages with different keys are kept separate.
     pub fn dedup_key(&self) -> String {
         match self {
             Self::Crash(crash @ (Crash::Frame { .. } | Crash::Signal(_))) => crash.text().to_owned(),
@@ -61,8 +62,8 @@ impl Detail {
         }
     }
 
-    /// Removes free text, but keeps numbers and identifiers from Ceph's source code. `placeholder` maps a monitor's
-    /// name to its replacement, and is also applied to hosts, which often have the same name.
+    /// Removes free text, but keeps numbers and identifiers from Ceph's source code. `placeholder_for` maps a monitor's
+    /// name to its replacement. It is also applied to host names, which often match monitor names.
     pub fn anonymize(&mut self, placeholder: impl Fn(&str) -> Option<String>) {
         match self {
             Self::Check(Check { host: Some(host), .. }) => {
@@ -91,7 +92,8 @@ pub(super) struct GenericError {
 /// Classifies a line that matches no known message. `is_error` is true at log level -1.
 pub(super) fn classify(line: &str, is_error: bool) -> Option<GenericError> {
     let classified_as = |message, is_from_monitor| Some(GenericError { message, is_from_monitor });
-    // Ceph logs some failures at an ordinary level: `unable to write to 'PATH': (13) Permission denied`.
+    // Also detect errors by their format, because Ceph logs some at an ordinary level:
+    // `unable to write to 'PATH': (13) Permission denied`.
     let is_error = is_error || line.contains("': (");
     // Reject routine lines early, because they make up most of a log.
     if !is_error && ["mon.", "log_channel(", "paxos.", "rocksdb: ["].iter().any(|start| line.starts_with(start)) {
@@ -123,7 +125,7 @@ fn failure_status(line: &str) -> Option<u8> {
 }
 
 fn text_after<'a>(line: &'a str, marker: &str) -> Option<&'a str> {
-    // `contains` rejects a line much faster than `split_once` does.
+    // Check `contains` first, because it rejects a line much faster than `split_once` does.
     line.contains(marker).then(|| line.split_once(marker))?.map(|(_, rest)| rest)
 }
 

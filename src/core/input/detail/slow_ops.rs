@@ -1,4 +1,4 @@
-//! The count, age and type of slow operations.
+//! Parses the count, age and type of slow operations from Ceph's `slow ops` warnings.
 
 use super::{leading_number, text_after};
 use crate::input::logs::Instant;
@@ -28,7 +28,8 @@ impl SlowOps {
         let (before, rest) = line.split_once(" slow ops")?;
         let oldest = text_after(rest, "oldest is ").and_then(|oldest| oldest.split_once('('));
         let is_identifier = |name: &&str| name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
-        // Only an ISO timestamp is used below, because comparing it with the line's timestamp requires a time zone.
+        // A `log` operation includes its creation time. Only the ISO format (with a `T`) is accepted below, because the
+        // older format has no time zone.
         let created =
             oldest.filter(|(name, _)| *name == "log").and_then(|(_, it)| text_after(it, " at ")?.split_once(')'));
         Some(Self {

@@ -1,4 +1,5 @@
-//! Reads the output of commands that the report would otherwise recommend: `df`, `journalctl` and `ceph pg stat`.
+//! Recognizes the output of `df`, `journalctl` and `ceph pg stat`, so that the report does not suggest commands that
+//! the user has already run.
 
 use std::collections::BTreeMap;
 
@@ -35,7 +36,7 @@ pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
     observations
 }
 
-/// The monitor whose unfiltered journal a command prints.
+/// If the line is a `journalctl` command with no pipe or redirection, returns the monitor whose journal it prints.
 fn journal_monitor(line: &str) -> Option<&str> {
     text_after(line, "journalctl ").filter(|arguments| !arguments.contains(['|', '>']))?;
     monitor_in_heading(line)
@@ -51,7 +52,7 @@ fn are_all_clean(states: &str, next_line: &str) -> bool {
     }
 }
 
-/// The percentage in use, from the last `df` of each monitor's data directory.
+/// Returns the percentage of disk space used, by monitor name, from the last `df` of each monitor's data directory.
 fn disk_usage(text: &str, file: usize) -> BTreeMap<String, (u32, Source)> {
     let rows = text.lines().zip(text.lines().skip(1)).zip(text.lines().zip(1..).skip(2));
     let parse_df = |((command, header), (row, line)): ((&str, &str), (&str, u64))| {

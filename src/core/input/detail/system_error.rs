@@ -1,4 +1,4 @@
-//! The operation, path and errno of a failed system call.
+//! Parses the operation, path and error text from a log line about a failed system call.
 
 use super::sanitize;
 use crate::input::observation::Message;
@@ -41,7 +41,7 @@ const ERRORS: [(&str, ErrorClass); 22] = [
     ("Invalid argument", ErrorClass::Other),
     ("File exists", ErrorClass::Other),
 ];
-/// The description of the failed operation starts with one of these.
+/// Phrases that introduce the failed operation in an error message, as in `cannot set permissions`.
 const FAILURE_WORDS: [&str; 8] =
     ["cannot ", "can't ", "unable to ", "failed to ", "could not ", "couldn't ", "while ", "error "];
 const PATH_DELIMITERS: [char; 10] = [' ', '\'', '"', '[', ']', '(', ')', ',', '‘', '’'];

@@ -1,4 +1,4 @@
-//! Losses of quorum and changes of the monmap, for the diagnosis.
+//! Finds losses of quorum and monmap changes in the logs, for use in the diagnosis.
 
 use std::collections::BTreeSet;
 
@@ -57,7 +57,8 @@ fn monmap_change(incident: &Incident) -> Option<ChangeRecord> {
     Some(ChangeRecord { change, monitors: incident.monitors.clone(), period, line: *incident.lines.first()? })
 }
 
-/// The outage that this election ended, if it followed a stall or took many rounds.
+/// Returns the outage that `election` ended, if the election followed a long period without a quorum or took many
+/// rounds.
 fn past_outage(merged: &MergedLog, election: &Election, stalls: &[Stall]) -> Option<ChangeRecord> {
     let decided_at = election.won_at.or(election.is_decided().then_some(election.tried_at))?;
     let has_no_gap = is_continuous(merged.between(election.at, decided_at), decided_at);
@@ -86,7 +87,7 @@ fn is_continuous(events: &[MergedEvent], end: Instant) -> bool {
     times.is_sorted_by(|at, next| next.since(*at) <= MAX_ROUND_US)
 }
 
-/// The period at the end of a monitor's own log in which it only probes or retries an election.
+/// Returns a `NoQuorum` record if the monitor's log ends with a period of only probing or retrying elections.
 fn ongoing_outage(merged: &MergedLog, events: &[MergedEvent], monitor: usize) -> Option<ChangeRecord> {
     let (_, log_end) = merged.mons[monitor].log?;
     let is_attempt = |event: &&MergedEvent| event.mon == monitor && (event.kind.is_timeout() || round(event).is_some());
@@ -94,7 +95,7 @@ fn ongoing_outage(merged: &MergedLog, events: &[MergedEvent], monitor: usize) ->
     let mut attempts = events.iter().rev().filter(is_attempt).peekable();
     let last_attempt = **attempts.peek()?;
     for event in attempts {
-        // A timeout shows that the monitor was in a quorum until then.
+        // Stop searching backward at a timeout, because the monitor was in a quorum until then.
         if event.kind.is_timeout() {
             first_attempt = Some(event);
             break;

@@ -1,8 +1,8 @@
 //! Aligns the hosts' clocks, using the messages that the monitors exchanged.
 //!
-//! A message is received after it was sent, so the fastest message in each direction bounds the clock offset. Messages
-//! are not logged at the default debug levels. In that case, simultaneous rounds show that clocks agree, but rounds at
-//! different times prove nothing: monitors reach an epoch at different times.
+//! A message is received after it was sent, so the fastest message in each direction bounds the clock offset. The
+//! default debug levels do not log messages, so election rounds are the fallback. If two monitors log the same round at
+//! the same time, their clocks agree. Different times prove nothing, because one monitor may have joined late.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -27,7 +27,7 @@ const MAX_TIMESTAMP_ERROR_US: i64 = 1_000_000;
 /// The offset of a monitor's clock from that of the reference monitor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Clock {
-    /// The monitor's index in the run.
+    /// The monitor's index in the list of monitors found in the logs.
     pub monitor: usize,
     /// How far the clock is ahead, in microseconds, if known.
     pub ahead: Option<i64>,
@@ -42,7 +42,7 @@ impl Clock {
     }
 }
 
-/// Aligns all clocks with that of a reference monitor, which is first in the result.
+/// Shifts the timestamps to the clock of a reference monitor. Returns the clock offsets, with the reference first.
 pub(in crate::input) fn align(merged: &mut MergedLog) -> Vec<Clock> {
     let skew_us_by_mon = skew::compensate(merged);
     let offset = |monitor: usize| skew_us_by_mon.get(&monitor).copied().unwrap_or_default();
@@ -144,7 +144,7 @@ fn align_by_messages(merged: &mut MergedLog) -> Vec<Clock> {
 
 /// Estimates how far the first clock of each pair is ahead of the second, from messages that both monitors logged.
 fn offsets_from_messages(events: &[MergedEvent]) -> BTreeMap<MonitorPair, i64> {
-    // Send times, keyed by sender, receiver (for acks) and epoch.
+    // Acks are keyed by (sender, receiver, epoch), and victories by (sender, epoch).
     let mut acks = BTreeMap::new();
     let mut victories = BTreeMap::new();
     for event in events.iter().filter(|event| event.provenance == Provenance::Own) {

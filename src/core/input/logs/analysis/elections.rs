@@ -1,4 +1,4 @@
-//! Reconstructs each election, from its first call to its victory, and its reason.
+//! Reconstructs each election from the logs: which monitor called it, why, and which monitor won.
 
 use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
 use crate::input::logs::analysis::victories::{Victory, round};
@@ -10,23 +10,24 @@ const SECOND: i64 = 1_000_000;
 
 /// Maximum delay from a cause, such as a timeout, to the election call. The monitor probes in between.
 const MAX_CAUSE_DELAY_US: i64 = 3 * SECOND;
-/// Maximum delay for an election call to be a reaction to another. Just under one second, to exclude consecutive
-/// whole-second timestamps.
+/// Maximum delay for an election call to be treated as a reaction to an earlier call. It is just under one second, so
+/// that with whole-second timestamps only calls in the same second qualify.
 const MAX_REACTION_US: i64 = SECOND * 99 / 100;
 /// Maximum delay between a monitor's election call and the line with its epoch.
 const MAX_EPOCH_DELAY_US: i64 = SECOND / 20;
 /// Maximum time before a monitor retries an undecided election.
 pub(super) const MAX_ROUND_US: i64 = 20 * SECOND;
-/// The epoch of the first victory of a cluster.
+/// The election epoch after a new cluster's first election.
 const FIRST_EPOCH: u32 = 2;
-/// How long a monitor may probe after it starts.
+/// Maximum delay from a monitor's start to an election call that is attributed to that start.
 const MAX_STARTUP_US: i64 = 600 * SECOND;
 
+/// Whether the event shows a monitor calling an election or starting a new round.
 pub(in crate::input) fn is_call(event: &MergedEvent) -> bool {
     matches!(event.kind, EventKind::ElectionCall | EventKind::Round | EventKind::RoundBumped | EventKind::FirstBoot)
 }
 
-/// Returns all elections. If `initial` is known, the first entry is the quorum at the start of the logs.
+/// Returns all elections. If `initial_victory` is given, the first entry is the quorum at the start of the logs.
 pub(in crate::input) fn find(merged: &MergedLog, initial: Option<&Victory>, victories: &[Victory]) -> Vec<Election> {
     let to_election = |initial: &Victory| Election {
         at: initial.at,
@@ -50,7 +51,7 @@ pub(in crate::input) fn find(merged: &MergedLog, initial: Option<&Victory>, vict
         previous: victories.last().or(initial),
         victory: None,
     };
-    // A call from outside the quorum starts no election unless a member joins it.
+    // Report an unfinished election only if a quorum member took part, because the quorum may ignore other calls.
     let has_started = events.events.iter().any(|event| is_call(event) && events.was_member(event.mon));
     if has_started {
         elections.push(events.to_election(elections.last()));
@@ -129,12 +130,13 @@ impl ElectionEvents<'_> {
         }
     }
 
-    /// The first call by a member of the last quorum, or the call that it reacted to.
+    /// Returns the call that started the election: the first by a member of the previous quorum, or a call just before
+    /// it.
     fn first_call(&self) -> Option<&MergedEvent> {
         let mut calls = self.events.iter().filter(|event| is_call(event));
         let member_call = calls.clone().find(|event| self.was_member(event.mon));
         let Some(member_call) = member_call else {
-            // The logs of the quorum's members are missing.
+            // The quorum members' logs are missing, so use another monitor's call from shortly before the victory.
             let won_at = self.victory?.at;
             return calls.find(|event| won_at.since(event.at) < 10 * SECOND).or(calls.next_back());
         };
@@ -147,7 +149,7 @@ impl ElectionEvents<'_> {
             .min_by_key(|event| (self.find_cause(event).is_none(), self.was_member(event.mon)))
     }
 
-    /// The monitor whose proposal caused the first logged call, if its own log is missing.
+    /// Returns the peer whose proposal triggered `first_call`, but only if that peer's log is missing.
     fn proposer(&self, first_call: &MergedEvent) -> Option<usize> {
         let is_recent = |event: &&MergedEvent| (0..=SECOND / 20).contains(&first_call.at.since(event.at));
         let is_proposal = |event: &&MergedEvent| {
@@ -164,12 +166,12 @@ impl ElectionEvents<'_> {
             .find(is_proposal)?
             .peer?;
         self.merged.mons[peer].log.is_none().then_some(peer).filter(|peer| {
-            // The peer's calls may be in the cluster log.
+            // Skip a peer whose calls appear in the cluster log, because `first_call` has already considered those.
             !self.events.iter().any(|event| is_call(event) && event.mon == *peer && event.at <= first_call.at)
         })
     }
 
-    /// The event in the caller's own log that caused the call.
+    /// Returns the timeout, command or startup that made the monitor call this election.
     fn find_cause(&self, call: &MergedEvent) -> Option<&MergedEvent> {
         let is_cause = |event: &&MergedEvent| {
             event.mon == call.mon
@@ -221,8 +223,8 @@ impl ElectionEvents<'_> {
         {
             return in_log(Reason::Outsider);
         }
-        // A logged round means that the caller's own log is present. That rules out a timeout, which it would have
-        // shown.
+        // Check whether the calling monitor logged the round's epoch. If so, its own log is available and shows no
+        // timeout, so a timeout cannot be the reason.
         let following = self
             .events
             .iter()
@@ -230,11 +232,12 @@ impl ElectionEvents<'_> {
             .take_while(|event| event.at.since(first_call.at) <= MAX_EPOCH_DELAY_US);
         match following.filter(|event| event.mon == first_call.mon).find_map(round) {
             None => self.reason_from_quorums(first_call),
-            // The first leader commits the initial monmap, which makes all monitors probe again.
+            // Blame a monmap change: a new cluster's first leader commits the initial monmap, which causes another
+            // election.
             Some(_) if self.previous.is_some_and(|previous| previous.epoch == Some(FIRST_EPOCH)) => {
                 (Reason::Monmap, Sure::Concluded)
             }
-            // The caller's election timer fired, so it had not received the victory.
+            // The calling monitor is retrying the previous election, so it missed that victory and is out of quorum.
             Some(_) if first_call.kind != EventKind::ElectionCall && self.is_retry(first_call) => {
                 (Reason::Outsider, Sure::Concluded)
             }
@@ -251,7 +254,7 @@ impl ElectionEvents<'_> {
         epoch(self.previous).zip(epoch(self.victory)).is_some_and(|(old, new)| new.checked_sub(old) == Some(1))
     }
 
-    /// Whether the caller also called shortly before. Otherwise its log begins here, or lacks lines.
+    /// Whether the same monitor also called an election shortly before `first_call`.
     fn is_retry(&self, first_call: &MergedEvent) -> bool {
         let events = &self.merged.events;
         let earlier = events[..events.partition_point(|event| event.at < first_call.at)].iter().rev();
@@ -259,8 +262,8 @@ impl ElectionEvents<'_> {
         earlier.any(|event| event.mon == first_call.mon && is_call(event))
     }
 
-    /// Whether the leader won again with `peon` but without another peon. A leader sends no leases while it waits for a
-    /// failed peon.
+    /// Whether the leader won again with `peon` but without another peon. That explains a lease timeout on `peon`,
+    /// because a leader sends no leases while it waits for a failed peon.
     fn lost_other_peon(&self, peon: usize) -> bool {
         let (Some(previous), Some(victory)) = (self.previous, self.victory) else { return false };
         previous.winner == victory.winner
@@ -293,7 +296,7 @@ impl ElectionEvents<'_> {
         }
         let has_left_quorum = |mon: &usize| !victory.quorum.contains(mon);
         let has_new_member = victory.quorum.iter().any(|mon| !previous.quorum.contains(mon));
-        // A peon that joins the first call was still responding.
+        // Do not treat a peon as lost if it joined the election at once, because it was still responding.
         let first_events = self.merged.between(first_call.at, first_call.at.plus(MAX_REACTION_US));
         let is_lost =
             |mon: &usize| has_left_quorum(mon) && !first_events.iter().any(|event| event.mon == *mon && is_call(event));

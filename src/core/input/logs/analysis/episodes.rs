@@ -8,7 +8,7 @@ use crate::input::logs::parse::commands::MONMAP_COMMANDS;
 use crate::input::logs::parse::instant::{Instant, SECOND};
 use crate::input::logs::run::{Election, Kind, Reason, Run, Sure, When};
 
-/// The default of `mon_clock_drift_allowed`.
+/// The largest clock offset that is not reported as skew: the default of `mon_clock_drift_allowed`.
 const MAX_DRIFT_US: i64 = 50_000;
 const MAX_EVIDENCE_LINES: usize = 50;
 /// How long after maintenance an election is attributed to it. A stop is detected within 13 s, and a starting monitor
@@ -24,19 +24,20 @@ pub(crate) struct Episode {
     /// The period from the first occurrence to the last.
     pub when: When,
     pub certainty: Sure,
-    /// At most [`MAX_EVIDENCE_LINES`] of the `line_count` lines of evidence.
+    /// The log lines that show the incidents, limited to [`MAX_EVIDENCE_LINES`]. `line_count` is the full number.
     pub lines: Vec<u32>,
     pub line_count: usize,
     pub occurrences: u32,
     /// The time between occurrences, if it is regular.
     pub interval_us: Option<i64>,
-    /// The last occurrence, which `count` and `detail` describe.
+    /// The time of the last incident. `count` and `detail` describe only that incident.
     pub latest: When,
     /// The number of starts, rounds, elections or commands, depending on the kind.
     pub count: u32,
     pub detail: Option<EpisodeDetail>,
 }
 
+/// The specifics of a monmap change or of clock skew.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum EpisodeDetail {
     Added,
@@ -46,18 +47,20 @@ pub(crate) enum EpisodeDetail {
     /// Clock skew relative to the monitor `reference`, or to all other monitors if that is `None`.
     Skew {
         ahead_us: i64,
+        /// Whether the sign of `ahead_us` is known.
         has_direction: bool,
         reference: Option<usize>,
         is_measured: bool,
     },
 }
 
-/// What caused the elections.
+/// An overall verdict on what caused the elections in the logs.
 pub(crate) enum Assessment {
     /// At least one election followed a timeout, or an outage did not end.
     Abnormal,
-    /// No election is known to be abnormal, but an incident is a fault.
+    /// No election is known to be abnormal, but the logs show a fault, such as a crash or clock skew.
     OtherFault,
+    /// The logs show no fault, but at least one election did not follow maintenance.
     Unexplained,
     /// Every election followed a start, a stop or a command. The `absent` monitors are not in the last quorum.
     Maintenance {

@@ -1,4 +1,4 @@
-//! Incidents: faults and commands that the logs state, or that the elections imply.
+//! Finds incidents (faults, restarts and operator commands), either logged directly or inferred from the elections.
 
 use std::collections::BTreeMap;
 
@@ -23,10 +23,10 @@ pub(in crate::input) const REMOVED: u32 = u32::MAX - 1;
 /// The `Incident::number` of a monitor that starts after it was removed from the monmap.
 pub(in crate::input) const NOT_IN_MAP: u32 = u32::MAX - 2;
 
-/// Minimum number of starts, at most `MAX_LOOP_GAP_US` apart, that make a crash loop.
+/// Minimum number of starts, at most `MAX_CRASH_LOOP_GAP_US` apart, that make a crash loop.
 const MIN_LOOP_STARTS: usize = 4;
 const MAX_LOOP_GAP_US: i64 = 600 * SECOND;
-/// Lines about one command are at most this far apart.
+/// Maximum time between log lines that are attributed to the same command.
 const MAX_COMMAND_SPREAD_US: i64 = 2 * SECOND;
 /// Maximum delay between systemd starting the unit and the monitor's first log line.
 const MAX_LAUNCH_DELAY_US: i64 = 20 * SECOND;
@@ -36,7 +36,7 @@ const STARTED_BY_SYSTEMD: u32 = u32::MAX;
 const MAX_EXIT_DELAY_US: i64 = 120 * SECOND;
 const EXIT_KINDS: [Kind; 6] =
     [Kind::Shutdown, Kind::Crash, Kind::DiskFull, Kind::OutOfMemory, Kind::Stop, Kind::Monmap];
-/// Peers may refuse a monitor's connections for this long after it starts.
+/// Maximum time after a monitor starts during which its peers may refuse its connections.
 const MAX_CONNECT_DELAY_US: i64 = 30 * SECOND;
 /// The smallest burst of write commands that is reported.
 const MIN_WRITE_BURST: u32 = 30;
@@ -47,6 +47,7 @@ pub(super) const MIN_FAILED_ELECTION_US: i64 = 9 * SECOND;
 /// Maximum delay before a changed monmap is logged, which happens after the resulting election.
 const MAP_CHANGE_DELAY_US: i64 = 30 * SECOND;
 
+/// A fault, restart or operator command found in the logs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::input) struct Incident {
     pub(in crate::input) kind: Kind,
@@ -54,7 +55,7 @@ pub(in crate::input) struct Incident {
     pub(in crate::input) when: When,
     pub(in crate::input) certainty: Sure,
     pub(in crate::input) lines: Vec<u32>,
-    /// A count, or the index of a command, depending on `kind`.
+    /// A count, an index into `MONMAP_COMMANDS`, or a marker such as `JOINED_MONMAP`, depending on `kind`.
     pub(in crate::input) number: u32,
     /// When the incident's effect ended.
     pub(in crate::input) until: Option<Instant>,
@@ -108,7 +109,7 @@ pub(in crate::input) fn find(
 ) -> Vec<Incident> {
     let mut incidents = from_lines(merged);
     incidents.extend(membership_changes(merged, &incidents));
-    // Drop late leases near clock skew, which makes them look late even if the leader is not slow.
+    // Ignore late leases around a period of clock skew, because skew makes punctual leases look late.
     let starts_near = |a: &Incident, b: &Incident| a.when.from <= b.when.to.plus(MAX_INCIDENT_GAP_US);
     incidents.retain(|it| {
         it.kind != Kind::LateLease || !skews.iter().any(|skew| starts_near(it, skew) && starts_near(skew, it))
@@ -127,7 +128,8 @@ pub(in crate::input) fn find(
                 Kind::Restart => incident.when.from.since(other.when.to) > MAX_CONNECT_DELAY_US,
                 _ => other.until.is_some_and(|until| until < incident.when.from),
             };
-            // The elections that a broken link causes also leave out healthy monitors.
+            // A broken link is relevant to every monitor, because the elections that it causes can exclude healthy
+            // ones.
             let is_relevant =
                 other.kind == Kind::BrokenLink || incident.monitors.iter().all(|mon| other.monitors.contains(mon));
             is_relevant && !is_over && other.when.from <= incident.when.to
@@ -143,7 +145,7 @@ pub(in crate::input) fn find(
     incidents
 }
 
-/// Replaces the parts of each crash loop, and of each monitor's flapping, by one incident.
+/// Merges the incidents that make up a crash loop, or a monitor's flapping, into a single incident.
 pub(in crate::input) fn summarize(merged: &MergedLog, incidents: &[Incident]) -> Vec<Incident> {
     let mut summarized = merge_crash_loops(incidents);
     merge_flapping(merged, &mut summarized);
@@ -170,7 +172,7 @@ fn changes_monmap(merged: &MergedLog, index: usize) -> bool {
     })
 }
 
-/// Additions and removals that only the difference between two consecutive monmaps shows.
+/// Infers unlogged additions and removals of monitors by comparing consecutive monmaps.
 fn membership_changes(merged: &MergedLog, known_changes: &[Incident]) -> Vec<Incident> {
     let known_changes = IncidentIndex::new(known_changes, |incident| {
         incident.kind == Kind::Monmap && incident.certainty != Sure::Unknown
@@ -188,7 +190,8 @@ fn membership_changes(merged: &MergedLog, known_changes: &[Incident]) -> Vec<Inc
         for (number, superset, subset) in [(JOINED, new, old), (REMOVED, old, new)] {
             let changed: Vec<usize> =
                 merged.list(superset).iter().copied().filter(|mon| !merged.list(subset).contains(mon)).collect();
-            // One epoch adds or removes one monitor. A larger difference may be a truncated line.
+            // Accept a difference of exactly one monitor, as one epoch allows. A larger one may come from a truncated
+            // line.
             if changed.len() == 1 && !logged.iter().any(|incident| incident.monitors == changed) {
                 let when = When { from: old.at, to: new.at };
                 let incident = Incident::new(Kind::Monmap, changed, when, Sure::Concluded);
@@ -199,7 +202,7 @@ fn membership_changes(merged: &MergedLog, known_changes: &[Incident]) -> Vec<Inc
     incidents
 }
 
-/// The incidents that a log line states.
+/// Returns the incidents that log lines report directly.
 fn from_lines(merged: &MergedLog) -> Vec<Incident> {
     let mut incidents: Vec<Incident> = Vec::new();
     for (index, event) in merged.events.iter().enumerate() {
@@ -210,7 +213,7 @@ fn from_lines(merged: &MergedLog) -> Vec<Incident> {
             EventKind::DiskFull => Kind::DiskFull,
             EventKind::QuorumExit => Kind::QuorumExit,
             EventKind::QuorumEnter => Kind::QuorumEnter,
-            // The leader logs the same line when a member only updates its address or location.
+            // Skip existing members, because the leader also logs a join when one updates its address or location.
             EventKind::Joined
                 if last_monmap(merged, index).is_some_and(|map| merged.list(map).contains(&event.mon)) =>
             {
@@ -243,12 +246,13 @@ fn from_lines(merged: &MergedLog) -> Vec<Incident> {
         let is_recurring = matches!(kind, Kind::LateLease | Kind::OtherCluster);
         let max_gap = match event.kind {
             _ if is_recurring => MAX_INCIDENT_GAP_US,
-            // A container exits some time after its process.
+            // Allow a longer gap, because a container exits some time after its process.
             EventKind::Exited => MAX_EXIT_DELAY_US,
             EventKind::Started => MAX_LAUNCH_DELAY_US,
             _ => MAX_COMMAND_SPREAD_US,
         };
-        // The journal has whole seconds, so its record of an exit can sort before the monitor's last line.
+        // Drop systemd's record of an exit if the monitor's own explanation follows it. The two can be out of order,
+        // because journal timestamps are in whole seconds.
         let is_early_exit = |last: &Incident| {
             last.kind == Kind::Stop && last.monitors == incident.monitors && event.at.since(last.when.to) < 1_000_000
         };
@@ -350,7 +354,7 @@ fn merge_crash_loops(incidents: &[Incident]) -> Vec<Incident> {
     incidents.iter().filter(|incident| !is_in_crash_loop(incident)).chain(loops.values()).cloned().collect()
 }
 
-/// Merges the repeated departures of a monitor whose own log is missing.
+/// For each monitor whose log is missing, merges repeated losses and returns into one flapping incident.
 fn merge_flapping(merged: &MergedLog, incidents: &mut Vec<Incident>) {
     for mon in (0..merged.mons.len()).filter(|mon| merged.mons[*mon].log.is_none()) {
         let is_loss_or_return =

@@ -111,14 +111,14 @@ fn alternating_leaders(merged: &MergedLog, previous: &Election, election: &Elect
         && !previous.quorum.as_ref()?.contains(&new_leader)
         && !election.quorum.as_ref()?.contains(&old_leader)
         && at.since(previous.won_at?) <= MAX_LEADER_SWAP_US;
-    // The second leader must already have been active when the first one won.
+    // Require that the new leader was running when the old one won. Otherwise it was simply down.
     let start = merged.events.partition_point(|event| event.at < previous.at.plus(-SECOND));
     let mut previous_events =
         merged.events[start..].iter().take_while(|event| previous.won_at.is_some_and(|won_at| event.at <= won_at));
     if !are_disconnected || !previous_events.any(|event| event.mon == new_leader && shows_running(event)) {
         return None;
     }
-    // The first leader must still be active, without having restarted.
+    // Require that the old leader is still running and has not restarted. Otherwise this is an ordinary failover.
     let next_index = merged.events.partition_point(|event| event.at <= at);
     let later_events = merged.events[next_index..].iter().take_while(|event| event.at.since(at) <= MAX_LEADER_SWAP_US);
     let next = later_events
@@ -140,6 +140,7 @@ fn outsider_link(merged: &MergedLog, elections: &[&Election]) -> Option<Vec<usiz
     {
         return None;
     }
+    // Finds the round with which the outsider opened an election, provided that another monitor reacted to it.
     let opening_round = |election: &Election| {
         let start = merged.events.partition_point(|event| event.at < election.at);
         let rounds = || {
@@ -168,7 +169,7 @@ fn single_peon_timeout(merged: &MergedLog, previous: &Election, election: &Elect
             timed_out.push(event.mon);
         }
     }
-    // Only their own logs can show that the other peons did not time out.
+    // Require the other peons' logs, because nothing else can show that those peons did not time out.
     let has_log = |mon: &usize| merged.mons[*mon].log.is_some();
     let [peon] = timed_out[..] else { return None };
     if !members.contains(&peon) {

@@ -20,9 +20,9 @@ const PEON_LOSS_DELAY_US: (i64, i64) = (13_700_000, 9_300_000);
 const LEASE_INTERVAL_US: i64 = 3 * SECOND;
 /// Maximum time for a healthy monitor that missed an election to call the next one.
 const MAX_REJOIN_DELAY_US: i64 = 12 * SECOND;
-/// The timeouts on both sides of a network fault are at most this far apart.
+/// Maximum time between the timeouts that fire on the two sides of a network fault.
 const MAX_TIMEOUT_SPREAD_US: i64 = 8 * SECOND;
-/// Monitors reconnect within this time after a link is repaired.
+/// Maximum time for monitors to reconnect after a link is repaired.
 const MAX_RECONNECT_DELAY_US: i64 = 75 * SECOND;
 
 /// A monitor that has been out of quorum since an election.
@@ -75,7 +75,7 @@ pub(in crate::input) fn find(
     tracker.record_unreturned(absences);
     tracker.record_implied_stops(elections);
     let mut incidents = tracker.incidents;
-    // The elections that a broken link causes also leave out healthy monitors.
+    // Drop losses and returns during a broken link, because the elections that it causes also exclude healthy monitors.
     let broken_links = IncidentIndex::new(broken_links, |link| link.kind == Kind::BrokenLink);
     incidents.retain(|incident| {
         !broken_links.recent(incident.when.to.plus(MAX_TIMEOUT_SPREAD_US)).any(|link| {
@@ -87,6 +87,7 @@ pub(in crate::input) fn find(
     merge_simultaneous(incidents)
 }
 
+/// Converts monitors' absences from the quorum into incidents.
 struct AbsenceTracker<'a> {
     merged: &'a MergedLog,
     events_by_mon: Vec<Vec<usize>>,
@@ -97,7 +98,7 @@ struct AbsenceTracker<'a> {
 }
 
 impl AbsenceTracker<'_> {
-    /// A monitor's events in a period, both ends included.
+    /// Returns the events of `mon` in `from..=to`.
     fn events(&self, mon: usize, from: Instant, to: Instant) -> impl DoubleEndedIterator<Item = &MergedEvent> {
         let indices = &self.events_by_mon[mon];
         let events = &self.merged.events;
@@ -118,13 +119,14 @@ impl AbsenceTracker<'_> {
         let has_restarted = |mon: &usize| is_detected && self.find_start(*mon, election.at, until).is_some();
         match previous.and_then(|previous| Some((previous, previous.quorum.as_ref()?))) {
             Some((previous, quorum)) if is_loss || !previous.is_initial_quorum() => {
-                // A monitor that has just started was already down when the logs began.
+                // Exclude a monitor that has just started: it was down when the logs began, so it never left the
+                // quorum.
                 let has_started = |mon: &usize| self.find_start(*mon, Instant(i64::MIN), until).is_some();
                 let is_new = |mon: &usize| previous.is_initial_quorum() && has_started(mon) && !has_restarted(mon);
                 let absent = quorum.iter().copied().filter(|mon| is_missing(mon) || has_restarted(mon));
                 absent.filter(|mon| !is_new(mon)).collect()
             }
-            // The previous quorum is unknown, so every member of the monmap is expected.
+            // The previous quorum is unknown, so assume that it included every member of the monmap.
             None if is_loss => {
                 let has_started = |mon: &usize| self.find_start(*mon, Instant(i64::MIN), until).is_some();
                 let absent = victories::members(self.merged, until).into_iter().filter(is_missing);
@@ -191,10 +193,10 @@ impl AbsenceTracker<'_> {
             When { from, to }
         };
         let lines = timeout.map(|timeout| timeout.line).into_iter().chain(election.lines.iter().copied()).collect();
-        // The cluster log never records timeouts, so their absence from it proves nothing.
+        // With only the cluster log, assume that a timeout fired, because that log never records timeouts.
         let is_cluster_log_only = || !self.merged.mons.iter().any(|mon| mon.log.is_some());
         let is_implied = is_leader || election.reason == Reason::PeonLost || is_cluster_log_only();
-        // Two victories within a second are a race: no failure is detected that fast.
+        // Assume no timeout if the two victories are less than a second apart, because no timeout fires that fast.
         let is_detected = timeout.is_some() || is_implied && until.since(since) >= SECOND;
         Absence { mon, when, detected_at, is_detected, lines }
     }
@@ -222,7 +224,7 @@ impl AbsenceTracker<'_> {
         let from = absence.when.from.plus(-SECOND);
         let events = &self.merged.events;
         let later = &events[events.partition_point(|event| event.at < from)..];
-        // `ceph mon remove` also stops the monitor.
+        // Also look for `ceph mon remove`, because it stops the removed monitor.
         let is_removed = |event: &MergedEvent| {
             event.kind == EventKind::Command
                 && REMOVAL_COMMANDS.contains(&event.number)
@@ -232,7 +234,8 @@ impl AbsenceTracker<'_> {
             || later.iter().take_while(|event| event.at <= until).any(is_removed)
     }
 
-    /// Whether the absent monitor's own lease timeout fired at about the same time, and it then reached no majority.
+    /// Whether the absent monitor was running but cut off: its own lease timeout fired around `detected_at`, and it
+    /// then called no election.
     fn is_isolated(&self, absence: &Absence) -> bool {
         let mut nearby = self.events(
             absence.mon,
@@ -243,8 +246,9 @@ impl AbsenceTracker<'_> {
         timeout_at.is_some_and(|at| !self.events(absence.mon, at, at.plus(3 * SECOND)).any(is_call))
     }
 
+    /// Records the incidents for monitors that rejoined the quorum in `election`.
     fn record_returns(&mut self, absences: Vec<Absence>, election: &Election, at: Instant) {
-        // If one of the monitors that return together kept running, they were cut off together.
+        // If any of the returning monitors was running while absent, assume that a network partition cut them all off.
         let kept_running =
             |absence: &Absence| self.events(absence.mon, absence.when.to, election.at.plus(-SECOND)).any(shows_running);
         let was_cut = absences
@@ -366,15 +370,16 @@ impl AbsenceTracker<'_> {
                     |election: &&Election| election.quorum.as_ref().is_some_and(|quorum| quorum.contains(&mon));
                 let logged = self.last_logged_at(mon, start.plus(-1)).filter(|last| *last >= previous_start);
                 let log_start = self.merged.mons[mon].log.map_or(start, |(from, _)| from);
-                // A line with a rank shows that the monitor ran before its first logged start. Lines without one may
-                // come from `--mkfs`, and lines between starts from a failed attempt. Ignore the last second, because
-                // journal timestamps can be that early.
+                // Before the first logged start, accept a line that shows the monitor's rank as proof that it was
+                // running. Other lines may come from `--mkfs` or a failed start. Ignore the second before the start,
+                // because journal timestamps can be that early.
                 let ranked_at = self.merged.mons[mon]
                     .ranked_at
                     .filter(|at| previous_start == Instant(i64::MIN) && (log_start..start.plus(-SECOND)).contains(at));
                 let Some(last_member_at) = earlier.find(was_member).map(end_of).or(ranked_at) else { continue };
                 let from = logged.map_or(last_member_at, |logged| logged.max(last_member_at));
-                // A monitor that was still running when the leases stopped would have logged a timeout or a call too.
+                // If a peer's lease timed out and no election was called, the monitor had stopped by then. Otherwise it
+                // would have logged a timeout or a call too.
                 let gap_events = self.merged.between(from.plus(LEASE_INTERVAL_US), start);
                 let timeout = gap_events.iter().find(|event| event.kind == EventKind::LeaseTimeout);
                 let to = timeout

@@ -33,8 +33,9 @@ pub(in crate::input) struct MergedEvent {
     pub(in crate::input) provenance: Provenance,
     precision: Precision,
     pub(in crate::input) is_writing: bool,
+    /// An epoch, count or other value from the line, depending on `kind`.
     pub(in crate::input) number: u32,
-    /// An index into [`MergedLog::lists`].
+    /// The index in [`MergedLog::mon_lists`] of the monitors that the line lists.
     pub(in crate::input) list_index: usize,
     pub(in crate::input) line: u32,
 }
@@ -62,22 +63,25 @@ impl Mon {
     }
 }
 
+/// The events of all log files in chronological order, and the monitors that they mention.
 #[derive(Debug, Default)]
 pub(in crate::input) struct MergedLog {
     pub(in crate::input) mons: Vec<Mon>,
     pub(in crate::input) events: Vec<MergedEvent>,
+    /// The distinct lists of monitors, such as quorums and monmaps, that the events refer to.
     pub(in crate::input) lists: Vec<Vec<usize>>,
     /// The sorted times of process starts, exits and `quorum exit` commands whose monitor is unknown.
     anonymous_event_times: Vec<Instant>,
 }
 
 impl MergedLog {
+    /// Whether an unidentified monitor started, exited or ran `quorum exit` in `from..=to`.
     pub(in crate::input) fn has_anonymous_event(&self, from: Instant, to: Instant) -> bool {
         let next = self.anonymous_event_times.partition_point(|at| *at < from);
         self.anonymous_event_times.get(next).is_some_and(|at| *at <= to)
     }
 
-    /// The events in a period, both ends included.
+    /// Returns the events in `from..=to`.
     pub(super) fn between(&self, from: Instant, to: Instant) -> &[MergedEvent] {
         let events_until_end = &self.events[..self.events.partition_point(|event| event.at <= to)];
         &events_until_end[events_until_end.partition_point(|event| event.at < from)..]
@@ -91,6 +95,7 @@ impl MergedLog {
             .find(|event| event.kind == EventKind::Monmap)
     }
 
+    /// Returns the monitors that the event's line lists, such as a quorum or a monmap's members.
     pub(in crate::input) fn list(&self, event: &MergedEvent) -> &[usize] {
         &self.lists[event.list_index]
     }
@@ -131,7 +136,8 @@ impl MonitorResolver<'_> {
         Some(index)
     }
 
-    /// Adds the monitors that no line names, but that the highest rank or a health check's count implies.
+    /// Adds placeholders for monitors that no line names. The highest rank, or the total in a health check, shows how
+    /// many monitors exist.
     fn add_unnamed(&mut self, events: &[Event]) {
         let rank_count = self.mons.iter().filter_map(|mon| mon.rank).max().map_or(0, |rank| u32::from(rank) + 1);
         let health_checks =
@@ -235,7 +241,8 @@ pub(in crate::input) fn merge(
     merged
 }
 
-/// Pairs the only unnamed rank in `list` with the only unranked monitor in `names`, if there is exactly one of each.
+/// Pairs the only unnamed rank in `rank_refs` with the only unranked monitor in `name_refs`, if there is exactly one of
+/// each.
 fn match_remaining_rank(list: &[MonitorRef], names: &[MonitorRef], ranks: &mut BTreeMap<u8, MonitorRef>) {
     let is_unnamed = |mon_ref: &&MonitorRef| matches!(mon_ref, MonitorRef::Rank(rank) if !ranks.contains_key(rank));
     let is_unranked = |mon_ref: &&MonitorRef| !ranks.values().any(|known| known == *mon_ref);
@@ -253,7 +260,7 @@ fn guess_ranks(events: &[Event], names: &NameInterner, ranks: &mut BTreeMap<u8, 
         let list = names.members(event.list);
         match event.kind {
             EventKind::OutsideQuorum => outside = list,
-            // The measurement names a rank, and the health check that follows names the monitor.
+            // Pair the rank in a clock skew measurement with the name in the health check that follows it.
             EventKind::ClockSkew if list.is_empty() => skewed_mon = event.peer,
             EventKind::ClockSkew if list.len() == 1 => match_remaining_rank(&[skewed_mon], list, ranks),
             EventKind::NewLeader | EventKind::WinElection if list.len() == outside.len() => {
@@ -288,7 +295,7 @@ fn remove_duplicates(events: &mut Vec<MergedEvent>) {
     let mut is_duplicate = vec![false; events.len()];
     for (index, event) in events.iter().enumerate() {
         let earlier = events[..index].iter().enumerate().rev().take(MAX_NEIGHBORS);
-        // The same line, in two files or in a crash report.
+        // Detect an exact copy of a line, from a second file or from the recent events in a crash report.
         let same_time = earlier.clone().take_while(|(_, other)| other.at == event.at);
         is_duplicate[index] = same_time.into_iter().any(|(_, other)| {
             is_same(event, other)
@@ -297,7 +304,7 @@ fn remove_duplicates(events: &mut Vec<MergedEvent>) {
                 && event.provenance != Provenance::Late
         });
         if event.provenance == Provenance::Own && event.precision != Precision::Daemon {
-            // The same line in the journal and in the log file.
+            // If a line is in both the journal and the log file, keep the copy with the more precise timestamp.
             let is_near = |other: &&MergedEvent| other.at.since(event.at).abs() <= JOURNAL_TOLERANCE_US;
             let before = events[..index].iter().rev().take(MAX_NEIGHBORS).take_while(is_near);
             is_duplicate[index] |=
@@ -330,9 +337,9 @@ fn remove_duplicates(events: &mut Vec<MergedEvent>) {
     });
 }
 
-/// Backdates calls that reached the cluster log only after the victory that they led to.
+/// Moves late election calls back in time. A call can reach the cluster log after the victory that it led to.
 fn backdate_late_calls(merged: &mut MergedLog) {
-    // The last two victories in the winners' own logs, and the first call of the latest election.
+    // Track the last two victories that the winners logged, and the time of each election's first call.
     let (mut victory, mut previous): (Option<MergedEvent>, Option<MergedEvent>) = (None, None);
     let (mut first_call, mut next_first_call) = (None, None);
     let mut needs_sort = false;

@@ -1,4 +1,4 @@
-//! The periods in which map updates were blocked.
+//! Finds outages: the periods in which the cluster had no working quorum, so map updates were blocked.
 
 use super::incidents::{Incident, IncidentIndex};
 use super::stalls::{self, Stall};
@@ -20,7 +20,7 @@ pub(in crate::input) fn find(elections: &[Election], incidents: &[Incident], sta
     let (mut previous_end, mut leader) = (Instant(i64::MIN), None);
     for election in elections.iter().filter(|election| !election.called_by.is_empty()) {
         let failed_at = match election.reason {
-            // The previous leader never finished recovery.
+            // The previous leader never finished Paxos recovery, so the previous outage continues.
             Reason::CollectTimeout if previous_end > Instant(i64::MIN) => Some(previous_end),
             Reason::CollectTimeout | Reason::AcceptTimeout => Some(election.at.plus(-ACCEPT_TIMEOUT_US)),
             Reason::Lease | Reason::PeonLost | Reason::Unknown => losses
@@ -31,8 +31,8 @@ pub(in crate::input) fn find(elections: &[Election], incidents: &[Incident], sta
                 .or_else(|| majority_exit_time(&exits, election, previous_end)),
             _ => None,
         };
-        // Use a stall only if it was cluster-wide or the winner's. Otherwise the monitor may just have been cut off
-        // from a quorum whose logs are missing.
+        // Extend the outage over the preceding stall (a period of probing) only if the stall affected the whole cluster
+        // or the winner. Another monitor may just have been cut off from a quorum whose logs are missing.
         let stall = stalls::ended_by(stalls, election);
         let stall = stall.filter(|stall| stall.is_cluster_wide || election.won_by == Some(stall.monitor));
         let from = failed_at.into_iter().chain(stall.map(Stall::outage_start)).min();
@@ -42,7 +42,7 @@ pub(in crate::input) fn find(elections: &[Election], incidents: &[Incident], sta
         let is_unfinished = election.rounds > 1 && !election.is_decided();
         let to = election.won_at.or((!is_unfinished).then_some(election.tried_at));
         previous_end = to.unwrap_or(election.tried_at);
-        // Calls alone do not show how long the election took.
+        // Skip a brief election with no logged victory, because its duration is unknown.
         if !is_unfinished && election.won_at.is_none() && election.tried_at.since(from) < SECOND {
             continue;
         }

@@ -5,7 +5,7 @@ use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
 use crate::input::logs::parse::event::{EventKind, Provenance};
 use crate::input::logs::run::{Kind, Sure, When};
 
-/// Minimum time spent seeking a quorum that is reported. Less is normal for a monitor that has just started.
+/// Minimum time that a monitor must search for a quorum to be reported. Shorter searches are normal after a start.
 const MIN_SEARCH_US: i64 = 20 * SECOND;
 
 pub(in crate::input) fn find(merged: &MergedLog, known_incidents: &[Incident]) -> Vec<Incident> {

@@ -1,4 +1,5 @@
-//! Clock skew that Ceph measured and logged. The timing of elections is never used to infer it.
+//! Finds the clock skew that Ceph reported in the logs, and corrects timestamps for it. Skew is never inferred from the
+//! timing of elections.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,12 +19,13 @@ const ELECTION_BEFORE_CHECK_US: i64 = 15 * SECOND;
 pub(in crate::input) struct Skew {
     /// The clock offset: positive if the clock is ahead or the direction is unknown.
     pub micros: i64,
+    /// Whether the sign of `offset_us` is known.
     pub has_direction: bool,
-    /// The monitor whose clock is the reference; `None` for all other monitors.
+    /// The monitor that the offset is relative to, or `None` if the clock differs from all other monitors' clocks.
     pub reference: Option<usize>,
 }
 
-/// One incident for each monitor and period with skew.
+/// Returns one incident for each monitor in each period of clock skew warnings.
 pub(in crate::input) fn find(merged: &MergedLog) -> Vec<Incident> {
     let warnings: Vec<&MergedEvent> =
         merged.events.iter().filter(|it| matches!(it.kind, EventKind::ClockSkew | EventKind::FutureMessage)).collect();
@@ -67,7 +69,7 @@ fn find_in_period(merged: &MergedLog, warnings: &[&MergedEvent]) -> Vec<Incident
     incidents
 }
 
-/// For each monitor that reported skew, the median for each of its peers.
+/// Returns the median skew, keyed by the reporting monitor and then by the peer that it measured.
 fn median_skews(warnings: &[&MergedEvent]) -> BTreeMap<usize, BTreeMap<usize, Skew>> {
     let skews_ms_by_pair = |kind: EventKind| {
         let mut amounts: BTreeMap<(usize, usize), Vec<u32>> = BTreeMap::new();
@@ -102,8 +104,8 @@ pub(in crate::input) fn compensate(merged: &mut MergedLog) -> BTreeMap<usize, i6
     for incident in find(merged) {
         let Some(skew) = incident.skew.filter(|skew| skew.has_direction) else { continue };
         let monitor = incident.monitors[0];
-        // Convert the period from the reporter's clock to the skewed clock. Without a reference, they are the same
-        // clock.
+        // Convert the period from the reporting monitor's clock to the skewed clock. If `reference` is `None`, the
+        // reporting monitor is itself the skewed one.
         let clock_offset = if skew.reference.is_some() { skew.micros } else { 0 };
         let (from, to) =
             (incident.when.from.plus(clock_offset - ELECTION_BEFORE_CHECK_US), incident.when.to.plus(clock_offset));

@@ -14,6 +14,7 @@ use crate::input::logs::run::Election;
 /// Minimum duration of a stall. A monitor that can reach a majority calls an election sooner after a timeout.
 pub(in crate::input) const MIN_STALL_US: i64 = 10 * SECOND;
 
+/// A period after a timeout in which a monitor only probes, because it cannot reach a majority.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::input) struct Stall {
     pub monitor: usize,
@@ -66,14 +67,15 @@ pub(in crate::input) fn find(merged: &MergedLog, elections: &[Election]) -> Vec<
     stalls
 }
 
-/// The stall that lasted until this election began.
+/// Returns the stall (period of probing) that lasted until `election` began.
 pub(super) fn ended_by<'a>(stalls: &'a [Stall], election: &Election) -> Option<&'a Stall> {
     let last = stalls[..stalls.partition_point(|stall| stall.from < election.at)].last();
     last.filter(|stall| stall.until >= Some(election.at))
 }
 
-/// Whether no quorum can have formed between the last one of `monitor` and this election's victory. Such a quorum would
-/// have raised the epoch of a majority, so it is ruled out if half of the monitors enter with an older epoch.
+/// Whether the logs prove that no quorum formed without `monitor` before this election. Such a quorum would have raised
+/// a majority's epochs, so it is ruled out if at least half of the monitors have an epoch no newer than that of
+/// `monitor`.
 pub(super) fn rules_out_other_quorum(merged: &MergedLog, election: &Election, monitor: usize) -> bool {
     let Some(won_at) = election.won_at else { return false };
     let mut first_epoch_by_mon: BTreeMap<usize, u32> = BTreeMap::new();

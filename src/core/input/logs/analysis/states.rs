@@ -1,4 +1,4 @@
-//! The state of each monitor over time.
+//! Reconstructs each monitor's state over time, such as leader, peon, electing or down.
 
 use super::incidents::Incident;
 use super::merge::{MergedLog, Mon};
@@ -82,7 +82,7 @@ fn downtimes(mon: usize, incidents: &[Incident], to: Instant) -> Vec<(Instant, I
     periods
 }
 
-/// Replaces the states that the elections imply by `Down` during each downtime.
+/// Returns `states` with every period in `down_periods` overwritten by `State::Down`.
 fn overlay_downtimes(states: Vec<Stretch>, down_periods: &[(Instant, Instant)]) -> Vec<Stretch> {
     let mut result: Vec<Stretch> = Vec::new();
     let mut push = |stretch: Stretch| {
@@ -107,7 +107,7 @@ fn overlay_downtimes(states: Vec<Stretch>, down_periods: &[(Instant, Instant)]) 
             if until > state.to {
                 break;
             }
-            // A new process is not in the quorum until it has been through an election.
+            // Clear the role after a restart, because a new process needs an election to rejoin the quorum.
             if state.from < until && matches!(state.state, State::Leader | State::Peon) {
                 (state.state, state.is) = (State::Unknown, Sure::Unknown);
             }

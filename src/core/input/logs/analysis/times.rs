@@ -8,15 +8,16 @@ use crate::input::logs::parse::event_store::EventStore;
 use crate::input::logs::parse::instant::{Instant, MINUTE, SECOND};
 use crate::input::logs::parse::timebase::{LineTime, Timebase, extent};
 
+/// Inferred time zone offsets are rounded to a multiple of this duration.
 const ZONE_STEP_US: i64 = 30 * MINUTE;
 const MAX_ZONE_DIFFERENCE_US: i64 = 52 * ZONE_STEP_US;
-/// Monitors start the same round at most this far apart.
+/// Maximum difference between the times at which two monitors start the same election round.
 const ROUND_TOLERANCE_US: i64 = 30 * SECOND;
 
 /// The first timestamps of events that can be matched across logs: election rounds by epoch, and starts by process ID.
 type AnchorTimes = BTreeMap<(EventKind, u32), Instant>;
 
-/// Maps provisional times to final ones.
+/// The year and time zone corrections to apply to parsed timestamps.
 #[derive(Debug, Default)]
 pub(in crate::input) struct TimeCorrections {
     pub timebase: Timebase,
@@ -24,7 +25,7 @@ pub(in crate::input) struct TimeCorrections {
     writer_by_file: BTreeMap<usize, Option<MonitorRef>>,
     /// How far the local times of a monitor's host are ahead of the other logs.
     pub zone_offsets: BTreeMap<MonitorRef, i64>,
-    /// Whether an election was logged without fractions of a second.
+    /// Whether any election call has a timestamp with only whole seconds.
     pub has_whole_seconds: bool,
 }
 
@@ -108,7 +109,8 @@ impl TimeCorrections {
         let reference =
             rounds.get(&None).or_else(|| rounds.values().rev().max_by_key(|anchors| agreement_count(anchors)));
         let offset = |host: MonitorRef| {
-            // The same lines in a journal and in the log file are the best evidence.
+            // Prefer comparing two copies of the host's own lines, one with a time zone and one without, such as its
+            // log file and its journal.
             let zoned =
                 by_monitor.get(&(host, false)).and_then(|zoned| zone_difference(by_monitor.get(&(host, true))?, zoned));
             zoned.or_else(|| zone_difference(rounds.get(&Some(host))?, reference?)).filter(|offset| *offset != 0)

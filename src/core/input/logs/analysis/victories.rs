@@ -7,14 +7,15 @@ use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
 use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::Instant;
 
-/// Lines about one victory are at most this far apart.
+/// Maximum time between log lines that are attributed to the same victory.
 const MAX_VICTORY_SPREAD_US: i64 = 500_000;
 /// Maximum delay between an election and the resulting health update.
 const MAX_HEALTH_DELAY_US: i64 = 60_000_000;
 
+/// The outcome of an election that a monitor won.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::input) struct Victory {
-    /// The time of the victory. Unless `is_timed`, this is only an estimate for sorting.
+    /// The time of the victory. If `has_exact_time` is false, this is only an estimate for sorting.
     pub(in crate::input) at: Instant,
     pub(in crate::input) is_timed: bool,
     pub(in crate::input) winner: Option<usize>,
@@ -26,11 +27,12 @@ pub(in crate::input) struct Victory {
     pub(in crate::input) line: Option<u32>,
 }
 
-/// The epoch of the round that a monitor begins with this line.
+/// Returns the epoch of the election round that the event starts, or `None` if it starts no round.
 pub(in crate::input) const fn round(event: &MergedEvent) -> Option<u32> {
     round_epoch(event.kind, event.number)
 }
 
+/// Converts the epoch in a log line to the odd epoch of the election round that the line starts.
 pub(in crate::input) const fn round_epoch(kind: EventKind, epoch: u32) -> Option<u32> {
     match kind {
         EventKind::Round if epoch.is_multiple_of(2) => Some(epoch.saturating_add(1)),
@@ -81,7 +83,7 @@ fn record_win(
     let recent = victories.iter_mut().rev().take_while(|victory| event.at.since(victory.at) < MAX_VICTORY_SPREAD_US);
     let mut recent = recent.filter(|victory| victory.winner == Some(event.mon));
     let is_same_victory = |victory: &&mut Victory| {
-        // Peons may log the victory before the winner does.
+        // Match a victory that only peons have reported so far, because they may log it before the winner does.
         let is_peon_report =
             !victory.is_announced && epoch.is_none_or(|epoch| victory.epoch.is_none_or(|known| known == epoch));
         is_peon_report || victory.quorum == quorum && round.is_none()
@@ -229,7 +231,7 @@ fn infer_from_commits(merged: &MergedLog, victories: &[Victory]) -> Vec<Victory>
 /// long gap implies a winner, because an undecided election is retried every few seconds.
 fn infer_from_call_gaps(merged: &MergedLog, victories: &[Victory]) -> Vec<Victory> {
     let calls: Vec<&MergedEvent> = merged.events.iter().filter(|event| is_call(event)).collect();
-    // If victories are logged, further calls may come from an isolated monitor and prove nothing.
+    // Skip logs that include victories or rounds: there, a call without a victory may come from an isolated monitor.
     if !victories.is_empty() || calls.iter().any(|event| round(event).is_some()) {
         return Vec::new();
     }
@@ -300,7 +302,7 @@ pub(in crate::input) fn initial_quorum(merged: &MergedLog, victories: &[Victory]
     let mut candidates = members(merged, first_victory.at);
     candidates.retain(|mon| !earlier.iter().any(|event| event.kind == EventKind::Joined && event.mon == *mon));
     candidates.sort_by_key(|mon| merged.mons[*mon].rank.unwrap_or(u8::MAX));
-    // With the classic strategy the lowest rank leads, so any lower rank was already out of quorum.
+    // Exclude ranks below the leader's: with the classic strategy the lowest rank leads, so they were out of quorum.
     if let Some(leader) = leader_timeout.and_then(|event| merged.mons.get(event.mon)) {
         candidates.retain(|mon| merged.mons[*mon].rank.is_none_or(|rank| Some(rank) >= leader.rank));
     }
@@ -310,7 +312,7 @@ pub(in crate::input) fn initial_quorum(merged: &MergedLog, victories: &[Victory]
         _ => return None,
     };
     let mut possible_leaders = quorum.iter().copied().filter(|mon| !peons.contains(mon));
-    // Leases also stop while a leader waits for a lost peon to accept a write.
+    // Lease timeouts during a write need not mean that the leader failed: it may have been waiting for a lost peon.
     let is_waiting = earlier.iter().all(|event| event.kind != EventKind::LeaseTimeout || event.is_writing)
         && possible_leaders.clone().next() == first_victory.winner;
     let lost_leader =
