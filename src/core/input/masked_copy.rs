@@ -1,4 +1,4 @@
-//! A copy of the decoded input with secret keys masked, which the page stores instead of files that contain a key.
+//! Keeps a copy of the input with secret keys masked, so that the page never saves a key in browser storage.
 
 /// Maximum size of the saved input. Browsers allow about 5 MB of storage, and may use two bytes for each character.
 pub const MAX_SAVED_BYTES: usize = 2_000_000;
@@ -30,8 +30,8 @@ impl MaskedCopy {
         self.has_key = true;
     }
 
-    /// Drops the current file. A binary file would otherwise be restored as empty, and read as a command that got no
-    /// response.
+    /// Removes the current file from the copy. Otherwise, a binary file would be saved as an empty file, which is later
+    /// mistaken for the output of a command that got no response.
     pub fn discard_file(&mut self) {
         self.files.pop();
     }

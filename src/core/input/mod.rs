@@ -6,8 +6,8 @@
 //!                          +-- logs ---- observations, timeline
 //! ```
 //!
-//! [`Reader`] runs both parsers, and the timeline yields further observations. A single text that
-//! should become a scenario needs only the status reader: see [`read`].
+//! [`Reader`] runs both the status parser and the log parser, and derives further observations from the timeline. To
+//! convert a single text to a scenario, use [`read`].
 
 pub(crate) mod anonymize;
 pub(crate) mod cluster;

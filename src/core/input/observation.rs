@@ -6,7 +6,7 @@ use super::timeline::Change;
 use crate::mon::State;
 use crate::shell::Install;
 
-/// Everything that a diagnosis may rely on.
+/// The facts extracted from all input files, on which a diagnosis is based.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Evidence {
     pub(crate) observations: Vec<Observation>,
@@ -38,27 +38,31 @@ impl Evidence {
     }
 }
 
+/// A fact found in the input, with the monitors that it concerns and where and when it was reported.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Observation {
     pub fact: Fact,
     /// The monitors that the fact is about. Empty if it concerns the cluster, or if the input does not name them.
     pub monitors: Vec<String>,
+    /// The name of the monitor that reported the fact, if known.
     pub reporter: Option<String>,
     /// The location and text of the fact's last occurrence.
     pub source: Source,
     /// The times of the first and last occurrence. `None` for status output and for log lines without a timestamp.
     pub period: Option<Period>,
+    /// The number of times that the fact occurs.
     pub count: u32,
     pub detail: Option<Box<Detail>>,
 }
 
+/// The input line from which an observation was extracted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Source {
     pub file: usize,
     /// The 1-based line number, or 0 for the whole file.
     pub line: u64,
     pub text: String,
-    /// A version of `text` with only fixed keywords, which is safe to publish.
+    /// A fixed description that replaces `text` where names and addresses must not be published.
     pub summary: &'static str,
 }
 
@@ -82,6 +86,7 @@ impl Period {
     }
 }
 
+/// The content of an observation.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Fact {
     /// A complete monmap. A truncated one is never recorded.
@@ -92,23 +97,25 @@ pub(crate) enum Fact {
     Answer(Answer),
     /// The monitor's state, as a log line shows it.
     State(State),
-    /// The period that the monitor's own log covers.
+    /// The input includes the monitor's own log, which covers the observation's `period`.
     Log,
     /// The monitor appears in a list of hosts, services or endpoints.
     Listed,
     /// A process list or service manager says whether the monitor is running.
     Process { is_running: bool },
-    /// The monitor, or the cluster if none is listed, was asked for its status, and the output is empty.
+    /// A status command produced no output. The command queried the observation's monitor, or the cluster if `monitors`
+    /// is empty.
     NoAnswer,
-    /// The reporter's connection tracker says whether the monitor answers its pings.
+    /// Whether the monitor answers the reporter's pings. `is_firsthand` is true if the reporter itself printed the
+    /// result, and false if a peer relayed it.
     Ping { is_alive: bool, is_firsthand: bool },
     /// The cluster is in stretch mode, which requires the `connectivity` strategy.
     StretchMode,
     /// The monitor runs this major release.
     Release(u8),
-    /// A message of Ceph or of its host, with the amount, address or health code that it gives.
+    /// A recognized message from Ceph or the host, and the amount, address or health code in it, if any.
     Message(Message, Option<String>),
-    /// An election in the logs. The monitors are its quorum, if that is known.
+    /// An election in the logs. The observation's `monitors` lists the resulting quorum, if known.
     Election(Election),
     /// An incident in the timeline of the logs.
     Incident(Kind),
@@ -118,6 +125,7 @@ pub(crate) enum Fact {
     StepResult(StepResult),
 }
 
+/// The kind of troubleshooting output that the input contains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum StepResult {
     Journal,
@@ -132,11 +140,11 @@ pub(crate) struct Monmap {
     pub members: Vec<Member>,
     /// Whether the members are known to be in order of rank.
     pub is_ranked: bool,
-    /// Whether the lowest rank of a quorum is known to lead it.
+    /// Whether the leader is known to be the quorum's lowest rank, as with the `classic` election strategy.
     pub is_classic: bool,
     pub min_release: Option<u8>,
-    /// The disallowed leaders, the tiebreaker, and the monitors that stretch mode has marked down. `None` if the output
-    /// does not show them.
+    /// The monitors that cannot lead: disallowed leaders, the tiebreaker, and those that stretch mode has marked down.
+    /// `None` if the output does not show them.
     pub barred_leaders: Option<Vec<String>>,
 }
 
@@ -165,6 +173,7 @@ pub(crate) struct Quorum {
     pub is_from_health: bool,
 }
 
+/// A monitor's response to `mon_status`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Answer {
     pub state: State,
@@ -209,7 +218,7 @@ pub(crate) enum Message {
     StoreForbidden,
     StoreUnreadable,
     ScrubMismatch,
-    /// This build of Ceph does not have the database that the store uses.
+    /// This build of Ceph does not support the store's database backend.
     StoreBackend,
     /// The store and its monmap belong to different clusters.
     StoreFsid,
@@ -223,7 +232,7 @@ pub(crate) enum Message {
     NoAddress,
     BadMonHost,
     Loopback,
-    // Joining the quorum.
+    // Messages about joining or leaving the quorum.
     Fsid,
     ForeignFsid,
     AuthFailed,
@@ -276,6 +285,7 @@ impl Observation {
         Self { fact, monitors, reporter: None, source, period: None, count: 1, detail: None }
     }
 
+    /// Returns the time of the last occurrence, if known.
     pub fn at(&self) -> Option<Instant> {
         self.period.map(|period| period.last)
     }
@@ -304,6 +314,7 @@ impl Observation {
         self.is(Message::Netsplit) || self.value() == Some("MON_NETSPLIT")
     }
 
+    /// Returns the amount, address or health code of a `Fact::Message`.
     pub fn value(&self) -> Option<&str> {
         match &self.fact {
             Fact::Message(_, value) => value.as_deref(),
@@ -352,7 +363,8 @@ impl Observation {
     }
 }
 
-/// Returns the placeholder for a monitor that is known only by rank. No real name contains a space.
+/// Returns a placeholder name, such as `rank 2`, for a monitor that is known only by rank. The space prevents a
+/// collision with a real name.
 pub(crate) fn rank_placeholder(rank: impl std::fmt::Display) -> String {
     format!("rank {rank}")
 }

@@ -1,16 +1,17 @@
-//! Recognizes monscope's own reports. They quote evidence that may be long out of date, so they must not be read.
+//! Detects monscope's own reports in the input, so that the outdated evidence that they quote can be skipped.
 
 use std::sync::LazyLock;
 
 use crate::text::{Lang, PHRASES, Phrase, Piece, Said, Strings};
 
 const MAX_EXAMINED_BYTES: usize = 1_000;
-/// Minimum length of template text that a wrapped line or a finding's title must match.
+/// Minimum number of bytes of a template's literal text that a wrapped line or a finding's title must match.
 const MIN_FIXED_BYTES: usize = 14;
 /// The names of the phrase tables that contain the titles of findings.
 const TITLE_TABLES: [&str; 6] = ["findings", "errors", "history", "peers", "diagnosis", "steps"];
 
-/// The fixed parts of each line with which a report or one of its findings can begin, in each language.
+/// Patterns for the first line of a report or finding, in each language. Each pattern lists the literal parts of a
+/// message template.
 static OPENING_PATTERNS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
     let plain_phrases = [
         Phrase::SummaryLogged,
@@ -40,7 +41,7 @@ static SEVERITY_LABELS: LazyLock<Vec<String>> = LazyLock::new(|| {
     Lang::ALL.iter().flat_map(|lang| labels.map(|label| format!("{}: ", lang.say(label)))).collect()
 });
 
-/// The fixed parts of each finding's title. A severity label alone does not identify a report, because other tools also
+/// Patterns for the titles of findings. A severity label alone does not identify a report, because other tools also
 /// print `error: `.
 static TITLE_PATTERNS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
     let phrases = PHRASES.iter().filter(|(table, _)| TITLE_TABLES.contains(table)).flat_map(|(_, phrases)| *phrases);
@@ -51,6 +52,7 @@ static TITLE_PATTERNS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
     titles
 });
 
+/// Returns the literal text between the placeholders of `template`.
 fn fixed_parts(headline: &Said, lang: Lang) -> Vec<String> {
     let mut parts = vec![String::new()];
     headline.render(lang, &mut |piece| match (piece, parts.last_mut()) {
@@ -71,7 +73,7 @@ pub(super) struct ReportFilter {
 impl ReportFilter {
     /// Whether this line belongs to a report.
     pub fn should_skip(&mut self, line_number: u64, line: &[u8]) -> bool {
-        // Most lines of a large file are log entries, and no report begins with a digit.
+        // Fast path: most lines are log entries that begin with a digit, which no report does.
         if !self.is_in_report && line.first().is_none_or(u8::is_ascii_digit) {
             return false;
         }
@@ -86,15 +88,16 @@ fn begins_report(line: &str) -> bool {
     let line = line.trim_start_matches(['>', '*', ' ', '\t']).trim_end();
     let item = line.trim_start_matches(['-', '#', ' ']);
     let title = SEVERITY_LABELS.iter().find_map(|label| item.strip_prefix(label)).map(|title| title.replace('\\', ""));
-    // A JSON report starts with a `quorum` object (Ceph's `quorum` is a list), or with `findings` after
-    // `jq --sort-keys`.
+    // Recognize a JSON report by its first key: `quorum`, or `findings` after `jq --sort-keys`. Ceph's own `quorum`
+    // does not match, because it is a list.
     ["\"quorum\": {", "\"findings\": ["].contains(&line)
         || ["{\"quorum\":{\"state\":", "{\"findings\":["].iter().any(|start| line.starts_with(start))
         || OPENING_PATTERNS.iter().any(|parts| matches_pattern(line, parts))
         || title.is_some_and(|title| TITLE_PATTERNS.iter().any(|parts| matches_pattern(&title, parts)))
 }
 
-/// Whether the line has these parts in order, or is the first line of a wrapped text that does.
+/// Whether `line` contains all of `parts` in order. A long enough partial match is accepted too, because the line may
+/// have been wrapped.
 fn matches_pattern(line: &str, parts: &[String]) -> bool {
     let Some(mut rest) = line.strip_prefix(parts[0].as_str()) else {
         return line.len() >= 2 * MIN_FIXED_BYTES && parts[0].starts_with(line);

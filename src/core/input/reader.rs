@@ -1,4 +1,4 @@
-//! Reads any number of files in chunks.
+//! The streaming reader for input files, which accepts status output and logs in chunks.
 
 use super::collector::Collector;
 use super::decode::Decoder;
@@ -14,7 +14,7 @@ pub struct Progress {
     /// The bytes read, before decompression.
     pub bytes: u64,
     pub lines: u64,
-    /// Log lines that describe an election or a monitor's process.
+    /// The number of log lines that describe an election or a monitor's process.
     pub events: u64,
 }
 
@@ -23,7 +23,7 @@ pub struct Reading {
     pub evidence: Evidence,
     /// The elections and incidents reconstructed from the logs.
     pub run: Run,
-    /// The scenario, or the cluster that the status output describes; otherwise why there is none.
+    /// The parsed scenario or the cluster described by status output. An error if the input has neither.
     pub cluster: Result<Document, DocError>,
     /// Files that were skipped or read in part, with the reason.
     pub problems: Vec<(String, DocError)>,
@@ -67,7 +67,7 @@ impl Reader {
         self.collector.progress.bytes += chunk.len() as u64;
     }
 
-    /// Ends the current file. `begin` and `finish` do so too.
+    /// Ends the current file. `begin` and `finish` call this automatically.
     pub fn end(&mut self) {
         if let Some(decoder) = self.decoder.take() {
             decoder.finish(&mut self.collector);

@@ -1,4 +1,4 @@
-//! All errors of a scenario file, each with its source line.
+//! Collects all errors in a scenario file, each with its source line.
 
 use super::decode::{encoding, strip_colors, whitespace};
 use super::document::without_keys;
@@ -27,7 +27,8 @@ pub fn source_errors(bytes: &[u8], first_error: DocError) -> Vec<SourceError> {
     let Some(statements) = statements.filter(|statements| reproduces_error(statements)) else {
         return vec![with_line(first_error.clone(), if reproduces_error(&text) { &text } else { "" })];
     };
-    // `statements` is normalized, so quote the original line if the original text has the same error.
+    // Prefer to quote the line as the user wrote it. Fall back to the normalized `statements` if the original text does
+    // not produce the same error.
     let original_errors = parse_with_recovery(&text).errors;
     let attach_source =
         |error: DocError| match original_errors.iter().find(|it| it.line == error.line && it.said == error.said) {

@@ -1,4 +1,4 @@
-//! Collects the events and observations of files, line by line.
+//! Reads log files line by line, and collects their events and observations.
 
 use crate::input::decode::Problem;
 use crate::input::logs::parse::event_store::EventStore;
@@ -10,7 +10,7 @@ use crate::text::Said;
 /// Defaults for timestamps that omit the year or the time zone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Assumed {
-    /// The year in which a file without years ends.
+    /// The year of a file's last line, if its timestamps omit the year.
     pub year: i64,
     /// Minutes east of UTC, for times without a zone.
     pub zone: i64,
@@ -52,6 +52,7 @@ pub(in crate::input) struct LogLine<'a> {
     pub message: &'a [u8],
 }
 
+/// Parses a series of log files and combines them into one `Run`.
 #[derive(Default)]
 pub(in crate::input) struct LogReader {
     assumed: Assumed,
@@ -59,6 +60,7 @@ pub(in crate::input) struct LogReader {
     files: Vec<File>,
     /// Indices of the files that have their newest line first.
     reversed_files: Vec<usize>,
+    /// The index of each file in an unsupported format, and the message that names the format.
     unsupported_files: Vec<(usize, Said)>,
     parser: Option<FileParser>,
 }

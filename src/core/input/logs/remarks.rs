@@ -4,9 +4,9 @@ use super::parse::instant::{HOUR, zone_name};
 use super::run::{Run, Trouble};
 use crate::text::{Phrase, Said, Strings};
 
-/// Inputs to the remarks that are not stored in the run.
+/// The information that `build_remarks` needs in addition to the `Run`.
 pub(super) struct RemarkContext {
-    /// For files that are not text: the index, and the message that names the format.
+    /// The index of each file that is not text, and the message that names its format.
     pub unsupported: Vec<(usize, Said)>,
     /// The name of each monitor in another time zone, and how far its times are ahead, in microseconds.
     pub zone_offsets: Vec<(String, i64)>,
@@ -47,7 +47,8 @@ pub(super) fn build_remarks(run: &Run, context: RemarkContext) -> Vec<Said> {
         remarks.push(phrase.with("mons", format!("mon.{name}")).with("span", offset_text));
     }
     let unaligned_mons: Vec<usize> = run.clocks.iter().filter(|it| it.ahead.is_none()).map(|it| it.monitor).collect();
-    // Unaligned clocks need no remark if all timestamps have zones, because Ceph itself reports significant skew.
+    // Warn about unknown clock offsets only if some timestamps lack a zone. Otherwise, any large offset is clock skew,
+    // which Ceph itself reports.
     if !unaligned_mons.is_empty() && log_files().any(|file| file.lacks_zone) {
         remarks.push(Phrase::LogsNoClock.with("mons", run.names(&unaligned_mons)));
     }

@@ -34,7 +34,7 @@ pub fn like_this(run: &Run) -> Option<Scenario> {
     }
     let major = |release: &str| release.split('.').next().and_then(|major| major.parse::<u32>().ok());
     let releases = run.files.iter().map(|file| file.since).chain(run.release.as_deref());
-    // Ceph added time zones to its timestamps in the same release as the modern election logic.
+    // Timestamps with a time zone imply the modern election logic, because Ceph added both in the same release.
     let has_zones = run.files.iter().any(|file| file.entries > 0 && !file.lacks_zone && !file.lacks_year);
     if has_zones || releases.filter_map(major).any(|major| major >= FIRST_MODERN_RELEASE) {
         scenario.edition = Edition::Modern;
@@ -92,7 +92,9 @@ const fn is_replayable(kind: Kind) -> bool {
     )
 }
 
+/// Converts the incidents found in logs to scenario actions.
 struct ScriptBuilder<'a> {
+    /// Maps each simulated monitor's ID to its index in `Run::monitors`.
     mons: &'a [usize],
     start: Instant,
     script: Vec<Scripted>,
@@ -108,6 +110,7 @@ impl ScriptBuilder<'_> {
         self.script.push(Scripted { at: self.simulated_time(at), action, by: By::Author });
     }
 
+    /// Adds the actions that reproduce `incident`. For a recovery, searches `incidents` for the fault to undo.
     fn incident(&mut self, incident: &Incident, incidents: &[&Incident]) {
         let to_mon_id = |mon: &usize| Some(MonId(self.mons.iter().position(|known| known == mon)? as u8));
         let Some(ids) = incident.monitors.iter().map(to_mon_id).collect::<Option<Vec<MonId>>>() else { return };

@@ -32,7 +32,7 @@ pub struct Run {
     pub states: Vec<Vec<Stretch>>,
     /// The votes in chronological order.
     pub votes: Vec<Vote>,
-    /// The findings, most serious first. Only the public `finish` methods of the readers fill this in.
+    /// The findings, most serious first. Empty unless the run was returned by a reader's public `finish` method.
     pub findings: Vec<Finding>,
     /// The incidents in chronological order.
     incidents: Vec<Incident>,
@@ -43,7 +43,7 @@ pub struct Run {
     pub remarks: Vec<Said>,
     lines: LineStore,
     pub(in crate::input) changes: Vec<ChangeRecord>,
-    /// The incidents in chronological order, with each crash loop and each flapping monitor merged into one.
+    /// Like `incidents`, but the repeated incidents of a crash loop or a flapping monitor are merged into one entry.
     pub(super) episodes: Vec<Incident>,
     pub(super) times: TimeCorrections,
     /// Minutes east of UTC, for displaying times.
@@ -79,7 +79,7 @@ impl Run {
         let clocks_disagree = !times.zone_offsets.is_empty() || clocks.iter().any(Clock::has_large_offset);
         let periods = files.iter().filter_map(|file| window.clip(file.from?, file.to?));
         let (from, to) = match (merged.events.first(), merged.events.last()) {
-            // The files' periods come from clocks that disagree, so use the aligned events.
+            // Take the period from the clock-corrected events, because the hosts' clocks disagree.
             (Some(first), Some(last)) if clocks_disagree => (Some(first.at), Some(last.at)),
             _ => extent(periods).unzip(),
         };
@@ -127,7 +127,7 @@ impl Run {
         self.window
     }
 
-    /// Returns the remarks about assumed times and about the period that was kept.
+    /// Returns the remarks that are not about one file, such as an assumed year or time zone.
     pub(crate) fn assumptions(&self) -> impl Iterator<Item = &Said> {
         self.remarks.iter().filter(|remark| !self.is_empty() && remark.value("file").is_none())
     }
@@ -167,8 +167,8 @@ impl Run {
         self.incidents.get(index).map(Episode::new)
     }
 
-    /// Applies what later lines revealed about a file's year and zone to the time that `LogReader::line` returned.
-    /// `file` is an index into `files`, and `line` counts from 1.
+    /// Corrects the year and zone of `at`, a provisional time from `LogReader::line`. `file` is an index into `files`,
+    /// and `line_number` counts from 1.
     pub(in crate::input) fn corrected_time(&self, file: usize, line: u64, at: Instant) -> Instant {
         self.times.line_time(file, line, at)
     }

@@ -20,11 +20,12 @@ pub(super) fn new_member(name: &str, address: &str) -> Member {
 
 impl Listing {
     pub fn monmap(&self) -> Monmap {
-        // Releases whose `ceph status` prints the monmap support only the `classic` strategy.
+        // Summaries omit the strategy, so it is unknown. The exception is `ceph status`, which lists the monmap only in
+        // old releases that always use `classic`.
         let is_classic = (!self.is_summary || self.command == "ceph status") && self.strategy == Strategy::Classic;
         let barred = [&self.disallowed, &self.tiebreaker, &self.marked_down];
         let barred = barred.into_iter().flat_map(|names| names.split([',', ' '])).filter(|name| !name.is_empty());
-        // `ceph mon stat` lists the disallowed leaders, but not the strategy.
+        // Trust a summary's disallowed leaders if it lists any, as `ceph mon stat` can.
         let shows_barred_leaders = is_classic || !self.is_summary || !self.disallowed.is_empty();
         Monmap {
             epoch: self.monmap_epoch,

@@ -1,4 +1,4 @@
-//! Scans a text, including texts quoted inside it, and passes each recognized output to its command's parser.
+//! Finds command output in a text, including output nested in quoted strings, and passes it to the matching parser.
 
 use super::commands::{FORMATS, Format, Lines, text_field};
 use super::objects::{Fragment, find_fragments};
@@ -15,6 +15,7 @@ const MAX_DEPTH: usize = 4;
 /// The keys that hold the message in logs with one JSON object per line.
 const LOG_MESSAGE_KEYS: [&str; 3] = ["\"log\"", "\"MESSAGE\"", "\"message\""];
 
+/// Parses all command output in `text` into `outputs`. `depth` is the number of enclosing quoted strings.
 pub(super) fn gather_text(text: &str, depth: usize, outputs: &mut Outputs) {
     let mut non_json_text = String::with_capacity(text.len());
     let mut offset = 0;
@@ -96,7 +97,7 @@ pub(super) fn gather_text(text: &str, depth: usize, outputs: &mut Outputs) {
     }
 }
 
-/// Scans a text that is quoted on `line` of the outer text. `line` is 0 if it is unknown.
+/// Scans the contents of a quoted string. `line_number` is the string's line in the enclosing text, or 0 if unknown.
 fn gather_quoted(text: &str, line: u32, depth: usize, outputs: &mut Outputs) {
     let outer_line = outputs.outer_line;
     outputs.outer_line = outer_line.or(Some(line));
@@ -104,7 +105,7 @@ fn gather_quoted(text: &str, line: u32, depth: usize, outputs: &mut Outputs) {
     outputs.outer_line = outer_line;
 }
 
-/// Returns the line and text of the field that best represents an output as evidence.
+/// Returns the line number and text of the field that a report should quote from this output.
 fn evidence_field(node: &Node<'_>) -> (u32, String) {
     let field = ["state", "quorum_names", "quorum"].into_iter().find_map(|name| Some((name, node.get(name)?.value)));
     match field {
@@ -161,7 +162,7 @@ pub(super) fn gather_value(node: &Node<'_>, depth: usize, outputs: &mut Outputs)
         }
         Data::Object(fields) => fields.iter().for_each(|field| gather_value(&Node::root(&field.value), depth, outputs)),
         Data::List(items) => {
-            // Ansible prints a text as a list of its lines.
+            // Rejoin a list of strings, because Ansible prints command output as a list of lines.
             let lines: Option<Vec<&str>> = items.iter().map(|item| Node::root(item).as_text()).collect();
             match lines {
                 Some(lines) if lines.len() > 1 && depth < MAX_DEPTH => {
@@ -174,8 +175,8 @@ pub(super) fn gather_value(node: &Node<'_>, depth: usize, outputs: &mut Outputs)
     }
 }
 
-/// Returns whether `value` is the monmap of a larger output that failed to parse, so that its quorum is unknown.
-/// (`ceph mon dump` has the quorum in the monmap object itself.)
+/// Whether `value` is a monmap nested in a larger output that failed to parse, which leaves the quorum unknown.
+/// `ceph mon dump` never matches, because its monmap has a `quorum` field.
 fn is_detached_monmap(value: &Value, text: &str, fragment: &Fragment<'_>) -> bool {
     let node = Node::root(value);
     if node.get("mons").is_none() || node.get("quorum").is_some() {

@@ -1,4 +1,4 @@
-//! Turns timestamps into instants, although many lack the year or the zone.
+//! Converts log timestamps to UTC instants, inferring the year and time zone where they are missing.
 //!
 //! Each line gets a provisional time at once. Later lines and other files can reveal a better year or zone, so files
 //! are divided into segments whose lines all need the same correction.
@@ -16,7 +16,7 @@ const MAX_BACKWARD_STEP_US: i64 = 60 * DAY;
 /// Minimum backward step that can be a clock change. Smaller steps are treated as out-of-order lines.
 const MIN_CLOCK_CHANGE_US: i64 = 5 * MINUTE;
 
-/// A provisional time, and the index of the segment that corrects it.
+/// A log line's time before its year and zone are corrected, and the index of the segment that holds the correction.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::input) struct LineTime {
     pub at: Instant,
@@ -28,17 +28,20 @@ pub(in crate::input) struct LineTime {
 pub(in crate::input) struct Segment {
     pub file: usize,
     first_line: u64,
-    /// The earliest and the latest provisional time.
+    /// The earliest and latest time of the segment's lines, before correction.
     pub range: (Instant, Instant),
     pub lacks_year: bool,
     pub lacks_zone: bool,
-    /// Whether a time in the repeated hour is from before the clocks went back, if this file shows it.
+    /// `Some(true)` if daylight saving time ends right after this segment, `Some(false)` if it ended right before, and
+    /// `None` if the file shows no clock change at either end.
     is_dst: Option<bool>,
     /// The years to add to provisional times, or `None` until a year has been chosen.
     correction_years: Option<i64>,
+    /// The time zone correction to add to provisional times.
     correction_us: i64,
 }
 
+/// The year and time zone corrections for the timestamps of all files.
 #[derive(Debug, Default)]
 pub(in crate::input) struct Timebase {
     pub segments: Vec<Segment>,
@@ -48,7 +51,7 @@ pub(in crate::input) struct Timebase {
     repeated_ranges: [Option<(Instant, Instant)>; 2],
 }
 
-/// The timestamp state of the file that is being read.
+/// Tracks the year, time zone and line order of the file that is being read.
 pub(in crate::input) struct FileClock {
     file: usize,
     first_segment: usize,
@@ -59,7 +62,9 @@ pub(in crate::input) struct FileClock {
     /// The year in which the file ends, if a journal header gives it.
     pub end_year: Option<i64>,
     previous_time: Option<Instant>,
+    /// The number of lines whose time is later than that of the previous line.
     forward_steps: u64,
+    /// The number of lines whose time is earlier than that of the previous line.
     backward_steps: u64,
 }
 
@@ -83,8 +88,8 @@ impl FileClock {
         self.backward_steps > 2 * self.forward_steps + 1
     }
 
-    /// Returns a line's provisional time. `outer` is the timestamp that a tool such as the journal put before
-    /// `timestamp`.
+    /// Returns a line's time, using the best year and zone known so far. If the line has two timestamps, `outer` is the
+    /// one that a tool such as journald prepended.
     pub fn provisional_time(
         &mut self,
         timestamp: &LogTimestamp,
@@ -145,6 +150,7 @@ impl FileClock {
         LineTime { at, segment: timebase.segments.len() as u32 - 1 }
     }
 
+    /// Applies `end_year`, if known, to this file's segments that still have no year.
     pub fn finish(&self, timebase: &mut Timebase) {
         let segments = &mut timebase.segments[self.first_segment..];
         if let (Some(year), Some((_, end))) = (self.end_year, extent(segments.iter().map(|segment| segment.range))) {
@@ -152,7 +158,8 @@ impl FileClock {
         }
     }
 
-    /// Chooses the year that continues this file, or else the one closest to the files before it.
+    /// Adds a year to `date`, chosen so that it follows the previous line. For a file's first line, chooses the year
+    /// that puts it closest to the files already read.
     fn with_year(&self, date: Instant, timebase: &Timebase) -> Instant {
         if let Some(previous) = self.previous_time {
             let earliest = previous.plus(-MAX_BACKWARD_STEP_US);
@@ -164,7 +171,8 @@ impl FileClock {
         known_range.map_or(at, |known_range| date.in_year(at.year() + years_towards(at, known_range)))
     }
 
-    /// Whether time steps back within an hour in which Europe, North America or Australia sets its clocks back.
+    /// Whether the step back from the previous line to `at` matches the end of daylight saving time in Europe, North
+    /// America or Australia.
     fn is_dst_end(&self, at: Instant, zone_offset_us: i64) -> bool {
         let Some(previous) = self.previous_time.filter(|previous| previous.since(at) >= MIN_CLOCK_CHANGE_US) else {
             return false;
@@ -178,7 +186,7 @@ impl FileClock {
 }
 
 impl Timebase {
-    /// Chooses the years that are still unknown. Call once, after the last file.
+    /// Assigns a year to every segment that still lacks one. Call once, after the last file.
     pub fn finish(&mut self, assumed: Assumed) {
         let (dated, undated): (Vec<&Segment>, Vec<_>) =
             self.segments.iter().partition(|it| it.correction_years.is_some());
@@ -198,9 +206,11 @@ impl Timebase {
         self.repeated_hour
     }
 
+    /// Returns a line's time with the year, zone and daylight saving corrections applied.
     pub fn corrected(&self, LineTime { at, segment }: LineTime) -> Instant {
         let Some(segment) = self.segments.get(segment as usize) else { return at };
-        // The assumed zone applies at the end of the logs, so earlier daylight saving times move back an hour.
+        // Subtract an hour from lines logged before daylight saving time ended, because the assumed zone is the one in
+        // effect at the end of the logs.
         let is_dst = segment.lacks_zone && self.is_dst(at, segment);
         segment.corrected(at).plus(if is_dst { -HOUR } else { 0 })
     }
@@ -218,7 +228,8 @@ impl Timebase {
         };
         match at.since(hour_start) {
             ..0 => true,
-            // If this file shows no clock change, use the nearest lines of the files that do.
+            // This hour occurs twice. If the segment does not show which occurrence applies, choose the one whose known
+            // lines are closer to `at`.
             0..HOUR => segment
                 .is_dst
                 .unwrap_or_else(|| distance_to_range_us(at, dst_range) < distance_to_range_us(at, standard_range)),

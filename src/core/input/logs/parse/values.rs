@@ -6,7 +6,7 @@ use crate::input::detail::Check;
 use crate::input::observation::{Fact, Message, Quorum, rank_placeholder};
 use crate::input::status;
 
-/// A line in which the keywords of a table row were found.
+/// A line that matches a row of the message table, split around the row's keywords.
 pub(super) struct KeywordMatch<'a> {
     /// The line without its timestamps.
     pub line: &'a str,
@@ -14,9 +14,11 @@ pub(super) struct KeywordMatch<'a> {
     pub before: &'a str,
     /// The text after the keywords.
     pub after: &'a str,
+    /// Whether the line is a log entry, as opposed to the output of a command.
     pub is_log_entry: bool,
 }
 
+/// The fact that a line reports, and the monitors to which it applies.
 pub(super) struct ParsedMessage {
     pub fact: Fact,
     pub attribution: Attribution,
@@ -35,7 +37,9 @@ pub(super) enum Attribution {
     CommandTarget,
     /// Like `CommandTarget`, but only if the command names the monitor.
     NamedTarget,
+    /// No monitor: the message comes from a client such as the `ceph` command.
     Client,
+    /// The listed monitors, or the whole cluster if the list is empty.
     Monitors(Vec<String>),
 }
 
@@ -50,6 +54,7 @@ fn with_value(message: Message, value: &str, attribution: Attribution) -> Parsed
     ParsedMessage { fact: Fact::Message(message, Some(value.to_owned())), attribution }
 }
 
+/// Attributes a message only to the monitor that wrote the line.
 pub(super) const fn writer() -> Attribution {
     Attribution::Writer { peers: Vec::new() }
 }
@@ -69,10 +74,12 @@ fn leading_number(text: &str) -> Option<&str> {
     Some(&text[..end]).filter(|number| number.parse::<f64>().is_ok_and(f64::is_finite))
 }
 
+/// Attributes `message` to the whole cluster.
 pub(super) fn for_cluster(_: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     Some(without_value(message, Attribution::Monitors(Vec::new())))
 }
 
+/// Uses the first word after the keywords as the message's value.
 pub(super) fn with_next_word(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     Some(with_value(message, first_word(hit.after), writer()))
 }
@@ -103,11 +110,11 @@ pub(super) fn docker_row(hit: &KeywordMatch<'_>, message: Message) -> Option<Par
     (origin::from_label(hit.after).source == Source::Monitor).then(|| without_value(message, writer()))
 }
 
-/// Parses a container's state or error. A row of `kubectl get` names its pod; other lines are attributed to the monitor
-/// of the enclosing block of output.
+/// Parses a container's state or error. A `kubectl get` row is accepted only if it names a monitor's pod. Any other
+/// line must be known to come from a monitor.
 pub(super) fn parse_container(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
-    // These errors are not startup failures: units remove the old container before each start, and `exec` does not
-    // start a container.
+    // Ignore these errors, which are not startup failures: systemd units try to remove the old container before each
+    // start, and `exec` does not start a container.
     const ROUTINE_ERRORS: [&str; 4] = ["o such container", "is not running", "exec failed", "-canary"];
     let is_kubectl_column =
         |word: &str| word.split_once('/').is_some_and(|(kind, _)| kind == "pod" || leading_number(kind).is_some());
@@ -138,14 +145,15 @@ pub(super) fn command_timeout(hit: &KeywordMatch<'_>, _: Message) -> Option<Pars
     hit.before.is_empty().then_some(ParsedMessage { fact: Fact::NoAnswer, attribution: Attribution::NamedTarget })
 }
 
-/// `daemon mon.c on host3 is in error state`, a detail of cephadm's health check.
+/// Parses `daemon mon.c on host3 is in error state`, from cephadm's health check.
 pub(super) fn failed_daemon(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
-    // Ignore the message in logs, because no later line shows that the daemon has recovered.
+    // Ignore this message in logs. Recovery is not logged, so the monitor would appear to stay down.
     let attribution = last_named_monitor(hit.before).filter(|_| !hit.is_log_entry)?;
     Some(ParsedMessage { fact: Fact::Process { is_running: false }, attribution })
 }
 
-/// `microceph.mon  enabled  inactive  -`, from `snap services`. The service is disabled on a host without a monitor.
+/// Parses a row of `snap services`, such as `microceph.mon enabled inactive -`. Ignores a disabled, inactive service,
+/// which means that the host has no monitor.
 pub(super) fn snap_service(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     let mut columns = hit.after.split_whitespace();
     let is_running = match (columns.next()?, columns.next()?) {
@@ -163,7 +171,7 @@ pub(super) fn client_keyring(hit: &KeywordMatch<'_>, message: Message) -> Option
     (hit.after.contains("client.") || !is_daemon_keyring).then(|| without_value(message, Attribution::Client))
 }
 
-/// `ExecStart=/usr/bin/ceph-mon … (code=exited, status=28)` or `Main PID: …` in the output of `systemctl status`.
+/// Accepts an exit status in `systemctl status` output only on the `ExecStart=` or `Main PID:` line.
 pub(super) fn main_process(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     ["ExecStart=", "Main PID:"]
         .iter()
@@ -171,7 +179,8 @@ pub(super) fn main_process(hit: &KeywordMatch<'_>, message: Message) -> Option<P
         .then(|| without_value(message, Attribution::VerifiedWriter))
 }
 
-/// `Main process exited, code=killed, status=6/ABRT`. Containers report a signal as 128 plus its number.
+/// Classifies the exit status in `Main process exited, code=killed, status=6/ABRT`. Containers report a signal as 128
+/// plus its number.
 pub(super) fn exit_status(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let status = hit.after.split_once("status=").map_or("", |(_, status)| status.split('/').next().unwrap_or(status));
     let is_signal = !hit.after.starts_with("exited");
@@ -183,7 +192,7 @@ pub(super) fn exit_status(hit: &KeywordMatch<'_>, message: Message) -> Option<Pa
     parse_unit_line(hit, message)
 }
 
-/// `Active: failed (Result: exit-code) since …` in the output of `systemctl status`.
+/// Parses whether a unit is running from the `Active:` line of `systemctl status`.
 pub(super) fn unit_state(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     let is_running = match first_word(hit.after) {
         "active" if hit.after.contains("(running)") => true,
@@ -205,7 +214,7 @@ pub(super) fn socket_error(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedM
     Some(without_value(message, Attribution::CommandTarget))
 }
 
-/// `monitor data directory at '…' does not exist: have you run 'mkfs'?`, or `is empty`.
+/// Parses `monitor data directory at '…' does not exist` or `… is empty`.
 pub(super) fn data_directory(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let is_missing = ["does not exist", "is empty"].iter().any(|marker| hit.after.contains(marker));
     is_missing.then(|| without_value(message, writer()))
@@ -221,11 +230,12 @@ pub(super) fn access_error(hit: &KeywordMatch<'_>, message: Message) -> Option<P
     parse_unit_line(hit, message).and(store_error(hit, message))
 }
 
-/// `peer ADDRESS release pacific < …`, or `discarding election message: ADDRESS not in my monmap`.
+/// Parses the address of a rejected peer from `peer ADDRESS release pacific < …` or
+/// `discarding election message: ADDRESS not in my monmap`.
 pub(super) fn ignored_peer(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let peer = hit.before.rsplit_once(" peer ").map_or(hit.after, |(_, rest)| rest);
     let address = Some(status::plain_address(first_word(peer))).filter(|it| it.parse::<std::net::SocketAddr>().is_ok());
-    // `require release` means that the writer is too old, not the peer.
+    // Skip `require release` lines, which mean that the logging monitor is too old, not its peer.
     (!hit.before.contains("require release"))
         .then_some(ParsedMessage { fact: Fact::Message(message, address), attribution: writer() })
 }
@@ -259,14 +269,14 @@ pub(super) fn scrub_mismatch(hit: &KeywordMatch<'_>, message: Message) -> Option
     for_cluster(hit, message).filter(|_| hit.is_log_entry || is_whole_line || hit.before.contains("[ERR]"))
 }
 
-/// `mon.2 ScrubResult(keys {…} crc {…})`, which follows `scrub mismatch` once for the leader's rank and once for the
-/// peon's. `scrub ok on 0,1,2: ScrubResult(…)` names no monitor.
+/// Parses the rank in `mon.2 ScrubResult(keys {…} crc {…})`. After `scrub mismatch`, Ceph logs one such line for the
+/// leader and one for the peon. Ignores `scrub ok on 0,1,2: ScrubResult(…)`.
 pub(super) fn scrub_result(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let rank: u8 = last_word(hit.before).strip_prefix("mon.")?.parse().ok()?;
     Some(without_value(message, Attribution::Monitors(vec![rank_placeholder(rank)])))
 }
 
-/// `d attempted to join from d ADDRESSES; but lacks a crush_location for stretch mode`, which the leader logs.
+/// Parses the leader's message `NAME attempted to join from NAME ADDRESSES; but lacks a crush_location …`.
 pub(super) fn rejected_join(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let name = last_word(hit.before);
     let is_rejection = name == first_word(hit.after) || hit.after.contains("lacks a crush_location");
@@ -308,7 +318,8 @@ pub(super) fn socket_command(hit: &KeywordMatch<'_>, _: Message) -> Option<Parse
     (hit.before.contains("log_channel(") && hit.after.contains("dispatch")).then(|| without_value(message, writer()))
 }
 
-/// `get_health_metrics reporting 2 slow ops, oldest is log(1 entries from seq 9 at 2024-04-06T22:09:51.22+0000)`
+/// Parses a monitor's report of its own slow operations, and extracts the timestamp of the oldest: `get_health_metrics
+/// reporting 2 slow ops, oldest is log(1 entries from seq 9 at TIMESTAMP)`.
 pub(super) fn own_slow_ops(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let oldest_timestamp =
         hit.after.split_once("oldest is log(").and_then(|(_, rest)| rest.split_once(" at ")?.1.split_once(')'));
@@ -316,7 +327,7 @@ pub(super) fn own_slow_ops(hit: &KeywordMatch<'_>, message: Message) -> Option<P
     hit.before.contains("mon.").then_some(ParsedMessage { fact, attribution: writer() })
 }
 
-/// `… blocked for 30 sec, mon.a has slow ops`, or `daemons [osd.1,mon.a] have slow ops`.
+/// Parses the monitor names in `mon.a has slow ops` or `daemons [osd.1,mon.a] have slow ops`.
 pub(super) fn slow_daemons(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let monitors = mentions::prefixed_names(hit.after.split(" slow ops").next()?);
     (!monitors.is_empty()).then(|| without_value(message, Attribution::Monitors(monitors)))
@@ -328,25 +339,26 @@ pub(super) fn parse_stall(hit: &KeywordMatch<'_>, message: Message) -> Option<Pa
     Some(ParsedMessage { fact: Fact::Message(message, seconds.map(str::to_owned)), attribution: writer() })
 }
 
+/// Parses the peer's rank that follows the keywords, and the number of seconds that follows `seconds_prefix`.
 fn parse_peer_seconds(hit: &KeywordMatch<'_>, message: Message, seconds_prefix: &str) -> Option<ParsedMessage> {
     let rank: u8 = first_word(hit.after).parse().ok()?;
     let seconds = leading_number(hit.after.split_once(seconds_prefix)?.1)?;
     Some(with_value(message, seconds, Attribution::Writer { peers: vec![rank_placeholder(rank)] }))
 }
 
-/// `lease_expire from mon.0 ADDRESS is 3.004s seconds in the past`
+/// Parses `lease_expire from mon.0 ADDRESS is 3.004s seconds in the past`.
 pub(super) fn lease_expired(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     parse_peer_seconds(hit, message, " is ")
 }
 
-/// `message from mon.2 was stamped 7.98s in the future`
+/// Parses `message from mon.2 was stamped 7.98s in the future`.
 pub(super) fn future_timestamp(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let ParsedMessage { fact, attribution: Attribution::Writer { peers } } =
         parse_peer_seconds(hit, message, " was stamped ")?
     else {
         return None;
     };
-    // The cluster log names its author, who need not be the monitor that wrote the file.
+    // Prefer the author named in the line, because a cluster log contains entries from every monitor.
     let attribution = match mentions::author(hit.line) {
         Some(author) => Attribution::Monitors([vec![author], peers].concat()),
         None if hit.before.contains("log_channel(") || hit.before.starts_with("log ") => Attribution::Writer { peers },
@@ -386,7 +398,8 @@ pub(super) fn free_space(hit: &KeywordMatch<'_>, message: Message) -> Option<Par
     Some(with_value(if is_critical { Message::DiskCritical } else { message }, percent, last_named_monitor(subject)?))
 }
 
-/// `mon.c clock skew 0.2s > max 0.05s`. Logs give a rank instead: `2 clock skew …`, `mon.2 ADDRESS clock skew …`.
+/// Parses `mon.c clock skew 0.2s > max 0.05s`. Logs give a rank instead of a name, as in `2 clock skew …` or
+/// `mon.2 ADDRESS clock skew …`.
 pub(super) fn measured_skew(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let seconds = leading_number(hit.after).filter(|_| hit.after.contains("> max"))?;
     let subject = hit.before.rsplit([']', ';']).next()?;
@@ -399,7 +412,7 @@ pub(super) fn measured_skew(hit: &KeywordMatch<'_>, message: Message) -> Option<
     Some(with_value(message, seconds, Attribution::Monitors(vec![monitor])))
 }
 
-/// `1/3 mons down, quorum a,b`; before luminous, `1 mons down, quorum 0,1 a,b`.
+/// Parses the quorum from `1/3 mons down, quorum a,b` or, before Luminous, `1 mons down, quorum 0,1 a,b`.
 pub(super) fn monitors_down(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     let counts = hit.before.rsplit(|c: char| !c.is_ascii_digit() && c != '/').next()?;
     let (down, size) = counts.split_once('/').map_or((counts, None), |(down, size)| (down, size.parse().ok()));
@@ -420,7 +433,7 @@ pub(super) fn with_check_code(_: &KeywordMatch<'_>, code: &str) -> Option<Parsed
     Some(with_value(Message::OtherCheck, code, Attribution::Monitors(Vec::new())))
 }
 
-/// `1 network partition detected`, which is all that `ceph status` prints of the check.
+/// Parses `1 network partition detected`, which is how `ceph status` summarizes the `MON_NETSPLIT` health check.
 pub(super) fn netsplit_summary(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     with_check_code(hit, "MON_NETSPLIT").filter(|_| hit.after.trim_start_matches('s').starts_with(" detected"))
 }
@@ -435,7 +448,7 @@ pub(super) fn parse_check_code(hit: &KeywordMatch<'_>, _: Message) -> Option<Par
     with_check_code(hit, &format!("MON_{code}")).filter(|_| is_check && !KNOWN_CODES.contains(&code.as_str()))
 }
 
-/// `Health check failed: 1 osds down (OSD_DOWN)`
+/// Parses a health check that is not about monitors, such as `Health check failed: 1 osds down (OSD_DOWN)`.
 pub(super) fn cluster_check(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     Check::from_log(hit.line).and(for_cluster(hit, message))
 }
@@ -463,7 +476,7 @@ pub(super) fn health_status(hit: &KeywordMatch<'_>, message: Message) -> Option<
     for_cluster(hit, message).filter(|_| hit.is_log_entry && status == "OK")
 }
 
-/// `monmap e3: 3 mons at {…}`, which the leader logs after each election.
+/// Parses `monmap e3: 3 mons at {…}`, which the leader logs after each election.
 pub(super) fn logged_monmap(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     let monmap = status::parse_logged_monmap(hit.line).filter(|_| hit.is_log_entry)?;
     Some(ParsedMessage { fact: Fact::Monmap(monmap), attribution: Attribution::Monitors(Vec::new()) })
@@ -489,7 +502,7 @@ pub(super) fn rook_missing(hit: &KeywordMatch<'_>, message: Message) -> Option<P
     Some(without_value(message, Attribution::Monitors(mentions::parse_list(name.trim_start_matches("rook-ceph-mon-")))))
 }
 
-/// `op-mon: removed monitor h`, or since Rook 1.19 `op-mon: [NAMESPACE] removed monitor h`.
+/// Parses `op-mon: removed monitor h` or, since Rook 1.19, `op-mon: [NAMESPACE] removed monitor h`.
 pub(super) fn rook_removed(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let monitors = mentions::parse_list(first_word(hit.after).trim_matches(['"', '\\']));
     (hit.before.contains("op-mon:") && !monitors.is_empty())
@@ -501,6 +514,7 @@ pub(super) fn proxmox_timeout(hit: &KeywordMatch<'_>, message: Message) -> Optio
     hit.before.contains("command 'ceph ").then(|| without_value(message, Attribution::Client))
 }
 
+/// Accepts `timed out` on a line of its own, or after `authenticate` or `RADOS`.
 pub(super) fn client_timeout(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let is_whole_line = !hit.is_log_entry && hit.before.trim().is_empty() && hit.after.trim().is_empty();
     let is_client = ["authenticate ", "RADOS "].iter().any(|word| hit.before.ends_with(word));

@@ -11,7 +11,7 @@ use crate::input::detail::SlowOps;
 /// The line lengths, in bytes, at which mail programs typically wrap.
 const WRAPPED_LENGTHS: RangeInclusive<usize> = 40..=132;
 const MAX_JOINED_BYTES: usize = 2_000;
-/// Prefixes that begin a new line of a crash report or of a command's output.
+/// Prefixes of lines in crash reports and command output. Such a line is never joined to the previous one.
 const LINE_STARTS: [&str; 9] = [
     "[errno ",
     "[exit status ",

@@ -1,4 +1,4 @@
-//! `connection scores dump`: each monitor's report of which peers answer its pings.
+//! Parses `connection scores dump`, in which each monitor reports which peers answer its pings.
 
 use super::super::facts::new_observation;
 use super::{ParseResult, ParsedOutput, integer_field};

@@ -1,5 +1,5 @@
-//! The dashboard's two tables of monitors, *In Quorum* and *Not In Quorum*, copied from the page. Some browsers put
-//! each cell on a line of its own.
+//! Parses the *In Quorum* and *Not In Quorum* tables, as copied from the Ceph Dashboard. Parsing is word by word,
+//! because some browsers put each cell on its own line.
 
 use super::super::summary::{Mon, Summary};
 use super::{Lines, ParseResult};

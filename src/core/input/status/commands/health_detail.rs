@@ -33,7 +33,7 @@ pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
         return Some(Err(DocError::new(lines.position(), Phrase::PrintedCutOff)));
     }
     summary.is_modern = lines.current().contains("v2:") || lines.current().contains("v1:");
-    // Monitors also write these lines to their logs, where the quorum may be out of date.
+    // If these lines come from a log, mark the quorum as assumed, because it may be out of date.
     summary.is_quorum_assumed = ["cluster [WRN]", "log [WRN]"].iter().any(|prefix| lines.current().contains(prefix))
         || lines.above(MAX_LINES).any(|line| line.contains("Health detail: "));
     summary.finish()
@@ -47,7 +47,7 @@ fn parse_down_line(line: &str) -> Option<Mon> {
     Some(Mon { rank: rank.parse().ok(), ..Mon::new(name, Some(false)).with_addr(addr) })
 }
 
-/// Parses the JSON format, which has the same lines in its `message` fields.
+/// Parses the JSON format, whose `message` fields contain the lines of the text format.
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     let checks = node.get("checks")?;
     let Some(check) = checks.get("MON_DOWN") else {
@@ -63,7 +63,7 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     Some(result.unwrap_or_else(|| Ok(unlisted_quorum(node))))
 }
 
-/// Records only that a quorum exists, because `ceph health` gets no response without one.
+/// Reports a quorum with unknown members. Any response to `ceph health` proves that a quorum exists.
 fn unlisted_quorum(node: &Node<'_>) -> ParsedOutput {
     let quorum = new_observation(Fact::Quorum(Quorum { is_from_health: true, ..Quorum::default() }), Vec::new());
     ParsedOutput::without_listing(vec![quorum], node.error(with_next_step(Phrase::GivenHealth)))

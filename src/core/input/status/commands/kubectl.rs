@@ -42,7 +42,8 @@ fn parse_row(line: &str) -> Option<Mon> {
     Some(Mon::new(name, None).with_addr(&format!("{addr}:{port}")))
 }
 
-/// Strips the two generated suffixes from a pod's name. Returns `None` for a canary pod.
+/// Extracts the monitor name `a` from `a-6f5c7d8b9-x2x4z`. Returns `None` for a canary pod, which Rook uses only to
+/// test scheduling.
 fn mon_name_from_pod(name: &str) -> Option<&str> {
     let name = name.rsplitn(3, '-').nth(2)?;
     (!name.ends_with("-canary")).then_some(name)

@@ -12,7 +12,7 @@ pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
     let to_mon = |(rank, name): &(usize, &str), is_up| Mon { rank: Some(*rank), ..Mon::new(name, Some(is_up)) };
     let mut summary = Summary { command: "ceph log last", is_quorum_assumed: true, ..Summary::default() };
     summary.mons = members.iter().map(|member| to_mon(member, true)).collect();
-    // Add the ranks that are out of quorum. An earlier quorum may provide their names.
+    // Add the monitors that are out of quorum. This line omits their names, so look them up in earlier quorums.
     let total = lines.ahead(MAX_LINES_AFTER).iter().find_map(|line| parse_total(line)).unwrap_or_default();
     let rank_limit = members.iter().map(|(rank, _)| *rank).max()?.max(total).min(64);
     let missing_ranks: Vec<usize> =

@@ -31,8 +31,9 @@ use crate::text::Phrase;
 #[derive(Default)]
 pub(super) struct ParsedOutput {
     pub(super) facts: Vec<Observation>,
-    /// The details that a simulation needs. `None` if the output does not list all monitors.
+    /// The monitors and settings needed to simulate the cluster. `None` if the output does not list all monitors.
     pub(super) listing: Option<Listing>,
+    /// What the output shows about individual monitors, such as their state or release.
     pub(super) views: Vec<View>,
     /// The reason that this output cannot be simulated on its own. Its observations remain valid.
     pub(super) import_error: Option<DocError>,
@@ -55,6 +56,7 @@ impl ParsedOutput {
 /// The result of parsing a recognized output. An error explains why the output is unusable.
 pub(super) type ParseResult = Result<ParsedOutput, DocError>;
 
+/// How to recognize one output format, and the function that parses it.
 pub(super) enum Format {
     /// Matches a JSON, YAML or XML object that has these fields, or a list of such objects.
     Object(&'static [&'static str], fn(&Node<'_>) -> Option<ParseResult>),
@@ -69,7 +71,7 @@ pub(super) const FORMATS: &[(&str, Format)] = &[
     ("ceph report", Object(&["monmap", "monmap_last_committed"], quorum_status::parse_json)),
     ("ceph status", Object(&["monmap", "health", "quorum_names"], status::parse_json)),
     ("ceph quorum_status", Object(&["monmap", "quorum_names"], quorum_status::parse_json)),
-    // The dashboard's API omits `quorum_names`.
+    // Also accept `quorum` alone, because the Ceph Dashboard's API omits `quorum_names`.
     ("ceph quorum_status", Object(&["monmap", "quorum"], quorum_status::parse_json)),
     ("ceph mon dump", Object(&["mons"], mon_dump::parse_json)),
     ("pvesh get ceph/mon", Object(&["host", "name", "state"], proxmox::parse_json)),
@@ -104,7 +106,7 @@ pub(super) const FORMATS: &[(&str, Format)] = &[
     ("ceph_mon_metadata", Line(&["ceph_mon_metadata{"], prometheus::parse_text)),
 ];
 
-/// The lines of a text, positioned at the line that matched a format.
+/// A cursor over the lines of a text. `index` points to the line that matched an entry of `FORMATS`.
 pub(super) struct Lines<'a> {
     pub(super) lines: &'a [&'a str],
     pub(super) index: usize,

@@ -10,7 +10,7 @@ use crate::text::Phrase;
 const MAX_LINES: usize = 80;
 
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
-    // These fields distinguish monmap members from the `mons` list of health output, which has disk and clock data.
+    // Require one of these fields, because health output also has a `mons` list, which is not a monmap.
     const MEMBER_FIELDS: [&str; 4] = ["rank", "addr", "public_addr", "public_addrs"];
     let is_member = |mon: Node<'_>| MEMBER_FIELDS.iter().any(|name| mon.get(name).is_some());
     if !node.get("mons")?.items_or_self().next().is_none_or(is_member) {
@@ -42,7 +42,7 @@ pub(super) fn parse_monmaptool(lines: &Lines<'_>) -> Option<ParseResult> {
     Some(result)
 }
 
-/// Parses monitor lines whose header is missing.
+/// Parses a dump that was pasted without its header, starting at the line for rank 0.
 pub(super) fn parse_headerless(lines: &Lines<'_>) -> Option<ParseResult> {
     (is_rank_zero_line(lines.current()) && !lines.above(MAX_LINES).any(is_epoch_line))
         .then(|| parse_dump_at(lines, 0))
@@ -86,7 +86,7 @@ fn parse_dump_at(lines: &Lines<'_>, offset: usize) -> Option<ParseResult> {
     let mut cleaned_lines: Vec<String> = Vec::new();
     for line in &rest[..end] {
         let words: Vec<&str> = line.split_whitespace().collect();
-        // After a long address, the name may wrap to the next line.
+        // Rejoin a `mon.NAME` that wrapped to the next line after a long address.
         let is_continuation = words.first().is_some_and(|word| word.starts_with("mon."));
         match cleaned_lines.iter_mut().rfind(|line| !line.is_empty()) {
             Some(previous) if is_continuation && !previous.contains(" mon.") && previous.contains(": ") => {
@@ -99,7 +99,7 @@ fn parse_dump_at(lines: &Lines<'_>, offset: usize) -> Option<ParseResult> {
     let first_member_index =
         cleaned_lines.iter().position(|first_member_index| parse_rank(first_member_index).is_some())?;
     let position = Place { line: (lines.index + offset + first_member_index) as u32 + 1, column: 1 };
-    // Pasted lines may be sorted by name or duplicated.
+    // Restore rank order and remove duplicates, because pasted lines may be sorted by name or repeated.
     cleaned_lines.sort_by_key(|line| parse_rank(line));
     cleaned_lines.dedup();
     let ranks = cleaned_lines.iter().filter_map(|line| parse_rank(line));

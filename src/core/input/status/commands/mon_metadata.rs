@@ -15,7 +15,7 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
         // Metadata without a `name` belongs to another kind of daemon.
         let name = text_field(&mon, "name")?;
         let addr = text_field(&mon, "addrs").or_else(|| text_field(&mon, "addr")).unwrap_or_default();
-        // Other daemons have similar metadata, but their addresses have a nonzero nonce.
+        // Reject the similar metadata of other daemons. Only a monitor's address has a nonce of 0, as in `IP:PORT/0`.
         if addr.split(['/', ',', ']']).skip(1).any(|nonce| !nonce.contains(':') && !["", "0"].contains(&nonce)) {
             return None;
         }

@@ -1,4 +1,4 @@
-//! Parses `ceph mon stat`. Older releases also print its line in `ceph status`.
+//! Parses the one-line output of `ceph mon stat`. Older releases include the same line in `ceph status`.
 
 use super::super::summary::{Mon, Summary};
 use super::{Lines, ParseResult, ParsedOutput, integer_field, text_field};

@@ -1,4 +1,4 @@
-//! `mon_status`, from `ceph daemon`, `ceph tell` or `ceph-deploy`: one monitor's view of its cluster.
+//! Parses `mon_status`, one monitor's view of its cluster, from `ceph daemon`, `ceph tell` or `ceph-deploy`.
 
 use super::super::facts::new_observation;
 use super::super::import::Listing;
@@ -15,7 +15,7 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     let outside_names = outside_names.iter().flat_map(|outside_names| outside_names.items_or_self());
     let view = View {
         mon: text_field(node, "name")?,
-        // A monitor that is not in the monmap prints -1.
+        // A monitor that is not in the monmap prints rank -1, which becomes `None`.
         rank: integer_field(node, "rank").and_then(|rank| u8::try_from(rank).ok()),
         state: text_field(node, "state").unwrap_or_default(),
         fsid: text_field(&map, "fsid"),

@@ -1,4 +1,4 @@
-//! `ceph node ls`: which daemons run on which host.
+//! Parses `ceph node ls`, which lists the daemons on each host.
 
 use super::super::summary::{Mon, Summary};
 use super::ParseResult;
@@ -7,7 +7,7 @@ use crate::scenario::syntax::Node;
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     let mut summary = Summary { command: "ceph node ls", ..Summary::default() };
     for host in node.get("mon")?.fields().ok()? {
-        // `ceph versions` has the same keys, but with counts instead of lists of names.
+        // Accept only lists of names, because `ceph versions` has the same keys with counts as values.
         let host_mons: Option<Vec<Mon>> = host.value.items().iter().map(|name| parse_mon(&Node::root(name))).collect();
         summary.mons.extend(host_mons?);
     }

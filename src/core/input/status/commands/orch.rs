@@ -1,5 +1,5 @@
-//! Parses `ceph orch ps`, which lists cephadm's daemons, and `ceph orch ls`, which counts them. If the latter lists
-//! placement hosts, the monitors are named after those hosts.
+//! Parses `ceph orch ps`, which lists cephadm's daemons, and `ceph orch ls`, which only counts them. For
+//! `ceph orch ls`, the monitors' names are taken from the placement hosts.
 
 use super::super::refusal::with_next_step;
 use super::super::summary::{Mon, Summary};
@@ -18,7 +18,7 @@ pub(super) fn parse_ps_text(lines: &Lines<'_>) -> Option<ParseResult> {
 fn parse_daemon(line: &str) -> Option<Mon> {
     let mut words = line.trim_start().strip_prefix("mon.")?.split_whitespace();
     let (name, _host) = (words.next()?, words.next()?);
-    // Some releases print ports before the status.
+    // Skip the ports column, which some releases print before the status.
     let status = words.find(|word| !word.starts_with(['*', ':']) && !word.contains(':'))?;
     let is_up = match status {
         "running" | "starting" => true,

@@ -28,7 +28,8 @@ pub(super) fn parse_endpoints(lines: &Lines<'_>) -> Option<ParseResult> {
         let is_host = host.contains(['.', ':']) && host.chars().all(|c| c.is_ascii_hexdigit() || ".:[]xX*".contains(c));
         (is_host && port.parse::<u16>().is_ok() && !name.is_empty()).then(|| Mon::new(name, None).with_addr(addr))
     };
-    // A single `name=address` pair is ambiguous, unless it is in the `data:` field.
+    // Outside the ConfigMap's `data:` field, require two endpoints, because a single `name=address` may be unrelated
+    // text.
     let min_count = if line.contains("data:") { 1 } else { 2 };
     let mons = line.split([' ', '"', '\'']).find_map(|word| {
         let list = word.strip_prefix("map[data:").or_else(|| word.strip_prefix("data:")).unwrap_or(word);
@@ -36,7 +37,7 @@ pub(super) fn parse_endpoints(lines: &Lines<'_>) -> Option<ParseResult> {
         mons.filter(|mons| mons.len() >= min_count)
     });
     let mut mons = mons?;
-    // Later log lines name the missing monitors: `op-mon: mon "c" not found in quorum`.
+    // Mark a monitor as down if a later line says `op-mon: mon "c" not found in quorum`.
     const MAX_LINES: usize = 400;
     let warnings =
         lines.ahead(MAX_LINES).iter().filter(|line| line.to_ascii_lowercase().contains("not found in quorum"));

@@ -9,7 +9,7 @@ use crate::text::Phrase;
 /// Parses `mon: 3 daemons, quorum a,b (age 2h) [leader: a], out of quorum: c`.
 pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
     let start = lines.current().find("mon: ")?;
-    // Email clients wrap a long list over several lines.
+    // Read the following lines too, because email clients wrap a long list of monitors.
     const MAX_LINES: usize = 6;
     let is_continuation =
         |line: &&&str| !["mgr: ", "osd: ", "mds: ", "rgw: "].iter().any(|part| line.trim_start().starts_with(part));

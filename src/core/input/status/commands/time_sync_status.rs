@@ -1,4 +1,4 @@
-//! `ceph time-sync-status`: the skew of each monitor's clock against the leader's.
+//! Parses `ceph time-sync-status`, which shows each monitor's clock skew relative to the leader.
 
 use super::super::facts::new_observation;
 use super::{ParseResult, ParsedOutput, text_field};
@@ -11,7 +11,7 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     for field in node.get("time_skew_status")?.fields().ok()? {
         let monitor = Node::root(&field.value);
         members.push(field.name.clone());
-        // For example, `clock skew 0.2s > max 0.05s`.
+        // `details` looks like `clock skew 0.2s > max 0.05s`.
         let details = text_field(&monitor, "details").unwrap_or_default();
         if text_field(&monitor, "health").is_some_and(|health| health != "HEALTH_OK") {
             let seconds = details.strip_prefix("clock skew ").and_then(|rest| rest.split('s').next());
@@ -22,7 +22,7 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
             ));
         }
     }
-    // The leader measures every member of its quorum, including itself.
+    // Record the listed monitors as the quorum, because the leader measures every member, including itself.
     facts.push(new_observation(Fact::Quorum(Quorum { is_from_health: true, ..Quorum::default() }), members));
     Some(Ok(ParsedOutput { facts, ..ParsedOutput::default() }))
 }

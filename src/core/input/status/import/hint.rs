@@ -3,6 +3,7 @@
 use crate::scenario::syntax::{Node, quoted};
 use crate::text::{Phrase, Said};
 
+/// Adds advice to `message` on which command's output to paste instead.
 pub(crate) fn with_advice(message: Said) -> Said {
     message.with("instead", Phrase::PrintedInstead)
 }

@@ -6,6 +6,7 @@ use crate::scenario::Edition;
 use crate::scenario::syntax::{Data, DocError, Node, Number, Value};
 use crate::text::Phrase;
 
+/// What a JSON document contains: a scenario, Ceph output that lists monitors, or neither.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum JsonKind {
     Scenario,
@@ -77,7 +78,7 @@ fn read_monmap(doc: &Node<'_>, map: &Node<'_>, command: &'static str) -> Result<
     let leader =
         listing.read_text(doc, "quorum_leader_name").or_else(|| listing.read_text(doc, "name").filter(|_| is_leader));
     listing.leader = leader.unwrap_or_default();
-    // A probing monitor lists the peers that it has reached. Assume that unlisted monitors are down.
+    // A probing monitor has no quorum, so treat the peers that it has reached as running and the rest as down.
     let is_probing = listing.read_text(doc, "state").as_deref() == Some("probing") && listing.monmap_epoch != Some(0);
     if listing.as_now.unwrap_or(is_probing) && listing.quorum.is_none_or(RankSet::is_empty) {
         listing.quorum = Some(reached_ranks(doc, &mut listing));

@@ -12,7 +12,7 @@ pub(crate) struct Location {
 }
 
 impl Location {
-    /// Parses `{datacenter=dc1,rack=r2}`, the format of text output, and of JSON before 19.2.4 and 20.2.3.
+    /// Parses `{datacenter=dc1,rack=r2}`. Text output uses this format, as does JSON before Ceph 19.2.4 and 20.2.3.
     pub(super) fn from_text(input: &str) -> Self {
         let inner = input.trim().trim_start_matches('{').trim_end_matches('}');
         let trim_pair = |(kind, name): (&str, &str)| (kind.trim().to_owned(), name.trim().to_owned());
@@ -31,8 +31,8 @@ impl Location {
         Self { is_malformed: pairs.is_none(), pairs: pairs.unwrap_or_default() }
     }
 
-    /// Returns the site name: the data center, which is the usual dividing bucket in stretch mode, or else the first
-    /// bucket.
+    /// Returns the name of the monitor's site. Prefers the `datacenter` bucket, by which stretch clusters are usually
+    /// divided, and falls back to the first bucket.
     pub(crate) fn site(&self) -> Option<String> {
         let mut pairs = self.pairs.iter();
         let datacenter = pairs.find(|(kind, _)| kind == "datacenter");

@@ -1,4 +1,4 @@
-//! The monitors and election settings that one command printed, as plain data.
+//! Defines `Listing`, the monitors and election settings parsed from one command's output.
 
 pub(crate) mod hint;
 mod json;
@@ -29,6 +29,7 @@ pub(crate) struct Listing {
     pub disallowed: String,
     pub tiebreaker: String,
     pub is_stretch_mode: bool,
+    /// The names of the monitors that stretch mode has marked down.
     pub marked_down: String,
     /// The `min_mon_release` number, or 0 if it is not printed.
     pub min_release: u64,
@@ -36,6 +37,7 @@ pub(crate) struct Listing {
     /// The ranks of the quorum or, without a quorum, of the monitors that appear to be running.
     pub quorum: Option<RankSet>,
     pub leader: String,
+    /// Whether the output shows that there is no quorum.
     pub no_quorum: bool,
     /// The `as_now` field that a user can add to the JSON. If it is false, the simulation also starts the monitors that
     /// are out of quorum.
@@ -52,7 +54,7 @@ pub(crate) struct Listing {
 }
 
 impl Listing {
-    /// Returns the monitors to start in a simulation of this output alone.
+    /// Returns the names of the monitors that a simulation should start, judging only by this output.
     pub fn running_names(&self) -> Vec<&str> {
         let ranks = self.quorum.filter(|ranks| !ranks.is_empty() && self.as_now != Some(false));
         let running = (0..).zip(&self.mons).filter(|(rank, _)| ranks.is_none_or(|ranks| ranks.contains(Rank(*rank))));
@@ -88,8 +90,8 @@ impl Listing {
         parsed
     }
 
-    /// Selects the modern edition for Nautilus and later. Nautilus and Octopus have no strategies, but elect like the
-    /// modern edition with `classic`.
+    /// Selects the modern election logic if the output is from Nautilus or later. Nautilus and Octopus predate election
+    /// strategies, but behave like the modern `classic` strategy.
     pub fn guess_edition(&mut self) {
         let requires_nautilus = self.min_release >= u64::from(Release::NAUTILUS.0);
         if requires_nautilus || self.mons.iter().any(|member| member.has_versioned_addr) {
@@ -98,11 +100,12 @@ impl Listing {
     }
 }
 
+/// A monitor's entry in a printed monmap.
 #[derive(Clone, Default)]
 pub(crate) struct Member {
     pub(crate) name: String,
     pub(crate) addr: String,
-    /// Whether the address has the format of Nautilus and later releases.
+    /// Whether the address has a `v1:` or `v2:` prefix, which Nautilus introduced.
     has_versioned_addr: bool,
     pub location: Location,
     pub priority: u64,

@@ -24,7 +24,8 @@ struct JoinedText {
 }
 
 impl JoinedText {
-    /// Joins the lines from the first member to the farthest point at which the quorum can end.
+    /// Joins `lines`, which start at the monmap's first member. Stops once the text is long enough to include the
+    /// quorum.
     fn new<'a>(lines: impl Iterator<Item = &'a str>) -> Self {
         let (mut joined, mut byte_limit) = (Self::default(), MAX_BYTES);
         for word in lines.take(MAX_BYTES).flat_map(|line| strip_quote_markers(line).split_whitespace()) {
@@ -45,7 +46,7 @@ impl JoinedText {
         rest.starts_with(',') || self.word_ends.binary_search(&(self.text.len() - rest.len())).is_ok()
     }
 
-    /// Returns the indices of the `count` members whose names `rest` begins with.
+    /// Parses `count` comma-separated names from the start of `rest`, and returns their indices in `members`.
     fn parse_names(&self, mut rest: &str, count: usize, members: &[Member]) -> Option<Vec<usize>> {
         let mut indices = Vec::new();
         while indices.len() < count {
@@ -111,7 +112,8 @@ pub(crate) fn parse_mon_stat(lines: &[&str], index: usize) -> Option<Result<List
     Some(Ok(listing))
 }
 
-/// Parses the command, the epoch and the number of monitors. Older releases also print the line in `ceph status`.
+/// Parses the text before `mons at`, such as `monmape1:3`, into the command that printed it, the epoch and the monitor
+/// count.
 fn parse_head(head: &str) -> Option<(&'static str, u64, usize)> {
     let (before, numbers) = head.rsplit_once('e')?;
     let (epoch, count) = numbers.split_once(':')?;
@@ -119,6 +121,7 @@ fn parse_head(head: &str) -> Option<(&'static str, u64, usize)> {
     Some((command, epoch.parse().ok()?, count.parse().ok()?))
 }
 
+/// Parses the quorum, leader and other fields that follow the monmap into `listing`.
 fn parse_fields(listing: &mut Listing, joined: &JoinedText, fields: &str) {
     let text_after = |label: &str| fields.split_once(label).map(|(_, rest)| rest);
     let ranked_field = |label: &str| joined.parse_ranked_names(text_after(label)?, &listing.mons);
