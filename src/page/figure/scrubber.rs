@@ -1,4 +1,4 @@
-//! The slider of a figure. Its track is divided into the phases of the clip.
+//! The playback slider of `<mon-figure>`. Its track has one segment for each election phase.
 
 use monscope_core::internal::{ClipSegment, Strings, phase_name};
 use web_sys::{HtmlElement, HtmlInputElement};

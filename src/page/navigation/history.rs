@@ -33,7 +33,8 @@ struct Route {
 
 impl Route {
     fn from_page(page: &PageHandle) -> Self {
-        // Ignore the run in the lesson list and in a report, so that changing it there adds no history entry.
+        // In the lesson list and in a report the run is hidden, so leave it out of the route. Changing it then adds no
+        // history entry.
         let shows_run = page.view == View::Run;
         let title =
             if shows_run { page.run.with_player(|player| player.scenario().title.clone()) } else { String::new() };
@@ -63,6 +64,7 @@ struct HistoryEntry {
     step_time: Option<Time>,
     is_presenting: bool,
     shows_editor: Option<bool>,
+    /// Whether the run contains data from a real cluster.
     is_private: bool,
 }
 
@@ -188,7 +190,7 @@ fn url_params(page: &PageHandle) -> (Params, Option<Scenario>) {
     let unchanged_scenario = || page.run.with_player(|player| (player.by_hand() == 0).then(|| player.as_made()));
     let mode = Mode::from_page(page);
     if page.view != View::Run {
-        // The run hidden behind the lesson list counts as changed only if the user has applied actions to it.
+        // Treat the hidden run as the one that the URL opens, unless the user has applied actions to it.
         return (with_mode(params, page), unchanged_scenario().filter(|_| page.view != View::Troubleshoot));
     }
     let built_in =
@@ -285,7 +287,7 @@ fn sync_history(page: &PageHandle, history: &History, current_entry: &mut Option
     }
 }
 
-/// Whether the file of `monscope FILE` has turned out to be a scenario.
+/// Whether the page shows a scenario file that was passed to the CLI, as in `monscope FILE`.
 fn is_scenario_from_cli(page: &PageHandle) -> bool {
     let has_no_case = page.case.open.is_none() && page.case.errors.is_empty();
     page.view == View::Run && has_no_case && Params::current().get("open").is_some()

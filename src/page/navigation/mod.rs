@@ -96,7 +96,8 @@ pub fn mode_name(view: View) -> Option<&'static str> {
     Mode::ALL.into_iter().find(|mode| view != View::Run && mode.view() == view).map(Mode::name)
 }
 
-/// Returns the change that shows the URL's example, or the symptom list if it names none. Never closes the user's case.
+/// Returns the change that opens the example named in the URL, or closes the example if the URL names none. Returns
+/// `None` if nothing has to change, or if the user's own case is open.
 pub fn example_change_from_url(case: &CaseState) -> Option<CaseChange> {
     let example_id = Params::current().get("example");
     let requested_example = Symptom::ALL.into_iter().find(|symptom| Some(symptom.id()) == example_id.as_deref());
@@ -190,7 +191,7 @@ pub async fn switch_language(page: PageHandle, lang_tag: &str, link: String) {
     let params = match (Mode::from_page(&page), page.view, translated_src) {
         (Mode::Learn, View::Run, Some(src)) => with_step(presentation.with("src", &src), &page),
         (Mode::Learn | Mode::Sandbox, View::Run, _) => Params::parse(&format!("#{link}")),
-        // The case is restored from the tab's storage: evidence stays out of the URL.
+        // Write only the mode to the URL, to keep evidence private. The case is restored from session storage.
         _ => with_mode(presentation, &page),
     };
     let Some(window) = window() else { return };

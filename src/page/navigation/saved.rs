@@ -63,12 +63,13 @@ impl SavedRun {
         format!("{changed_flag}{}\n{}\n{}", self.url, params.text().trim_start_matches('#'), self.scenario.to_text())
     }
 
-    /// Loads the changed run that this URL showed before a reload, or before the user came back from another site.
+    /// Loads the run that the user had modified at this URL, if the page was just reloaded or reached with Back or
+    /// Forward.
     pub fn load_after_reload() -> Option<Self> {
         Self::load_unloaded().filter(Self::matches_reloaded_page)
     }
 
-    /// Returns the options that open this run, with the presentation options of `base`.
+    /// Returns the options that open this run, with the appearance settings of `base_options`.
     pub fn page_options(&self, base: &PageOptions) -> PageOptions {
         let PageOptions { at, events, autoplay, speed_milli, waits_at_notes, .. } = self.position;
         let text = Some(self.scenario.to_text());

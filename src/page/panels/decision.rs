@@ -25,7 +25,7 @@ fn id_link(branch: Branch, page: &PageHandle) -> Html {
 }
 
 fn decision_view(list: &List, page: &PageHandle) -> Html {
-    // The handler passed through every row before the one at which it returned.
+    // Rows before the one at which the handler returned are drawn as the path that it took.
     let return_index = list.rows.iter().position(|row| row.end).unwrap_or(0);
     let row = |(index, row)| step_row(row, index < return_index, page);
     html! {

@@ -125,6 +125,7 @@ pub(super) fn section(lang: Lang, title: Phrase, note: &str, content: Html) -> H
     }
 }
 
+/// Renders a table that compares the monitor's view of the cluster with the actual state.
 fn belief_table(page: &PageHandle, view: &Inspect, lang: Lang) -> Html {
     if view.beliefs.is_empty() {
         return html! { <p class="say">{ Phrase::InspectDown.with("mon", view.name.as_str()).text(lang) }</p> };

@@ -25,7 +25,8 @@ fn row_height() -> usize {
 /// The number of extra rows rendered above and below the viewport.
 const OVERSCAN_ROWS: usize = 8;
 
-/// The log's rows, and the load and fork counts of the run that they were built from.
+/// The log's rows, and the run's counters `(loads, forks)` when they were built. A change in either invalidates the
+/// rows.
 #[derive(Default)]
 struct LogCache {
     log: Log,
@@ -275,8 +276,8 @@ fn update_viewport(list: &Element, viewport: &UseStateHandle<Viewport>) {
     }
 }
 
-/// Reserves the height of rows that are not rendered. A full-height spacer behind the list keeps its scroll height
-/// stable during a render, without which WebKit scrolls back.
+/// Renders an empty element as tall as `row_count` rows, in place of rows that are not rendered. One spacer spans the
+/// whole list, because WebKit resets the scroll position if the height shrinks during a render.
 fn spacer(class: &'static str, row_count: usize) -> Html {
     html! { <svg {class} width="1" height={(row_count * row_height()).to_string()} aria-hidden="true"></svg> }
 }

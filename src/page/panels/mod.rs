@@ -41,7 +41,7 @@ pub struct PanelEntry {
 pub const PANELS: [&PanelEntry; 6] =
     [&why::PANEL, &sequence::PANEL, &editor::PANEL, &inspect::PANEL, &log::PANEL, &what_if::PANEL];
 
-/// Returns the URL option for the panel with this id, if there is one.
+/// Returns the value that selects this panel in the `panel` and `show` URL parameters, if there is one.
 pub fn url_panel_for_id(id: &str) -> Option<Panel> {
     let entry = URL_PANELS.iter().find(|(name, _)| *name == id);
     entry.map(|(_, panel)| *panel)

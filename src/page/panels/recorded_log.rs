@@ -16,7 +16,7 @@ const MAX_ROWS: usize = 160;
 pub fn RecordedLog() -> Html {
     let page = &use_page();
     let (lang, list) = (page.lang, use_node_ref());
-    // Use the faster countdown pace, so that the highlighted row keeps up with the playhead.
+    // Rerender as often as the timeline does, so that the highlighted row keeps up with the playhead.
     use_run_at(Pace::Countdown, &page.run, |run| (run.revision().sources, run.with_source(|source| source.version())));
     let (rows, past_row_count) = page.run.with_source(|source| source.log_rows(page.selected, MAX_ROWS, lang));
     let current_index = past_row_count.checked_sub(1);

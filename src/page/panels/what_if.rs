@@ -25,7 +25,7 @@ pub const PANEL: PanelEntry = PanelEntry {
     view: |page| html! { <WhatIfView cache_key={CacheKey::from_page(page)} /> },
 };
 
-/// Opens the panel and highlights the case in which the `lost` monitors fail.
+/// Opens the panel and highlights the case in which `failed_mons` fail.
 pub fn show_case(page: &PageHandle, lost: Vec<MonId>) {
     page.dispatch(Change::Tab(PANEL.id));
     page.dispatch(Change::SelectFailure(lost));
@@ -183,7 +183,7 @@ impl ResultsView<'_> {
         self.lang.list(&names)
     }
 
-    /// Returns the cases in which `lost_count` monitors fail.
+    /// Returns the cases in which `failure_count` monitors fail.
     fn cases_losing(&self, lost_count: usize) -> impl Iterator<Item = &Case> {
         let cases = self.what_if.cases().iter();
         cases.filter(move |case| case.lost.len() == lost_count)

@@ -44,7 +44,8 @@ pub fn explained_event(page: &PageHandle) -> Option<EventId> {
     })
 }
 
-/// Whether playback has passed the explained event. Election events come too quickly to read an explanation of each.
+/// Whether playback has moved past the explained event. The panel then lists milestones, because events occur too
+/// quickly to explain each one.
 fn is_outdated(page: &PageHandle) -> bool {
     let latest = || page.run.with_player(|player| player.latest_of_interest().map(|event| event.id));
     page.event.is_none() && page.run.is_playing() && page.run.revision().explained_event != latest()

@@ -130,7 +130,7 @@ impl PartialEq for ByAddress {
     }
 }
 
-/// Returns the element's width in pixels, and its font's width relative to the core's table of character widths.
+/// Returns the element's width in pixels, and the text scale of its font (see `measure_text_scale`).
 #[hook]
 fn use_measurements(node: &NodeRef) -> (f32, f32) {
     let measurements = use_state_eq(|| (0.0, 1.0));

@@ -121,7 +121,7 @@ pub fn read_palette(element: &Element) -> Option<Palette> {
     Some(palette)
 }
 
-/// Measures the width of `font` relative to the core's table of character widths.
+/// Returns the ratio of a sample text's measured width in `font` to the width that the layout code estimates.
 pub fn measure_text_scale(font: &str) -> f32 {
     let measure_sample = || {
         let context = new_canvas()?.get_context("2d").ok()??;

@@ -29,12 +29,12 @@ pub fn current_note(page: &PageHandle) -> Option<String> {
     note.filter(|_| !page.run.is_recorded() && !has_real_run_ended)
 }
 
-/// Renders an author's text, which can be about either run of a comparison.
+/// Renders a note or question. In a comparison, its monitor icons take both runs into account.
 pub fn view(page: &PageHandle, text: &str) -> Html {
     with_icons(page, text, page.run.second().map(|second| second.scene()).as_deref())
 }
 
-/// Renders a text that is about the run of `page` only.
+/// Like [`view`], but the monitor icons show only the state in this handle's run.
 pub fn view_for_run(page: &PageHandle, text: &str) -> Html {
     with_icons(page, text, None)
 }
@@ -130,7 +130,7 @@ fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
     }
 }
 
-/// Renders `text` with tooltips for the glossary terms that do not already occur in `preceding`.
+/// Renders `text` with tooltips for the glossary terms that do not already occur in `preceding_text`.
 pub fn with_terms(text: &str, preceding: &str) -> Html {
     let earlier_pieces = pieces(preceding, &[]);
     let is_repeated = |term| {

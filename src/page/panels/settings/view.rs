@@ -25,7 +25,7 @@ pub(super) struct SettingsForm<'a> {
 }
 
 impl SettingsForm<'_> {
-    /// Renders the whole form. `user_actions` is the number of actions that the user has applied in this run.
+    /// Renders the whole form. `user_action_count` is the number of actions that the user has applied in this run.
     pub(super) fn render(&self, user_action_count: usize) -> Html {
         let lang = self.lang;
         let oninput = self.controller.callback(|controller, event: InputEvent| {
