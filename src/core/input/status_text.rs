@@ -8,21 +8,25 @@ use crate::scenario::limits::DOCUMENT_MAX;
 
 /// Maximum bytes of another tool's log to search for quoted status output.
 const MAX_FOREIGN_LOG_BYTES: usize = 1 << 20;
-/// Markers of documents that can exceed a window but must be parsed whole: Ceph's JSON about monitors, and saved runs.
+/// Substrings that identify documents that must be kept whole, however large: Ceph's JSON about monitors, and saved
+/// runs.
 const LARGE_OUTPUT_MARKERS: [&str; 4] = ["\"monmap\"", "\"daemon_type\"", "\nengine ", "\"engine\""];
 
-/// A buffer of the lines that may be status output. Parsing takes many times the memory of the text, so a long file is
-/// searched in windows, and only windows with status output are kept.
+/// A buffer of the lines that may be status output.
+///
+/// Parsing takes many times the memory of the text, so a long file is searched one chunk of lines (a window) at a time.
+/// Only windows with status output are kept.
 #[derive(Default)]
 pub(super) struct StatusText {
     text: Vec<u8>,
     line_count: u64,
     /// The bytes seen so far, including dropped windows.
     total_bytes: usize,
-    /// For the first line after each gap: its number in `text`, and its number in the file.
+    /// Pairs of (line number in `text`, line number in the file), one for each line that follows omitted lines.
     line_map: Vec<(u64, u64)>,
-    /// The bytes and lines before the current window.
+    /// The start of the current window in `text`, as (byte offset, number of preceding lines).
     window_start: (usize, u64),
+    /// Whether one of `LARGE_OUTPUT_MARKERS` was found, after which no window is dropped.
     has_large_output: bool,
     /// Whether parts without status output were dropped, because the file is too long to be a scenario.
     pub has_dropped_lines: bool,
@@ -37,7 +41,8 @@ impl StatusText {
         }
         self.total_bytes += line.len() + 1;
         let window_bytes = self.text.len() - self.window_start.0;
-        // An indented line continues the output before it.
+        // Avoid ending the window inside an output, by doubling the limit at an indented or empty line or a closing
+        // bracket.
         let is_continuation = line.first().is_none_or(|byte| b" \t}]".contains(byte));
         if !self.has_large_output && window_bytes > if is_continuation { 2 * DOCUMENT_MAX } else { DOCUMENT_MAX } {
             self.end_window();
@@ -54,6 +59,7 @@ impl StatusText {
         self.text.push(b'\n');
     }
 
+    /// Starts a new window, and drops the current one if it has no status output.
     fn end_window(&mut self) {
         let (start_offset, start_line) = self.window_start;
         self.has_large_output = has_large_output(&self.text[start_offset..]);
@@ -73,6 +79,7 @@ impl StatusText {
         encoding::to_utf8(&std::mem::take(&mut self.text))
     }
 
+    /// Converts a line number in the buffer to the line number in the file.
     pub fn file_line(&self, line: u64) -> u64 {
         let gap_count = self.line_map.partition_point(|(text_start, _)| *text_start <= line);
         self.line_map[..gap_count].last().map_or(line, |(text_start, file_start)| file_start + (line - text_start))

@@ -1,4 +1,4 @@
-//! Turns the timeline of the logs into observations.
+//! Converts the elections, incidents and monmap changes found in logs into observations for the diagnosis.
 
 use std::collections::BTreeMap;
 
@@ -9,6 +9,7 @@ use super::observation::{Election, Fact, Observation, Period, Source, rank_place
 /// Maximum number of elections to convert. Only the most recent ones affect the cluster's current state.
 const MAX_ELECTIONS: usize = 200;
 
+/// A loss of quorum or a monmap change that appears in the logs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Change {
     /// The monitor is out of quorum until its log ends. The other monitors may have a quorum.
@@ -17,7 +18,9 @@ pub(crate) enum Change {
     PastOutage,
     /// The monitor was out of quorum and rejoined. The other monitors may have kept a quorum.
     PastIsolation,
+    /// The monitor was added to the monmap.
     Added,
+    /// The monitor was removed from the monmap.
     Removed,
     Setting(Setting),
 }
@@ -34,7 +37,7 @@ pub(crate) enum Setting {
     Location,
 }
 
-/// One occurrence of a change. `monitors` and `line` are indices into the [`Run`].
+/// One occurrence of a change. `monitors` and `line_index` are indices into the parsed logs ([`Run`]).
 #[derive(Debug)]
 pub(super) struct ChangeRecord {
     pub change: Change,

@@ -27,7 +27,7 @@ pub fn file_warnings(problems: &[(String, DocError)], lang: Lang) -> Vec<String>
         .collect()
 }
 
-/// Returns the remarks about the logs. Per-file remarks beyond the limit are replaced by a count.
+/// Returns the warnings from parsing the logs. Per-file warnings beyond `MAX_WARNINGS` are replaced by a count.
 pub fn log_warnings(input: &Reading, lang: Lang) -> Vec<String> {
     let (file_remarks, general_remarks): (Vec<&Said>, Vec<&Said>) =
         input.run.remarks.iter().partition(|remark| remark.value("file").is_some());

@@ -7,6 +7,7 @@ use crate::scenario::Scenario;
 use crate::scenario::syntax::parse_time;
 use crate::text::{Lang, Phrase};
 
+/// The display text of one possible answer, and the monitor or time range that it refers to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AnswerLabel {
     pub text: String,
@@ -64,6 +65,7 @@ fn parse_range(text: &str, asked_at: Time) -> Option<(Span, Span)> {
 /// The feedback on a question, shown once the run has revealed its answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
+    /// Whether the chosen answer is correct.
     pub right: bool,
     pub summary: String,
     /// The explanation of the chosen answer. If none was chosen, each distinct explanation, prefixed with the answers

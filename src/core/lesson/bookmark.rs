@@ -20,8 +20,10 @@ impl Lesson {
         fields.join(SEPARATOR).trim_end_matches(SEPARATOR).to_owned()
     }
 
-    /// Applies a [`Self::bookmark`] to a new lesson, before its player moves: an answer can change the run. Fields that
-    /// do not fit the scenario are ignored, because its author may have edited it.
+    /// Restores the state saved by [`Self::bookmark`]. Call this before playback starts, because an answer can change
+    /// the run.
+    ///
+    /// Fields that do not match the scenario are ignored, because its author may have edited it.
     pub fn resume(&mut self, bookmark: &str, player: &mut Player) {
         let scenario = player.scenario();
         for (ask_index, field) in (0..scenario.asks.len()).zip(bookmark.split(SEPARATOR)) {
@@ -30,12 +32,13 @@ impl Lesson {
                 self.answers.extend(answer.map(|answer| (ask_index, Some(answer))));
             } else if field == OPEN_TASK || field == SOLVED_TASK {
                 let mut attempt = Attempt::new(ask_index);
-                // A change of language drops the learner's actions, so the task starts again.
+                // Keep the task solved only if the learner's actions are still there. Changing the language discards
+                // them.
                 attempt.solved = field == SOLVED_TASK && player.by_hand() > 0;
                 self.attempt = Some(attempt);
             }
         }
-        // A task can start only after all questions are closed, so close them when restoring an attempt.
+        // When restoring a task, mark unanswered questions as skipped, because they would otherwise block it.
         for ask_index in self.steps.iter().filter_map(|step| step.question).filter(|_| self.attempt.is_some()) {
             self.answers.entry(ask_index).or_insert(None);
         }

@@ -1,4 +1,5 @@
-//! The layout of a course: a folder with `lessons.txt`, and a `NAME/lesson.LANG.txt` for each name in it.
+//! Parses and builds lesson URLs. A course is a folder with an index, `lessons.txt`, and a `NAME/lesson.LANG.txt` for
+//! each lesson.
 
 /// The parts of a lesson's URL.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -10,7 +11,7 @@ pub struct LessonPath {
 }
 
 impl LessonPath {
-    /// Returns `None` if `url` is not laid out like a lesson of a course.
+    /// Parses `COURSE/NAME/lesson.LANG.txt`. Returns `None` for any other URL.
     pub fn parse(url: &str) -> Option<Self> {
         let (folder, file) = url.rsplit_once('/')?;
         let language = file.strip_prefix("lesson.")?.strip_suffix(".txt")?;
@@ -33,15 +34,16 @@ impl LessonPath {
         Self { name: name.to_owned(), ..self.clone() }
     }
 
-    /// Returns the lesson's key in stored progress. The key omits the language, and the course's parent folders, whose
-    /// names contain monscope's version.
+    /// Returns the key under which the lesson's progress is stored: `COURSE/NAME`.
+    ///
+    /// The key omits the language and the versioned parent folders, so that progress survives a change of either.
     pub(super) fn progress_key(&self) -> String {
         let course = self.course.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
         format!("{course}/{}", self.name)
     }
 }
 
-/// Parses a `lessons.txt`.
+/// Returns the lesson names in a course's `lessons.txt`, which has one per line.
 pub fn lesson_names(index_text: &str) -> Vec<String> {
     index_text.lines().map(str::trim).filter(|name| !name.is_empty()).map(str::to_owned).collect()
 }

@@ -31,10 +31,11 @@ use task::{Attempt, Solution};
 /// The state of a lesson as the learner sees it. Each `usize` is an index into [`Scenario::asks`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Phase {
+    /// The learner is following the script, and the current step has no question.
     Note,
     /// Playback is paused until the learner answers the question.
     Question(usize),
-    /// The question of this step was answered. The next note gives the verdict.
+    /// The current step's question was answered. The feedback is shown with the next note.
     Answered(usize),
     Task(usize, TaskStatus),
     /// The learner has left the script by applying an action, so the notes may no longer match the run.
@@ -47,12 +48,12 @@ pub enum Command {
     /// In a task, it skips ahead, but not past the goal.
     Next,
     Back,
-    /// Goes to a step, or to the first open question before it.
+    /// Goes to the step with this index, but stops early at an unanswered question.
     GoTo(usize),
     Answer(usize),
     /// Replays the part of the run that determined the latest question's answer, up to the current note.
     Replay,
-    /// Starts to repeat the loop of the current step.
+    /// Plays the current step's time range ([`Step::section`]) repeatedly.
     Loop,
     /// Starts a task, or starts it again.
     StartTask(usize),
@@ -60,10 +61,10 @@ pub enum Command {
     Return,
 }
 
-/// The steps that the caller must apply after a [`Command`], in field order.
+/// The playback changes that the caller must apply after a [`Command`]: first restart, then seek, then play.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Plan {
-    /// Replace the player with one for `player.begun_anew(false)`, and pass it to [`Lesson::attach`].
+    /// Whether to restart the run: create a player for `player.begun_anew(false)`, and pass it to [`Lesson::attach`].
     pub restart: bool,
     pub seek: Option<Time>,
     pub play: bool,
@@ -84,7 +85,7 @@ impl Plan {
 #[derive(Clone, Debug)]
 pub struct Lesson {
     steps: Vec<Step>,
-    /// The chosen answer of each closed question; `None` if it was revealed or skipped.
+    /// The chosen answer's index, by question index. `None` if the question was skipped or its answer was revealed.
     answers: BTreeMap<usize, Option<usize>>,
     attempt: Option<Attempt>,
     /// The index of the step whose loop is playing. That step remains current throughout the loop.
@@ -195,12 +196,12 @@ impl Lesson {
         stop
     }
 
-    /// Takes the answers and solved tasks since the last call, for the element's events.
+    /// Drains the reports of answered questions and solved tasks, which the page emits as `monscope-answer` events.
     pub fn take_reports(&mut self) -> Vec<AnswerReport> {
         std::mem::take(&mut self.pending_reports)
     }
 
-    /// Closes the questions before `at` without an answer, so that a link or a program can seek past them.
+    /// Marks the unanswered questions before `at` as skipped, so that a link or an API call can seek past them.
     pub fn skip_to(&mut self, player: &mut Player, at: Time) {
         for ask_index in self.steps.iter().filter(|step| step.at < at).filter_map(|step| step.question) {
             self.answers.entry(ask_index).or_insert(None);
@@ -230,7 +231,7 @@ impl Lesson {
         player.ask_from(unanswered_step.map_or(Time(u64::MAX), |index| self.steps[index].at));
     }
 
-    /// Prepares a new player of the same scenario: see [`Plan::restart`].
+    /// Applies the existing answers and the task's goal to a new player of the same scenario. See [`Plan::restart`].
     pub fn attach(&mut self, player: &mut Player) {
         for (ask_index, answer) in &self.answers {
             answer.iter().for_each(|answer| player.play_answer(*ask_index, *answer));

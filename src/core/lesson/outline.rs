@@ -11,13 +11,12 @@ use crate::text::{Lang, Phrase, Said, Strings, parse_catalog};
 /// The latest simulated time of a lesson's thumbnail, which limits the cost of rendering it.
 const MAX_THUMBNAIL_TIME: Time = Time::from_ms(60_000);
 
-/// Earlier thumbnail times, in milliseconds, for stories whose default thumbnail would reveal an answer of a
-/// neighboring lesson.
+/// Thumbnail times, as (story slug, milliseconds), for stories whose default thumbnail would reveal a lesson's answer.
 const THUMBNAIL_OVERRIDES_MS: [(&str, u64); 4] =
     [("leader-dies", 19_425), ("paused-leader", 25_000), ("broken-link-connectivity", 30_000), ("too-old", 12_000)];
 
-/// The id in `topics.txt` and the heading of each topic, in the order of the built-in lessons. The first is for
-/// lessons without a topic.
+/// The topics in display order, as (id in `topics.txt`, heading). The first is the fallback for lessons without a
+/// topic.
 const TOPICS: [(&str, Phrase); 9] = [
     ("", Phrase::CourseTitle),
     ("first-steps", Phrase::GalleryFirstSteps),
@@ -30,7 +29,7 @@ const TOPICS: [(&str, Phrase); 9] = [
     ("edge-cases", Phrase::GalleryRare),
 ];
 
-/// Returns a story's topic heading: its group's title, unless [`Group`] has no variant for the topic.
+/// Returns the heading under which a story is listed. For most stories, this is the title of their gallery group.
 fn story_topic(story: &Entry) -> Phrase {
     match story.slug {
         "sync" | "quorum-exit-enter" | "exit-vs-kill" | "latecomer" => Strings::LearnRejoining,
@@ -50,8 +49,8 @@ pub struct ListedLesson {
 }
 
 impl ListedLesson {
-    /// Creates a numbered lesson for each path. `topics` is the course's `topics.txt`, with optional lines of
-    /// `NAME.topic = ID` and `NAME.LANG = SUMMARY`.
+    /// Creates a numbered lesson for each path. `topics_text` is the content of the course's `topics.txt`, whose lines
+    /// are `NAME.topic = ID` or `NAME.LANG = SUMMARY`. Both are optional.
     pub fn list(paths: Vec<LessonPath>, topics: &str, lang: Lang) -> Vec<Self> {
         let build_lesson = |(number, path): (u64, LessonPath)| {
             let lookup_field = |name: &str| {
@@ -73,7 +72,7 @@ pub enum LearnEntry {
 }
 
 impl LearnEntry {
-    /// The headings that have entries matching `query`, each with its lessons and then its stories.
+    /// Returns the entries that match `query`, grouped by topic heading, with lessons before stories.
     pub fn by_topic(lessons: &[ListedLesson], query: &str, lang: Lang) -> Vec<(Phrase, Vec<Self>)> {
         let build_section = |(_, topic): (&str, Phrase)| {
             let lessons = lessons.iter().filter(|lesson| lesson.topic == topic).cloned().map(Self::Lesson);

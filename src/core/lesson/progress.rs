@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use super::LessonPath;
 use crate::scenario::Scenario;
 
-/// Lines of `LESSON ID TEXT`: the wordings under which earlier versions stored guesses at the built-in questions.
-/// Do not edit it when a question is reworded.
+/// The old texts of the built-in questions, as lines of `LESSON ID TEXT`. Earlier releases used these texts as storage
+/// keys, so do not update the file when you reword a question.
 const FORMER_WORDINGS: &str = include_str!("former_wordings.txt");
 
 /// The learner's stored progress. Guesses are keyed by `COURSE/LESSON#ID`, or by the text of a question without an id.
@@ -60,6 +60,7 @@ impl Progress {
         self.0.contains_key(&finished_key(id))
     }
 
+    /// Returns whether the first answer to a question was correct, or `None` if it was never answered.
     fn first_guess_result(&self, scenario: &Scenario, lesson_url: Option<&str>, ask_index: usize) -> Option<bool> {
         let path_and_id = lesson_url.and_then(LessonPath::parse).zip(scenario.question_id(ask_index));
         let prefix = path_and_id.map(|(path, id)| format!("{} {id} ", path.name));

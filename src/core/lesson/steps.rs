@@ -5,7 +5,7 @@ use crate::mon::Time;
 use crate::player::lead_in::LeadIn;
 use crate::scenario::Scenario;
 
-/// An instant at which the run waits. A step with neither note nor question shows the title.
+/// A point in a lesson at which playback pauses. A step without a note or a question shows the lesson's title.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Step {
     pub at: Time,
@@ -13,7 +13,7 @@ pub struct Step {
     pub note: Option<usize>,
     /// The question's index in [`Scenario::asks`]. Tasks are not steps: they are offered after the last step.
     pub question: Option<usize>,
-    /// The section that repeats while the step waits. It ends at the next step or earlier.
+    /// The time range that plays in a loop while this step is shown. Never extends past the next step.
     pub section: Option<(Time, Time)>,
 }
 
@@ -25,7 +25,7 @@ pub(super) fn build_steps(scenario: &Scenario) -> Vec<Step> {
         steps.push(Step { at: note.at, note: Some(index), ..Step::default() });
     }
     for (index, ask) in scenario.asks.iter().enumerate().filter(|(index, _)| !scenario.is_task(*index)) {
-        // A question shares its step with a note at the same instant, which introduces it.
+        // If a note has the same time as the question, put both in one step, so that the note introduces the question.
         match steps.iter_mut().find(|step| step.at == ask.at && step.question.is_none()) {
             Some(step) => step.question = Some(index),
             None => steps.push(Step { at: ask.at, question: Some(index), ..Step::default() }),
@@ -52,7 +52,7 @@ fn add_loop(steps: &mut [Step], from: Time, to: Time) {
     }
 }
 
-/// Moves the first step to the end of the lead-in, so that going back to it does not replay the startup.
+/// Moves the first step past the cluster's startup, so that going back to that step does not replay the startup.
 pub fn postpone_first_step(lesson: &mut Lesson, lead_in: LeadIn) {
     if let Some(first) = lesson.steps.first_mut() {
         first.at = lead_in.first_step;

@@ -5,9 +5,9 @@ use crate::player::Player;
 use crate::scenario::{Action, By, Scripted};
 use crate::text::{Phrase, Said};
 
-/// Maximum simulated time of one skip, which is enough for a failover.
+/// Maximum simulated time that `skip_ahead` advances. Long enough for a leader failover.
 const MAX_SKIP_DURATION: Span = Span::from_secs(30);
-/// Maximum simulation steps of one skip, so that a large or busy cluster does not block the page.
+/// Maximum simulation steps in `skip_ahead`, so that a large or busy cluster does not freeze the page.
 const MAX_SKIP_STEPS: usize = 20_000;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,7 +31,7 @@ pub(crate) struct Solution {
 pub(super) struct Attempt {
     pub(super) ask_index: usize,
     pub(super) solved: bool,
-    /// How the task was solved. A bookmark does not restore this.
+    /// How the task was solved. `None` while it is unsolved, and after a page reload.
     pub(super) solution: Option<Solution>,
     /// The error message, if the goal is not a valid condition.
     goal_error: Option<Said>,
@@ -97,8 +97,8 @@ impl Attempt {
     }
 }
 
-/// Advances the player, and returns whether it stopped at a breakpoint such as the goal. Seeking would ignore
-/// breakpoints.
+/// Fast-forwards the player, and returns whether it stopped at a breakpoint such as the task's goal. Advances one event
+/// at a time, because seeking would ignore breakpoints.
 pub(super) fn skip_ahead(player: &mut Player) -> bool {
     let deadline = player.now() + MAX_SKIP_DURATION;
     player.pause_at(None);

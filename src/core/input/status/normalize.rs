@@ -2,6 +2,7 @@
 
 use crate::scenario::syntax::Number;
 
+/// Returns the first word of `line` in lowercase, with full-width characters converted to ASCII.
 pub(super) fn first_word(line: &str) -> String {
     let line: String = line.chars().take(40).map(to_half_width).collect();
     let word = line.split([' ', '\t', ':', '=']).next().unwrap_or_default();
@@ -172,6 +173,7 @@ fn normalize_range(text: &str) -> Option<String> {
     Some([&from, "..", &normalize_time(to)?].concat())
 }
 
+/// Rewrites a duration as a whole number of `s`, `ms` or `us`. For example, `1m30s` becomes `90s`.
 fn normalize_time(text: &str) -> Option<String> {
     let mut micros = 0_u64;
     let mut rest = text;

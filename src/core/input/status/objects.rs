@@ -12,6 +12,7 @@ pub(super) struct Fragment<'a> {
     position: Place,
 }
 
+/// A `{` or `[` whose closing bracket has not been reached yet.
 struct OpenBracket {
     is_list: bool,
     start: usize,
@@ -25,7 +26,7 @@ pub(super) fn find_fragments(text: &str) -> Vec<Fragment<'_>> {
     let mut fragments: Vec<Fragment<'_>> = Vec::new();
     let mut open_brackets: Vec<OpenBracket> = Vec::new();
     let mut open_list_count = 0;
-    // The last offset whose position is known. Columns are counted incrementally from there.
+    // `position` is the line and column at `position_offset`. Advance both together to avoid recounting long lines.
     let (mut last_offset, mut position) = (0, Place { line: 1, column: 1 });
     let (mut in_string, mut offset) = (false, 0);
     while offset < bytes.len() {

@@ -1,4 +1,4 @@
-//! The outputs of commands that were found in one text.
+//! Collects the command outputs found in the input, and merges them into a scenario or a list of observations.
 
 use std::collections::BTreeSet;
 
@@ -19,17 +19,20 @@ const STRETCH_CHECKS: [&str; 2] = ["stretch mode buckets", "Stretch mode buckets
 /// indefinitely.
 const MAX_OUTPUTS: usize = 1_000;
 
+/// The parsed command outputs of one or more files.
 #[derive(Default)]
 pub(crate) struct Outputs {
     list: Vec<Output>,
-    /// A health check that shows stretch mode, which `ceph status` does not show otherwise.
+    /// The location of a health check that mentions stretch mode. `ceph status` has no other sign of that mode.
     stretch_check: Option<Source>,
     /// The error of the first output that is truncated or malformed.
     parse_error: Option<DocError>,
-    /// The line of the quotation that is being scanned, if any. It replaces the line numbers within the quoted text.
+    /// While nested text is being scanned, the line of the file that contains it. Outputs in the nested text are
+    /// reported at this line.
     pub(super) outer_line: Option<u32>,
 }
 
+/// One command's output: its location and the result of parsing it.
 struct Output {
     command: &'static str,
     /// The file's index, counting only files that contain outputs.
@@ -77,7 +80,7 @@ impl Outputs {
         self.parse_error = self.parse_error.take().or(other.parse_error);
     }
 
-    /// Merges the outputs into one scenario. The error, if known, explains why they describe no cluster.
+    /// Merges the outputs into one scenario. Fails if they describe no cluster, with the reason if it is known.
     pub fn merge(&self) -> Result<Scenario, Option<DocError>> {
         let (mut observations, mut listing_ranges) = (Vec::new(), Vec::new());
         for (output, parsed) in self.parsed_outputs() {

@@ -1,4 +1,4 @@
-//! Separates a scenario from the email, ticket or Markdown document around it. Every line keeps its number.
+//! Extracts a scenario from an email, ticket or Markdown document, preserving line numbers for error messages.
 
 use super::normalize::{first_word, normalize};
 use crate::scenario::format::keywords::words;
@@ -23,8 +23,10 @@ impl TextLine<'_> {
     }
 }
 
+/// A text that may mix scenario statements with prose.
 struct MixedText<'a> {
     lines: Vec<TextLine<'a>>,
+    /// The words of the scenario format, which are matched case-insensitively.
     words: Vec<&'static str>,
     recognizer: Recognizer,
 }
@@ -56,11 +58,12 @@ impl<'a> MixedText<'a> {
         Some((normalized, kind))
     }
 
+    /// Returns whether the text has a `monitors` statement, or consists mostly of statements.
     fn is_scenario(&self) -> bool {
         let is_statement =
             |line: &&TextLine<'_>| self.classify(line).is_some_and(|(_, kind)| kind == LineKind::Statement);
         let statements: Vec<_> = self.lines.iter().filter(|line| line.has_keyword).filter(is_statement).collect();
-        // A line with only the word "monitors" is a table heading.
+        // Require an argument, because "monitors" alone is usually a table heading.
         let has_monitors = statements
             .iter()
             .any(|line| first_word(line.content) == "monitors" && line.content.len() > "monitors".len());
@@ -78,7 +81,7 @@ pub(in crate::input) fn parse_scenario(text: &str) -> Option<Result<Scenario, Do
 pub(in crate::input) fn extract_statements(text: &str) -> Option<(String, Vec<usize>)> {
     let text = Some(MixedText::new(text)).filter(MixedText::is_scenario)?;
     let classified: Vec<_> = text.lines.iter().map(|line| text.classify(line)).collect();
-    // For each block, the line indexes from its first statement to its last.
+    // For each section between code fences, the range of line indexes from its first statement to its last.
     let mut statement_ranges = vec![None; text.lines.last()?.block_index + 1];
     for (index, line) in text.lines.iter().enumerate() {
         if matches!(classified[index], Some((_, LineKind::Statement))) {
@@ -144,7 +147,7 @@ fn strip_markers<'a>(line: &'a str, has_line_numbers: bool, has_keyword: &dyn Fn
     let line = line.strip_suffix("**").unwrap_or(line).trim_start_matches(is_marker);
     let rest = line.trim_start_matches(|c: char| is_marker(c) || c.is_ascii_digit() || ".:)".contains(c));
     let words: Vec<&str> = line.split_whitespace().take(3).collect();
-    // In prose such as "3 monitors remain", the leading number is not a line number.
+    // Keep the leading number of prose such as "3 monitors remain", because it is not a line number.
     if !has_line_numbers && matches!(words[..], [count, "monitors", name] if is_number(count) && !is_number(name)) {
         return line;
     }
@@ -161,7 +164,8 @@ fn strip_fences(line: &str) -> (&str, bool, bool) {
         return (rest.trim_end_matches('`').trim_end(), has_leading_fence, true);
     }
     if has_leading_fence {
-        // Chat programs allow code on the line of the fence, where Markdown has a language and its options.
+        // Drop the text after an opening fence only if it looks like a Markdown language tag, because chat programs
+        // allow code there.
         let is_language = !rest.contains(' ') || rest.starts_with(['{', '.']) || rest.contains('=');
         let is_info_string = is_language && !begins_with_action(rest) || first_word(rest) == "monscope";
         return (if is_info_string { "" } else { rest }, true, false);

@@ -6,7 +6,7 @@ use crate::scenario::syntax::Value;
 use crate::scenario::{DocError, Place};
 use crate::text::{Lang, Phrase, Said, Strings};
 
-/// Words that identify a kind of output, its description, and the advice. The first row that matches is used.
+/// Recognizable kinds of unusable output, as (identifying substrings, description, advice). The first match wins.
 const OUTPUT_KINDS: &[(&[&str], Phrase, Phrase)] = &[
     (
         &[
@@ -79,8 +79,9 @@ pub(in crate::input) fn reject<T>(description: Phrase) -> Result<T, DocError> {
     Err(DocError::new(Place::NOWHERE, with_next_step(description)))
 }
 
-/// Explains a text that is neither a scenario nor usable status output. `output_error` is the error of an output in it,
-/// and `json` is its first JSON value.
+/// Returns the error for a text that is neither a scenario nor usable status output.
+///
+/// `output_error` is the error from parsing any command output in the text, and `json` is the text's first JSON value.
 pub(in crate::input) fn explain(text: &str, output_error: Option<DocError>, json: Option<&Value>) -> DocError {
     if hint::is_truncated(text) {
         // Point to the ellipsis, or else to the end of the text.
@@ -96,7 +97,7 @@ pub(in crate::input) fn explain(text: &str, output_error: Option<DocError>, json
     let error_line = find_error_line(text);
     let mut kinds = OUTPUT_KINDS.iter().filter(|(markers, ..)| markers.iter().any(|word| text.contains(word)));
     let is_known_kind = kinds.clone().next().is_some();
-    // If the text has an error message, describing only the routine output around it would be misleading.
+    // If the text has an error message, skip the routine kinds of output, whose description would hide the error.
     if let Some((_, description, advice)) =
         kinds.find(|(_, description, _)| error_line.is_none() || KINDS_WITH_ERRORS.contains(description))
     {

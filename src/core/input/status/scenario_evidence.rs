@@ -20,14 +20,16 @@ pub(in crate::input) fn scenario_observations(scenario: &Scenario) -> Vec<Observ
     let Origin::Ceph { command, down, led } = &scenario.origin else { return Vec::new() };
     let spec_of = |id: &MonId| &scenario.monitors[id.index()];
     let names_of = |ids: &[MonId]| ids.iter().map(|id| spec_of(id).name.clone()).collect::<Vec<_>>();
-    // The import fills in missing addresses with the defaults.
+    // Treat default addresses as unknown, because the import uses them in place of missing ones.
     let is_placeholder = |address: &str| (0..2 * scenario.monitors.len()).any(|index| default_addr(index) == address);
     let to_member = |name: &str, address: &str| new_member(name, if is_placeholder(address) { "" } else { address });
     let ids_by_rank: Vec<MonId> = scenario.by_rank().into_iter().filter(|id| spec_of(id).seat).collect();
-    // A saved run stores adjusted epochs, chosen so that its first election reaches the epoch that Ceph printed.
+    // Ignore the epochs of a saved run that has a leader. They were adjusted so that the run's first election ends at
+    // the epoch that Ceph printed.
     let has_printed_epochs = scenario.engine.is_none() || *led == Led::Nobody;
     let election_epoch = |mon: &MonSpec| mon.epoch.filter(|_| has_printed_epochs).map(u64::from);
-    // If the command does not print the monmap, the import may have assumed the ranks, the strategy and the epoch.
+    // Trust the ranks, the strategy and an epoch of 1 only if the command prints the monmap. Otherwise they may be
+    // defaults that the import filled in.
     let prints_monmap = MONMAP_COMMANDS.contains(command);
     let monmap = Monmap {
         epoch: Some(scenario.monmap_epoch.into()).filter(|epoch| prints_monmap || *epoch != 1),
@@ -68,8 +70,8 @@ pub(in crate::input) fn scenario_observations(scenario: &Scenario) -> Vec<Observ
         {
             *own_entry = new_member(&mon.name, address);
         }
-        // The scenario does not record reachability between monitors that returned a status, so list only peers without
-        // one.
+        // Report only peers with no status output as reached. The scenario does not record whether two monitors that
+        // both have status output can reach each other.
         let peers_without_status = running
             .iter()
             .map(spec_of)

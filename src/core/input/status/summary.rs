@@ -1,4 +1,5 @@
-//! Builds the result for output that names the monitors, but may omit their addresses, ranks or states.
+//! Converts brief command output, which names the monitors but may omit their addresses, ranks or states, into a
+//! `ParsedOutput`.
 
 use super::commands::{ParseResult, ParsedOutput};
 use super::facts::{self, new_observation};
@@ -9,6 +10,7 @@ use crate::scenario::format::keywords::{IMPORT_COMMANDS, UNKNOWN_COMMAND_LABEL};
 use crate::scenario::{Edition, addr_key, limits};
 use crate::text::{Phrase, Said};
 
+/// A partial description of a cluster, filled in by the parser of a command such as `ceph status`.
 #[derive(Default)]
 pub(super) struct Summary {
     /// The command that printed the output, such as `ceph status`.
@@ -20,11 +22,12 @@ pub(super) struct Summary {
     pub(super) election_epoch: Option<u64>,
     /// Whether the format is that of Nautilus or a later release.
     pub(super) is_modern: bool,
-    /// Whether `is_up` comes from a process list or a log, neither of which shows the current quorum.
+    /// Whether the quorum is only a guess, because `ListedMon::is_up` comes from a process list or a log.
     pub(super) is_quorum_assumed: bool,
     pub(super) quorum_age_secs: Option<u64>,
 }
 
+/// A monitor as a `Summary` lists it. Details that the output omits are `None`.
 #[derive(Clone, Default)]
 pub(super) struct Mon {
     pub(super) name: String,
@@ -59,6 +62,7 @@ impl Mon {
 }
 
 impl Summary {
+    /// Builds the parse result, guessing any missing ranks. Returns `None` if no monitors are listed.
     pub(super) fn finish(mut self) -> Option<ParseResult> {
         if self.mons.is_empty() {
             return None;
@@ -97,7 +101,7 @@ impl Summary {
         if is_ranked {
             mons.sort_by_key(|mon| mon.rank);
         }
-        // Lists of processes, hosts and endpoints need not match the monmap.
+        // Report each monitor separately, because a list of processes, hosts or endpoints may differ from the monmap.
         if self.is_quorum_assumed || self.command == "microceph status" {
             let to_fact = |mon: &&Mon| mon.is_running.map_or(Fact::Listed, |is_running| Fact::Process { is_running });
             let named_mons = mons.iter().filter(|mon| !mon.name.starts_with("rank-"));
@@ -110,7 +114,7 @@ impl Summary {
             epoch: self.monmap_epoch,
             fsid: self.fsid.clone(),
             members: mons.iter().map(to_member).collect(),
-            // `ceph status` lists the quorum by rank.
+            // `ceph status` lists the quorum in rank order, so a full quorum reveals every rank.
             is_ranked: is_ranked || self.command == "ceph status" && mons.iter().all(|mon| mon.is_up == Some(true)),
             ..Monmap::default()
         };
@@ -133,13 +137,13 @@ impl Summary {
         }
     }
 
-    /// Returns the observation for output that names only the quorum members, out of `size` monitors.
+    /// Returns the quorum observation for output that names only the quorum members, out of `monmap_size` monitors.
     pub(super) fn partial_quorum(&self, monmap_size: usize) -> Observation {
         new_observation(Fact::Quorum(self.quorum(monmap_size)), self.mons.iter().map(|mon| mon.name.clone()).collect())
     }
 
-    /// Sorts by name, with numbers in numeric order, if only names are known and the quorum is already in that order.
-    /// The remaining ranks then probably follow the same order.
+    /// Guesses the rank order by sorting by name (`node2` before `node10`). Does nothing if a rank or address is known,
+    /// or if the quorum members are listed in a different order.
     fn sort_naturally(&mut self) {
         let is_up = |mon: &&Mon| mon.is_up == Some(true);
         let has_only_names = self.mons.iter().all(|mon| mon.rank.is_none() && mon.addr.is_none());

@@ -23,7 +23,8 @@ pub(in crate::input) fn strip_formatting(text: &str) -> String {
     unwrap_lines(&strip_log_prefix(&group_by_host(&strip_quote_markers(&strip_line_numbers(&text)))))
 }
 
-/// Removes Markdown escapes, as in `last\_changed` or `\[v2:10.0.0.1:3300/0\]`. None of them is valid in JSON.
+/// Removes Markdown escapes, as in `last\_changed` or `\[v2:10.0.0.1:3300/0\]`. JSON's own escapes use other
+/// characters, so they are kept.
 fn unescape_markdown(text: &str) -> String {
     const ESCAPED_CHARS: [&str; 7] = ["_", "[", "]", "*", "-", ">", "#"];
     ESCAPED_CHARS.iter().fold(text.to_owned(), |text, c| text.replace(&["\\", c].concat(), c))
@@ -168,8 +169,9 @@ fn group_by_host(text: &str) -> String {
 /// The strings that Ceph's JSON and monmap output begin with.
 const OUTPUT_STARTS: [&str; 3] = ["{", "epoch ", "dumped monmap epoch "];
 
-/// Removes a per-line prefix such as `[2018-08-18 22:04:51,980][rack1-b][DEBUG ] `. The prefix is detected on the line
-/// where JSON or a monmap begins, and is stripped from every line that matches it, ignoring its numbers.
+/// Removes a prefix that a logging tool added to each line, such as `[2018-08-18 22:04:51,980][rack1-b][DEBUG ] `.
+///
+/// The prefix is taken from the line where JSON or a monmap begins. Its numbers may differ on other lines.
 fn strip_log_prefix(text: &str) -> String {
     let lines: Vec<&str> = text.lines().collect();
     let candidate_prefix = |line: &str| {
@@ -181,7 +183,7 @@ fn strip_log_prefix(text: &str) -> String {
         });
         line_prefix.filter(|before| !before.trim().is_empty()).map(str::to_owned)
     };
-    // Try only the first candidates, because later ones come from inside the output.
+    // Limit the number of prefixes to try, because later matches are usually lines inside the output.
     const MAX_CANDIDATES: usize = 20;
     for prefix in lines.iter().filter_map(|line| candidate_prefix(line)).take(MAX_CANDIDATES) {
         let match_count = lines.iter().filter(|line| strip_similar_prefix(line, &prefix).is_some()).count();
@@ -193,7 +195,7 @@ fn strip_log_prefix(text: &str) -> String {
     text.to_owned()
 }
 
-/// Strips `prefix` from `line`. Any run of digits matches any other, and so does any run of whitespace.
+/// Strips `prefix` from `line`, allowing numbers and whitespace to differ: `09:14 x` matches `10:00  x`.
 fn strip_similar_prefix<'a>(line: &'a str, prefix: &str) -> Option<&'a str> {
     let (mut line, mut prefix) = (line, prefix);
     while let Some(c) = prefix.chars().next() {

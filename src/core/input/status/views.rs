@@ -1,4 +1,4 @@
-//! The fields of `mon_status` and `ceph mon metadata`, as Ceph printed them.
+//! Collects what each monitor reports about itself in `mon_status` and `ceph mon metadata`.
 
 use super::commands::ParsedOutput;
 

@@ -11,6 +11,7 @@ const MAX_DEPTH: usize = 32;
 /// Maximum number of root elements to try: one output per monitor, plus some malformed ones.
 const MAX_ATTEMPTS: usize = 64;
 
+/// Finds and parses the XML output of each supported command in `text`.
 pub(super) fn find_values(text: &str) -> Vec<Value> {
     let mut values = Vec::new();
     let mut rest = text;

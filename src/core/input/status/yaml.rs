@@ -4,6 +4,7 @@
 use crate::scenario::syntax::json::parse;
 use crate::scenario::syntax::{Data, Field, Place, Value};
 
+/// Keys that identify YAML about Ceph. YAML without any of them is ignored.
 const MARKER_KEYS: [&str; 5] = ["mons:", "daemon_type:", "service_type:", "ceph_version:", "clusterIP:"];
 
 /// Maximum nesting depth, which is enough for Kubernetes objects. Deeper values are ignored.
@@ -17,13 +18,15 @@ struct Token<'a> {
     line: u32,
 }
 
-/// Parses each run of YAML-like lines that contains a marker key. Several documents in one run become a list.
+/// Parses each group of consecutive YAML-like lines that contains one of `MARKER_KEYS`. A group with several documents
+/// becomes a list.
 pub(super) fn find_values(text: &str) -> Vec<Value> {
     let mut values = Vec::new();
     if !MARKER_KEYS.iter().any(|name| text.contains(name)) {
         return values;
     }
     let (mut tokens, mut documents, mut has_marker) = (Vec::new(), Vec::new(), false);
+    // Append a line that is not YAML, so that the loop also parses the last group.
     const SENTINEL_LINE: &str = "the end";
     for (index, line) in text.lines().chain([SENTINEL_LINE]).enumerate() {
         let trimmed = line.trim();

@@ -14,7 +14,7 @@ pub use table::{BRANCHES, Branch, Procedure};
 /// Whether an id marks a decision or an intermediate step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Level {
-    /// One of a handler's alternative outcomes. An event's path lists only these.
+    /// One of a handler's alternative outcomes. Only these appear in the summary of how an event was handled.
     Choice,
     /// An intermediate step, such as `BUMP-3`.
     Step,
@@ -24,7 +24,7 @@ pub enum Level {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shape {
     Plain,
-    /// The condition, which sibling cases may share, is tested only if the previous one was false.
+    /// An `else if`: the condition is tested only if the previous one was false. Several cases may share it.
     Else,
     /// The process aborts unless the condition holds.
     Assert,
@@ -51,6 +51,7 @@ pub struct ValueInfo {
 /// The outcome text of an ack that counts as a vote. The event log appends the vote count.
 pub const VOTE: &str = "vote";
 
+/// The metadata of one [`Branch`], as declared in the branch table.
 #[derive(Debug)]
 struct Row {
     id: &'static str,
@@ -62,6 +63,7 @@ struct Row {
 }
 
 impl Row {
+    /// The defaults for fields that a row of the table omits.
     const PLAIN: Self =
         Self { id: "", procedure: Procedure::Init, level: Level::Step, shape: Shape::Plain, values: &[], outcome: "" };
 }

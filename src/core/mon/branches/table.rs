@@ -1,4 +1,4 @@
-//! The first half of the branch table.
+//! The first half of the table of branch ids: the Luminous `Elector`, and the `Monitor` and `Paxos` functions.
 //!
 //! Each block gives a procedure's variant, name and Ceph function. Each row gives a branch's variant, id, [`Level`],
 //! optional [`Shape`], recorded values and optional outcome text.

@@ -4,7 +4,7 @@ use super::Listing;
 use crate::scenario::{addr_key, default_addr};
 use crate::text::Phrase;
 
-/// In a new cluster, the monitors that have never joined have these addresses.
+/// The addresses that a new cluster's monmap shows for monitors that have not joined yet.
 const UNASSIGNED_ADDRS: [&str; 2] = ["0.0.0.0:0", "[::]:0"];
 
 impl Listing {
@@ -15,7 +15,8 @@ impl Listing {
             self.remarks.insert(0, Phrase::PrintedNoAddresses.with("command", command));
             omitted_indices.into_iter().for_each(|index| self.assign_default_addr(index, 0));
         }
-        // Addresses are often redacted: `x.x.x.11:6789/0`, `<ip>`, or the same one for every monitor.
+        // Replace invalid and duplicate addresses too, because users often redact them: `x.x.x.11:6789/0`, `<ip>`, or
+        // the same address for every monitor.
         let is_repeated = |addr: &str| self.indices_where(|other| addr_key(other) == addr_key(addr)).len() > 1;
         let unusable_indices = self.indices_where(|addr| {
             UNASSIGNED_ADDRS.contains(&addr) || addr_key(addr).1 == u128::MAX || is_repeated(addr)

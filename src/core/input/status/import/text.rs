@@ -4,6 +4,7 @@ use super::{Listing, Location, Member, strategy_from_number};
 use crate::scenario::Edition;
 use crate::text::{Phrase, Said};
 
+/// The result of parsing a dump, or `None` if the text lists no monitors.
 type DumpResult = Option<Result<Listing, Said>>;
 
 /// Parses one dump: its header, and monitor lines such as `0: 10.0.0.1:6789/0 mon.a`.
@@ -20,7 +21,7 @@ pub(crate) fn parse_dump(text: &str) -> DumpResult {
             }
             listing.mons.push(member);
         } else if let Some(word) = value_after("epoch ").filter(|_| listing.monmap_epoch.is_none()) {
-            // A later epoch or fsid belongs to the output of another command.
+            // Keep only the first epoch and fsid, because later ones belong to the output of another command.
             listing.monmap_epoch = listing.parse_number("epoch", word);
         } else if let Some(word) = value_after("election_strategy") {
             listing.edition = Edition::Modern;
@@ -46,6 +47,7 @@ pub(crate) fn parse_dump(text: &str) -> DumpResult {
     error.or((!listing.mons.is_empty()).then_some(Ok(listing)))
 }
 
+/// Parses a line such as `0: 10.0.0.1:6789/0 mon.a` into a rank and a member. Adds any warnings to `listing`.
 fn parse_member_line(line: &str, listing: &mut Listing) -> Option<(usize, Member)> {
     let (rank, rest) = line.split_once(": ")?;
     let rank = rank.parse().ok()?;
