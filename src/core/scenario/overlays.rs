@@ -12,12 +12,12 @@ named! {
         Paxos => "paxos",
         /// Whether each monitor's lease is valid.
         Leases => "leases",
-        /// Connection scores. Only the modern edition has them.
+        /// Connection scores between monitors. Not available for Luminous, which does not track scores.
         Scores => "scores",
     }
 }
 
-/// A set of overlays.
+/// A set of overlays, stored as one bit per [`Overlay`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Overlays(u8);
 

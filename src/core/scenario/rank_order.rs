@@ -10,7 +10,8 @@ impl Scenario {
         rank_order(&self.monitors, self.rank_order)
     }
 
-    /// Returns all monitors, including non-members, in the order that determines their ranks in every monmap.
+    /// Returns all monitors, including those outside the initial monmap, sorted by address or as listed, depending on
+    /// `rank_order`. Every monmap ranks its members in this order.
     pub fn by_addr(&self) -> Vec<MonId> {
         addr_order(&self.monitors, self.rank_order)
     }
@@ -31,18 +32,20 @@ impl Scenario {
         self.monitors.iter().filter(|mon| mon.seat).count()
     }
 
+    /// Returns whether the cluster is newly created, which a monmap epoch of 0 indicates.
     pub const fn is_new(&self) -> bool {
         self.monmap_epoch == 0
     }
 }
 
-/// Returns the monitors in rank order, with non-members last. Luminous sorts by address, and then by name.
+/// Returns the initial monmap members in rank order, followed by the other monitors.
 pub fn rank_order(monitors: &[MonSpec], order: RankOrder) -> Vec<MonId> {
     let mut ids = addr_order(monitors, order);
     ids.sort_by_cached_key(|id| u64::from(!monitors[id.index()].seat));
     ids
 }
 
+/// Returns all monitor ids. `ByAddress` sorts them by address and then by name, as Luminous does.
 fn addr_order(monitors: &[MonSpec], order: RankOrder) -> Vec<MonId> {
     let mut ids: Vec<MonId> = (0..monitors.len()).map(|i| MonId(i as u8)).collect();
     if order == RankOrder::ByAddress {
@@ -52,8 +55,9 @@ fn addr_order(monitors: &[MonSpec], order: RankOrder) -> Vec<MonId> {
     ids
 }
 
-/// Returns a key that sorts addresses numerically, so `10.0.0.10` follows `10.0.0.9`. An invalid address has
-/// `u128::MAX` as its second element.
+/// Returns a key that sorts addresses numerically, so `10.0.0.10` follows `10.0.0.9`.
+///
+/// The key is `(is_ipv6, ip, port, invalid_text)`. An invalid address sorts last, with `u128::MAX` as its IP.
 pub fn addr_key(addr: &str) -> (bool, u128, u16, String) {
     use std::net::SocketAddr;
     match addr.split('/').next().unwrap_or(addr).parse::<SocketAddr>() {

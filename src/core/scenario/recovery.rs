@@ -12,18 +12,20 @@ const MAX_ERRORS: usize = 100;
 /// The limit on the total bytes parsed across all passes. Each invalid value requires another pass over the text.
 const MAX_REPARSED_BYTES: usize = 2 << 20;
 
+/// The valid part of a scenario document, and the errors in the rest.
 #[derive(Default)]
 pub(crate) struct PartialParse {
     /// The scenario without the skipped lines. `None` if skipping lines cannot make the text valid.
     pub scenario: Option<Scenario>,
-    /// The syntax tree of `scenario`, or `None` unless the document is in the text format.
+    /// The syntax tree that `scenario` was built from. Always `None` for formats other than the text format.
     pub tree: Option<Value>,
     /// At most one error per line, sorted by line. Errors without a position come last.
     pub errors: Vec<DocError>,
-    /// The numbers of the invalid lines, and of the lines that extend them.
+    /// The line numbers left out of `scenario`: invalid lines and their continuation lines.
     pub skipped_lines: BTreeSet<u32>,
 }
 
+/// Parses `document`. In the text format, skips each invalid line and continues, so that all errors are reported.
 pub(crate) fn parse_with_recovery(document: &str) -> PartialParse {
     let mut result = PartialParse::default();
     let outcome = match detect_text_format(document) {
@@ -37,7 +39,8 @@ pub(crate) fn parse_with_recovery(document: &str) -> PartialParse {
 }
 
 impl PartialParse {
-    /// Parses `text`, skipping invalid lines. Returns an error only if it cannot be attributed to a line.
+    /// Parses `text`, skipping invalid lines and adding their errors to `errors`. Returns `Err` only for an error that
+    /// belongs to no single line.
     fn read_text(&mut self, text: &str) -> Result<(), DocError> {
         for _ in 0..(MAX_REPARSED_BYTES / text.len()).clamp(2, MAX_ERRORS) {
             let (tree, errors) = format::text::parse_lines(text, &mut self.skipped_lines, MAX_ERRORS);
@@ -53,7 +56,8 @@ impl PartialParse {
                 Err(error) => error,
             };
             if error.said == Phrase::DocMissing.with("name", "monitors") {
-                // An invalid `monitors` line already has its own error.
+                // If there is a `monitors` line, it was skipped and reported as invalid, so don't also report it as
+                // missing.
                 let has_monitors_line =
                     text.lines().any(|line| format::text::intended_keyword(line) == Some("monitors"));
                 return if has_monitors_line { Ok(()) } else { Err(DocError::new(Place::NOWHERE, error.said.clone())) };

@@ -23,7 +23,8 @@ impl Scenario {
         warnings
     }
 
-    /// Warns about monitors that never start, because a script that boots specific monitors boots no others.
+    /// Warns about monitors that never start. If a script boots specific monitors, the rest stay down unless it starts
+    /// them too.
     fn check_never_started(&self, timeline: &[Scripted]) -> Option<Said> {
         let is_ever_started = |id: MonId| {
             timeline.iter().any(|scripted| match &scripted.action {
@@ -39,6 +40,7 @@ impl Scenario {
         unstarted_names.map(|mons| Phrase::RemarkDown.with("mons", mons))
     }
 
+    /// Warns about disallowed leaders in a cluster that only uses the classic strategy, which ignores that list.
     fn check_ignored_disallow(&self, timeline: &[Scripted]) -> Option<Said> {
         let sets_non_classic_strategy =
             |entry: &Scripted| matches!(entry.action, Action::SetStrategy(next) if next != Strategy::Classic);
@@ -53,6 +55,7 @@ impl Scenario {
         Some(Phrase::RemarkUnheeded.with("mons", mons))
     }
 
+    /// Warns if there is a tiebreaker, but fewer than two sites besides the tiebreaker's own.
     fn check_stretch_sites(&self) -> Option<Said> {
         let tiebreaker = &self.monitors[self.tiebreaker?.index()];
         let mut sites = self.monitors.iter().filter_map(|mon| {
@@ -93,6 +96,7 @@ impl Scenario {
         }
     }
 
+    /// Lists the monitors that match `predicate`, as in "mon.a, mon.b". Returns `None` if none match.
     fn join_names(&self, predicate: impl Fn(MonId) -> bool) -> Option<String> {
         let ids = (0..self.monitors.len()).map(|index| MonId(index as u8)).filter(|id| predicate(*id));
         let names: Vec<String> = ids.map(|id| ["mon.", &self.monitors[id.index()].name].concat()).collect();

@@ -11,9 +11,9 @@ use crate::text::{Phrase, Said};
 pub enum Change {
     Edition(Edition),
     Strategy(Strategy),
-    /// Adds or removes monitors at the end of the list.
+    /// Sets the number of monitors, by adding or removing monitors at the end of the list.
     Monitors(usize),
-    /// A Ceph option, by its index in the table of options, and its stored value.
+    /// Sets a Ceph option. Holds the option's index in `OPTIONS`, and its new value.
     Option(usize, u64),
     Latency(Span, Span),
     Loss(Share),
@@ -21,10 +21,10 @@ pub enum Change {
     With(Time, Action),
     /// Removes an action from the script.
     Without(Time, Action),
-    /// Ends the comparison at this time, so that a lesson can continue with one run. Later actions are removed from the
-    /// variant.
+    /// Ends the side-by-side comparison at this time, and removes later actions from the variant. A lesson uses this to
+    /// continue with only the original scenario.
     Until(Time),
-    /// Replaces the second run with this recording of real monitors, which `monscope lab` made.
+    /// Compares the scenario with this `monscope lab` recording of real monitors, instead of with a second simulation.
     Real(String),
 }
 
@@ -37,7 +37,8 @@ impl Change {
         }
     }
 
-    /// Returns the value that `scenario` has for the same setting, or `None` if the change is not to a setting.
+    /// Returns a change of the same kind that holds the current value in `scenario`, such as its own strategy. Returns
+    /// `None` if this change does not affect a setting.
     pub fn counterpart(&self, scenario: &Scenario) -> Option<Self> {
         Some(match self {
             Self::Edition(_) => Self::Edition(scenario.edition),
@@ -53,8 +54,8 @@ impl Change {
 
 #[doc(hidden)]
 impl Scenario {
-    /// Returns a copy without notes, questions, expectations or comparison. The user's actions are attributed to the
-    /// author.
+    /// Returns a copy without notes, questions, expectations or `compare` lines. Actions that the user added
+    /// interactively become ordinary scripted actions.
     pub fn plain(&self) -> Self {
         let mut plain = Self { expects: Vec::new(), compare: Vec::new(), ..self.clone() };
         plain.script.extend((0..self.asks.len()).flat_map(|ask| self.answer_script(ask, None)).cloned());
@@ -69,8 +70,10 @@ impl Scenario {
         self.compare.iter().find_map(|change| if let Change::Until(until) = change { Some(*until) } else { None })
     }
 
-    /// Returns a copy with the settings that `changes` require: the modern edition for a strategy, and sessions that
-    /// can lose packets for a loss rate. All variants start from this copy, so they differ only in the changes.
+    /// Returns a copy with the prerequisites of `changes` enabled. A strategy change needs the modern edition, and a
+    /// loss rate needs a session type that can lose packets.
+    ///
+    /// Build all variants from this copy, so that they differ only in the changes themselves.
     pub fn prepared_for(&self, changes: &[Change]) -> Result<Self, Said> {
         let mut prepared = self.clone();
         for change in changes {
@@ -96,10 +99,10 @@ impl Scenario {
         Ok(variant)
     }
 
-    /// Returns the second run of a comparison. It has all actions of this scenario, including the user's.
+    /// Returns the variant that the `compare` lines describe. It includes the actions that the user added.
     ///
     /// # Errors
-    /// Fails if one of these actions cannot be performed in the second run.
+    /// Fails if an action of this scenario cannot be performed in the variant.
     pub fn second_run(&self) -> Result<Self, Said> {
         // Apply script changes first, because they refer to the original monitors.
         let (script_changes, setting_changes): (Vec<Change>, Vec<Change>) =
@@ -122,8 +125,8 @@ impl Scenario {
         configured.filter(|_| self.is_new() && self.edition == Edition::Modern).unwrap_or_default()
     }
 
-    /// Recomputes the strategy from `mon_election_default_strategy`, unless one was chosen explicitly. The simulator
-    /// does not read that option; normally the parser applies it.
+    /// Sets the strategy from `mon_election_default_strategy`, unless one was chosen explicitly. This is needed after a
+    /// change to the options, because otherwise only the parser applies that option.
     fn apply_default_strategy(&mut self, original: &Self, changes: &[Change]) {
         let is_explicit = original.strategy != original.default_strategy()
             || changes.iter().any(|change| matches!(change, Change::Strategy(_)));
@@ -155,8 +158,8 @@ impl Scenario {
         }
     }
 
-    /// Adds the new monitors to the largest group of each partition that covers all `old_count` original ones. A
-    /// monitor in no group would be connected to every side.
+    /// Adds the new monitors to the largest group of each network partition, because a monitor in no group could reach
+    /// every side. Skips partitions that already omit one of the `old_count` original monitors.
     fn widen_partitions(&mut self, old_count: usize) {
         let added_indices = old_count..self.seats();
         for groups in self.partitions_mut() {
@@ -170,8 +173,8 @@ impl Scenario {
         }
     }
 
-    /// Removes `Without` changes whose action is no longer in the script. Clears the whole comparison if the second run
-    /// cannot play the script.
+    /// Removes `Without` changes whose action is no longer in the script. Removes all `compare` lines if the variant
+    /// that they describe is still invalid.
     pub(crate) fn drop_invalid_comparison(&mut self) {
         if self.compare.is_empty() {
             return;

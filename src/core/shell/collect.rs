@@ -5,24 +5,26 @@
 
 use super::{Command, Install, Method, Target};
 
-/// The number of log lines to collect. RocksDB alone logs several hundred at each start.
+/// The number of log lines to collect per monitor. It must well exceed the several hundred that RocksDB logs at
+/// startup.
 const MAX_LOG_LINES: u32 = 1_000;
 const TIMEOUT_COMMAND: &str = "timeout -s KILL 45";
-/// A `sed` command that redacts cephx keys, malformed keys quoted in errors, and logged commands, whose arguments can
-/// be passwords or private keys. Logged `mon` and `quorum` commands are kept, because they help the diagnosis and
-/// contain no secrets.
+/// A `sed` command that redacts secrets: cephx keys, malformed keys quoted in errors, and logged commands, whose
+/// arguments can be passwords or private keys.
+///
+/// Logged `mon` and `quorum` commands are kept, because they help the diagnosis and contain no secrets.
 const MASK_SECRETS: &str = r#"sed -E -e 's,A[Qg][A-D][A-Za-z0-9+/\\]{13}[A-Za-z0-9+/\\=]*,KEY_REDACTED,g' \
     -e 's/(type=key val=|decode key |--key[= ]).*/\1KEY_REDACTED/' \
     -e '/"prefix": ?"(mon |quorum)/!s/[{].*"prefix".*/REDACTED/'"#;
 
-/// Returns a read-only POSIX script that writes `monscope-HOST.txt` in the current directory.
+/// Returns a POSIX script that collects evidence in `./monscope-HOST.txt`, without changing the cluster.
 ///
 /// The script is a here-document, so it neither depends on nor changes the shell into which it is pasted. Display it
 /// without indentation, or the shell will not recognize the closing `EOF`.
 pub fn collection_script(install: &Install) -> String {
     let target = Target { name: "$name", fsid: "$fsid", ..Target::new(install, "", None, None) };
     let timeout_prefix = match target.method {
-        // `kubectl` may run on macOS, which has no `timeout`.
+        // Use `timeout` only if it exists, because `kubectl` may run on macOS, which lacks it.
         Method::Rook => format!("$(command -v timeout >/dev/null && echo {TIMEOUT_COMMAND})"),
         _ => format!("'{TIMEOUT_COMMAND}'"),
     };
@@ -54,8 +56,8 @@ EOF"#
     )
 }
 
-/// Returns shell code that sets `$monitors`. Prefers systemd units to data directories, which may be missing or may be
-/// backups.
+/// Returns shell code that lists the host's monitors in `$monitors`. It prefers systemd units to data directories,
+/// because a directory may be missing or may only be a backup.
 fn build_discovery_code(target: &Target<'_>) -> String {
     let list_units = |pattern: &str, prefix: &str| {
         let list = format!("$limit systemctl list-units --all --plain '{pattern}'");
@@ -77,7 +79,8 @@ fn build_discovery_code(target: &Target<'_>) -> String {
     }
 }
 
-/// Returns the commands that query one monitor. The log is read last, so that it covers the time of the status.
+/// Returns the commands that query one monitor. The log is read last, so that it includes the moment of the status
+/// query.
 fn build_monitor_queries(target: &Target<'_>) -> Vec<String> {
     let unit = if target.method == Method::MicroCeph { "snap.microceph.mon".into() } else { target.systemd_unit() };
     let socket_query = |query: &str| match target.method {
@@ -90,7 +93,7 @@ fn build_monitor_queries(target: &Target<'_>) -> Vec<String> {
     let host_commands = |log_dir: &str| {
         vec![
             status_queries.clone(),
-            // A monitor that fails to start may exit before it flushes its log, but the journal has the error.
+            // Include the journal, because a monitor that fails to start may exit before flushing its log.
             format!("run systemctl status {unit} -n 30 -o short-iso"),
             format_run_line(Command::DiskSpace, target),
             format!("run tail -n {MAX_LOG_LINES} {log_dir}/ceph-mon.$name.log"),
@@ -122,7 +125,7 @@ fn build_monitor_queries(target: &Target<'_>) -> Vec<String> {
 
 fn build_cluster_queries(target: &Target<'_>) -> String {
     let precondition = match target.method {
-        // Skip the cluster queries without an admin keyring, which only hosts with the `_admin` label have.
+        // Run the cluster queries only if there is an admin keyring. Only hosts with the `_admin` label have one.
         Method::Cephadm => Some("run ls /etc/ceph/ceph.client.admin.keyring".into()),
         // Check that Proxmox's cluster file system, which holds Ceph's configuration, is available. This path in the
         // output also identifies the installation as Proxmox.
@@ -133,6 +136,7 @@ fn build_cluster_queries(target: &Target<'_>) -> String {
     precondition.into_iter().chain(queries).collect::<Vec<_>>().join(" &&\n    ")
 }
 
+/// Formats a call to the script's `run` function, which prints a heading and then runs `command`.
 fn format_run_line(command: Command, target: &Target<'_>) -> String {
     format!("run {}", command.lines(target).concat())
 }

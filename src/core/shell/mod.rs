@@ -13,7 +13,8 @@ const MSGR1_PORT: u16 = 6789;
 const MSGR2_PORT: u16 = 3300;
 /// The label that pauses Rook's operator. While any monitor's deployment has it, no monitor is restarted or replaced.
 const ROOK_PAUSE_LABEL: &str = "ceph.rook.io/do-not-reconcile";
-/// A command that extracts the key line from a keyring. The other lines may differ between copies of the same key.
+/// A command that extracts the key line from a keyring. Only that line is compared, because the rest may differ between
+/// keyrings with the same key.
 const EXTRACT_KEY_COMMAND: &str = "grep -o 'key = .*'";
 
 /// How Ceph was deployed.
@@ -42,6 +43,7 @@ pub struct Install {
     pub namespace: Option<String>,
 }
 
+/// An operation to suggest to the operator. `lines` gives its shell commands for each deployment method.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Command {
     // Read-only commands that run on a monitor's host.
@@ -51,8 +53,10 @@ pub(crate) enum Command {
     /// Shows the daemon's output from before it opened its log.
     Journal,
     KernelLog,
+    /// Lists the operations that the monitor is processing.
     Operations,
     CpuInfo,
+    /// Shows the configured monitor addresses (`mon_host`).
     MonHost,
     DescribeContainer,
     MonStatus,
@@ -82,8 +86,9 @@ pub(crate) enum Command {
     ClusterErrors,
     // Commands that change the cluster.
     Start,
-    /// A temporary stop, which `Start` and `ResumeOperator` undo.
+    /// Stops a monitor temporarily. `Start` followed by `ResumeOperator` undoes this.
     Stop,
+    /// Lets Rook's operator manage the monitor again after `Stop`.
     ResumeOperator,
     Restart,
     QuorumEnter,
@@ -95,7 +100,7 @@ pub(crate) enum Command {
     SetTiebreaker,
 }
 
-/// The validated values that a command may contain.
+/// The monitor that a command applies to. Every field is validated, and so is safe to include in a shell command.
 pub(crate) struct Target<'a> {
     method: Method,
     namespace: &'a str,
@@ -120,8 +125,8 @@ impl<'a> Target<'a> {
         self.address.map_or_else(|| "ADDRESS".to_owned(), |address| address.ip().to_string())
     }
 
-    /// Returns the ports to test. The default v1 port implies the v2 port too, because monitors prefer v2 but
-    /// monscope's parsers keep only the v1 address.
+    /// Returns the ports to test for connectivity. For the default v1 port, also returns the v2 port: monitors prefer
+    /// v2, but monscope's parsers keep only the v1 address.
     fn ports(&self) -> Vec<u16> {
         match self.address.map(|address| address.port()) {
             None | Some(MSGR1_PORT) => vec![MSGR2_PORT, MSGR1_PORT],
@@ -136,7 +141,7 @@ impl<'a> Target<'a> {
         }
     }
 
-    /// The data directory of the monitor `name`, on its host.
+    /// Returns the path of the data directory of the monitor `name` on its host.
     fn data_dir(&self, name: &str) -> String {
         match self.method {
             Method::Packages | Method::Proxmox => format!("/var/lib/ceph/mon/ceph-{name}"),
@@ -158,7 +163,7 @@ impl<'a> Target<'a> {
         self.kubectl(&format!("scale {} --replicas=0", self.deployment()))
     }
 
-    /// Builds an admin socket command, which needs no quorum but hangs if the monitor does.
+    /// Builds an admin socket command, which works without a quorum. Adds a timeout, in case the monitor is hung.
     fn daemon_command(&self, command: &str) -> String {
         let command = format!("ceph daemon mon.{} {command}", self.name);
         match self.method {
@@ -203,7 +208,7 @@ impl Command {
         }
     }
 
-    /// Whether the deployment tool removes the monitor from the monmap, and adds a new one.
+    /// Whether running this command makes the deployment tool replace the monitor's monmap entry with a new one.
     pub(crate) const fn replaces_monitor(self, method: Method) -> bool {
         matches!(
             (self, method),
@@ -244,7 +249,7 @@ impl Command {
             (Self::QuorumEnter, _) => target.daemon_command("quorum enter"),
             (Self::Version, Packages | Proxmox) => "ceph-mon --version".into(),
             (Self::Version, _) => target.daemon_command("version"),
-            // Checksums keep the secret out of terminals and tickets.
+            // Print only a checksum of the key, so that the secret does not end up in terminals or support tickets.
             (Self::QuorumKeyChecksum, _) => {
                 target.cluster_query(&format!("auth get mon. | {EXTRACT_KEY_COMMAND} | sha256sum"))
             }
@@ -283,11 +288,11 @@ impl Command {
             (Self::OkToStop, _) => target.cluster_query(&format!("mon ok-to-stop {name}")),
             (Self::Scrub, _) => target.cluster_query("mon scrub"),
             (Self::ClusterErrors, _) => target.cluster_query("log last 100 error"),
-            // Ceph's manual writes `mon.NAME` here, which the command rejects.
+            // Pass the bare name. Ceph's manual shows `mon.NAME`, but the command rejects that form.
             (Self::SetTiebreaker, _) => target.client_command("", &format!("mon set_new_tiebreaker {name}")),
             (Self::Compact, _) => target.client_command("", &format!("tell mon.{name} compact")),
-            // Both commands are needed: a restart ends a pod's back-off, but does not start a deployment that is scaled
-            // to zero.
+            // Scale up and also restart: scaling starts a stopped deployment, and the restart ends a crashed pod's
+            // back-off.
             (Self::Start, Rook) => {
                 let commands = [format!("scale {deployment} --replicas=1"), format!("rollout restart {deployment}")];
                 return commands.map(|arguments| target.kubectl(&arguments)).into();
@@ -305,9 +310,8 @@ impl Command {
             (Self::ResumeOperator, _) => return Vec::new(),
             (Self::Restart, Rook) => target.kubectl(&format!("rollout restart {deployment}")),
             (Self::Restart, _) => return [Self::Stop.lines(target), Self::Start.lines(target)].concat(),
-            // Run the monitor once with `--set-crush-location`; the monmap then keeps the location. Without
-            // `--foreground`, `timeout` sends its signal twice, and the second one kills the monitor while it is
-            // shutting down.
+            // Run the monitor once with `--set-crush-location`, which stores the location in the monmap. Pass
+            // `--foreground`, or `timeout` signals twice and kills the monitor during its shutdown.
             (Self::JoinWithLocation, Packages | Proxmox) => {
                 let daemon = format!("ceph-mon -f -i {name} --setuser ceph --setgroup ceph");
                 let join = format!("timeout --foreground --preserve-status 30 {daemon} --set-crush-location LOCATION");

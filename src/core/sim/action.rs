@@ -50,8 +50,8 @@ pub enum Action {
     /// Set the loss rate, on all links or on those between two monitors.
     #[doc(hidden)]
     Loss { link: Option<(MonId, MonId)>, share: Share },
-    /// Tamper with one message. Deferred if the message has not been sent yet, and ignored if it was already delivered
-    /// or lost.
+    /// Drop, delay, duplicate or deliver one message. If the message has not been sent yet, this happens when it is
+    /// sent. Has no effect if the message was already delivered or lost.
     #[doc(hidden)]
     Message { message: Address, deed: Deed },
     /// `ceph daemon mon.X quorum exit`: stop a monitor from taking part in elections.
@@ -100,7 +100,7 @@ pub struct HealLink {
     pub both: bool,
 }
 
-/// Identifies one message of a run, as in `propose 2 -> 4 #3`.
+/// Identifies one message of a simulation. For example, `propose 2 -> 4 #3` is the third proposal from monitor 2 to 4.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Address {
     pub kind: Kind,

@@ -4,6 +4,7 @@ use crate::mon::monmap::Rules;
 use crate::mon::{Edition, Features, MonId, Options, Release, State, named};
 use crate::sim::Network;
 
+/// The monitors, monmap, options and network with which a simulation starts.
 #[derive(Clone, Debug)]
 pub struct Cluster {
     /// The monitors, indexed by [`MonId`].
@@ -21,6 +22,7 @@ pub struct Cluster {
 }
 
 impl Cluster {
+    /// Returns whether the cluster is newly created, and so has no committed monmap.
     pub const fn is_new(&self) -> bool {
         self.monmap_epoch == 0
     }
@@ -35,7 +37,7 @@ impl Cluster {
 
 #[cfg(test)]
 impl Cluster {
-    /// Creates an existing cluster of `n` monitors with default settings.
+    /// Creates an established cluster (monmap epoch 1) of `count` monitors with default settings.
     pub(super) fn with_monitors(n: usize, edition: Edition) -> Self {
         Self {
             monitors: (0..n).map(MonSpec::nth).collect(),
@@ -50,6 +52,7 @@ impl Cluster {
     }
 }
 
+/// The initial configuration and stored state of one monitor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MonSpec {
     /// The name, without the `mon.` prefix.
@@ -79,16 +82,17 @@ pub struct MonSpec {
     pub features: Option<Features>,
     /// The features required of peers. Defaults to the supported features.
     pub required_features: Option<Features>,
-    /// The address that the daemon listens on, if it differs from `addr`, which its peers use.
+    /// The address that the daemon actually listens on, if it is not `addr`. Peers still connect to `addr`.
     pub public_addr: Option<String>,
-    /// The members of this monitor's stored monmap, or empty to use the initial monmap's. A monitor with its own monmap
-    /// counts as never having joined, unless `joined` or `monmap_epoch` says otherwise.
+    /// The members of this monitor's stored monmap. If empty, the monitor has the cluster's initial monmap.
+    ///
+    /// Setting this implies that the monitor never joined a quorum, unless `joined` or `monmap_epoch` says otherwise.
     pub own_map: Vec<MonId>,
     /// The epoch of the stored monmap. Defaults to the cluster's, or to 0 if `own_map` is set.
     pub monmap_epoch: Option<u32>,
     /// The monitor's fsid, if it belongs to a different cluster.
     pub fsid: Option<String>,
-    /// The state that the real monitor reported. The simulation ignores it.
+    /// The state that the real monitor reported, if the scenario was imported from Ceph. The simulation ignores it.
     pub state: Option<State>,
 }
 

@@ -14,7 +14,7 @@ impl World {
     /// Applies an action at the current time, and returns the event that records it. An action that has no effect in
     /// the current state, such as killing a stopped daemon, is still recorded.
     ///
-    /// `index` is the action's index in the run's script.
+    /// `script_index` is the action's index in the run's script.
     ///
     /// # Errors
     /// Fails without changing the world if the action is invalid.
@@ -111,7 +111,7 @@ impl World {
     }
 
     pub(super) fn boot(&mut self, mons: &[MonId], cause: EventId, trace: &mut Trace) {
-        // Mark every process as listening before any of them sends a message.
+        // Mark all processes as up before booting any, so that the first one's messages can reach the rest.
         let mut started = Vec::with_capacity(mons.len());
         for mon in mons {
             let process = &mut self.processes[mon.index()];
@@ -138,7 +138,7 @@ impl World {
         }
     }
 
-    /// Recreates the store of a stopped monitor, seeded with its latest monmap.
+    /// Replaces a stopped monitor's store with an empty one that holds only its latest monmap, reset to epoch 0.
     fn wipe(&mut self, mon: MonId) {
         let monitor = &mut self.monitors[mon.index()];
         let mut seed_monmap = MonMap::clone(monitor.store.latest_map());
@@ -197,9 +197,9 @@ impl World {
         process.since = now;
         self.wire.paused(now, mon, false, &mut self.queue);
         let mut deferred_entries = std::mem::take(&mut process.deferred);
-        // Requeue the deferred entries by due time, keeping the order of ties. With messenger sessions, timers go
-        // first: a real daemon fires its timers before it reads its sockets, even those that a pending message would
-        // have canceled.
+        // Requeue the timers and messages that came due during the pause, oldest first. With messenger sessions, put
+        // all timers first: a real daemon fires its timers before it reads its sockets, even if a pending message would
+        // have canceled them.
         let timers_first = self.wire.session() == Session::Messenger;
         let priority = |due: &Due| u64::from(timers_first && matches!(due, Due::Arrival { .. }));
         deferred_entries.sort_by_cached_key(|(due_at, due)| priority(due) << 63 | due_at.0);
@@ -255,6 +255,7 @@ impl World {
         self.partition_groups.clear();
     }
 
+    /// Delivers an operator's command to `mon`. Does nothing if the daemon is down or paused.
     fn run_command(&mut self, mon: MonId, input: Input<'_>, cause: EventId, trace: &mut Trace) {
         let process = self.process(mon);
         if process.up && process.paused_by.is_none() {

@@ -1,4 +1,4 @@
-//! Applies changed settings to a scenario, and adapts its script, story and comparison.
+//! Applies changed settings to a scenario, and updates the actions, notes and `compare` lines that they affect.
 
 use super::members::MonitorRemapping;
 use super::{Setting, Settings, split_names};
@@ -18,11 +18,14 @@ pub struct Left {
     /// Whether disallowed leaders, marked-down monitors or releases were dropped, because Luminous does not support
     /// them.
     pub rules: bool,
+    /// Whether the stretch mode tiebreaker was dropped.
     pub tiebreaker: bool,
+    /// Whether the notes and questions were dropped.
     pub story: bool,
 }
 
 impl Left {
+    /// Returns whether nothing was dropped.
     pub fn is_nothing(&self) -> bool {
         *self == Self::default()
     }
@@ -52,7 +55,8 @@ impl Settings {
             if let Led::Mon(mon) = *led {
                 *led = members.remap(mon).map_or(Led::Unnamed, Led::Mon);
             }
-            // The imported quorum no longer applies once the number of monitors changes.
+            // Forget the leader imported from Ceph if the number of monitors changes, because its quorum no longer
+            // applies.
             if self.names().len() != original.seats() {
                 *led = Led::Unsaid;
             }
@@ -80,6 +84,7 @@ impl Settings {
         Some((scenario, dropped))
     }
 
+    /// Sets the election strategy and the edition. For Luminous, also drops the settings that it does not support.
     fn apply_election_rules(&self, scenario: &mut Scenario, dropped: &mut Left) {
         let has_default_order = scenario.rank_order == scenario.usual_rank_order();
         let is_selected = |strategy: &Strategy| strategy.name() == self.text(Setting::Strategy);
@@ -114,6 +119,7 @@ fn adapt_action(action: &Action, scenario: &Scenario, members: &MonitorRemapping
     Some(action)
 }
 
+/// Adapts all one-time and repeated actions, and moves those that no longer apply to `dropped`.
 fn adapt_script(scenario: &mut Scenario, members: &MonitorRemapping, dropped: &mut Left) {
     let adapt = |action: &Action| adapt_action(action, scenario, members);
     let mut script = Vec::new();
@@ -130,8 +136,8 @@ fn adapt_script(scenario: &mut Scenario, members: &MonitorRemapping, dropped: &m
     (scenario.script, scenario.every) = (script, repeated_actions);
 }
 
-/// Adds new monitors to the script's first `boot` action, if it lists monitors by name. They would otherwise never
-/// start.
+/// Adds the new monitors to the script's first `boot` action if that action lists monitors by name, because they would
+/// otherwise never start.
 fn boot_added_monitors(scenario: &mut Scenario, members: &MonitorRemapping) {
     let is_member = |mon: &MonId| scenario.monitors[mon.index()].seat;
     let first_boot = scenario.script.iter_mut().find_map(|scripted| match &mut scripted.action {
@@ -185,7 +191,7 @@ fn remap_action(action: &Action, members: &MonitorRemapping) -> Option<Action> {
         | Action::Wipe(mons)
         | Action::Terminate(mons)
         | Action::KillHost(mons) => {
-            // An empty list means all monitors.
+            // Leave an empty list as it is, because it means all monitors.
             if !mons.is_empty() {
                 *mons = members.remap_all(mons);
                 mons.first()?;
@@ -228,7 +234,8 @@ fn adapt_comparison(scenario: &mut Scenario, members: &MonitorRemapping) {
     scenario.drop_invalid_comparison();
 }
 
-/// Drops expectations about removed monitors. If any is dropped, or a lesson's action changes, drops the story too.
+/// Drops expectations about removed monitors. Also drops the notes and questions if they may no longer be true: when an
+/// expectation was dropped, or an action in a lesson would change.
 fn adapt_story(scenario: &mut Scenario, members: &MonitorRemapping, dropped: &mut Left) {
     let adapt = |condition: &mut Condition| match condition {
         Condition::Leader(Some(mon))

@@ -5,6 +5,7 @@ use crate::mon::named;
 use crate::mon::release::options::OPTIONS;
 
 named! {
+    /// A section of the settings form, with the names of its Ceph options.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Group by options -> &'static [&'static str] {
         Cluster => &[],
@@ -43,6 +44,7 @@ named! {
 }
 
 impl Group {
+    /// Returns the settings in this section. `Idle` holds every option that no other section lists.
     pub fn settings(self) -> Vec<Setting> {
         match self {
             Self::Cluster => GENERAL_SETTINGS[..5].to_vec(),
@@ -56,6 +58,7 @@ impl Group {
         }
     }
 
+    /// Returns whether this section's settings apply only to the modern edition.
     pub const fn is_modern(self) -> bool {
         matches!(self, Self::Scores | Self::Sites)
     }

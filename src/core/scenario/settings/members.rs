@@ -6,6 +6,7 @@ use super::{Setting, Settings};
 use crate::mon::{MonId, Rank, RankSet};
 use crate::scenario::{MonSpec, Scenario, Starts, default_addr, default_name, limits};
 
+/// The monitor list after a settings change, and the mapping from old monitor ids to new ones.
 pub(super) struct MonitorRemapping {
     pub(super) monitors: Vec<MonSpec>,
     /// The new id of each original monitor, or `None` if it was removed.
@@ -13,8 +14,11 @@ pub(super) struct MonitorRemapping {
 }
 
 impl MonitorRemapping {
-    /// Matches `names` to the original monitors. An existing name keeps its monitor, and a new name at the index of a
-    /// removed monitor renames it. Any other name adds a monitor with the stored state of the last original member.
+    /// Builds a monitor for each of `names`:
+    ///
+    /// - An existing name keeps its monitor.
+    /// - A new name at the index of a removed name renames that monitor.
+    /// - Any other name adds a monitor, which copies the stored state of the last original member.
     pub(super) fn new(original: &Scenario, names: &[&str]) -> Self {
         let old_monitors = &original.monitors;
         let member_count = original.seats();
@@ -61,7 +65,8 @@ impl MonitorRemapping {
             let map = &members.monitors[index].own_map;
             if !map.is_empty() {
                 let mut map = members.remap_all(map);
-                // An empty list would mean that the monitor has no monmap of its own.
+                // If all its members were removed, list the monitor itself: an empty `own_map` would mean no separate
+                // monmap.
                 if map.is_empty() {
                     map.push(MonId(index as u8));
                 }
@@ -96,6 +101,7 @@ impl MonitorRemapping {
     }
 }
 
+/// Creates a monitor with the stored state of `template`, or the default monitor for `index` without a template.
 fn new_monitor(template: Option<&MonSpec>, index: usize) -> MonSpec {
     let Some(template) = template else {
         return MonSpec::nth(index);
@@ -157,7 +163,7 @@ impl Settings {
     }
 }
 
-/// Returns the next unused name: `stor6` after `stor5`, or a default name if `last` is not numbered.
+/// Returns the next unused name: `stor6` after `stor5`, or a default name if `last_name` does not end in a number.
 fn next_name(last: Option<&String>, is_taken: &dyn Fn(&String) -> bool) -> String {
     let last = last.map_or("", String::as_str);
     let stem = last.trim_end_matches(|c: char| c.is_ascii_digit());

@@ -20,14 +20,18 @@ use crate::mon::release::options::{OPTIONS, OptionInfo, Unit};
 use crate::scenario::syntax::{Number, parse_time};
 use crate::scenario::{Edition, MonSpec, Scenario, Session, Share, Strategy, limits};
 
+/// A field of the settings form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Setting {
+    /// The number of monitors in the initial monmap.
     Monitors,
     Names,
     Edition,
     Strategy,
     Seed,
+    /// The minimum network latency.
     Shortest,
+    /// The maximum network latency.
     Longest,
     Session,
     Loss,
@@ -36,14 +40,17 @@ pub enum Setting {
     Option(u8),
 }
 
+/// The type of input that a setting accepts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     Number,
+    /// A list of monitor names.
     Words,
     Choice(&'static [&'static str]),
     Flag,
 }
 
+/// The settings that are not Ceph options: five for the cluster, and then five for the network.
 const GENERAL_SETTINGS: [Setting; 10] = [
     Setting::Monitors,
     Setting::Names,
@@ -116,6 +123,7 @@ impl Setting {
         }
     }
 
+    /// Returns the index of this setting in [`Self::all`].
     pub fn place(self) -> usize {
         match self {
             Self::Option(index) => GENERAL_SETTINGS.len() + usize::from(index),
@@ -123,7 +131,8 @@ impl Setting {
         }
     }
 
-    /// Returns the scale from the displayed value to the stored value, and the inclusive range of stored values.
+    /// Returns `(scale, (min, max))`. The stored value is the displayed value times `scale`, such as 1,000 from
+    /// milliseconds to microseconds. `min` and `max` are inclusive limits on the stored value.
     fn scale_and_range(self) -> (u32, (u64, u64)) {
         match self {
             Self::Monitors => (1, (1, limits::MONS_MAX)),
@@ -168,18 +177,23 @@ pub enum Wrong {
     LosesNothing,
     /// The session type does not support duplicates.
     ComesOnce,
+    /// This monitor name is invalid.
     Name(String),
+    /// This monitor name is listed more than once.
     Twice(String),
+    /// There are more monitors than the simulator supports.
     TooMany,
     /// No monitor has this name.
     Nobody(String),
 }
 
+/// The contents of the settings form, as typed. The values may be invalid.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
     field_texts: Vec<String>,
     /// Names that were removed by lowering the monitor count. Raising the count restores them.
     spare_names: Vec<String>,
+    /// The names of the scenario's monitors that are not in the initial monmap.
     non_members: Vec<String>,
 }
 
@@ -194,7 +208,7 @@ impl Settings {
 
     pub fn text(&self, setting: Setting) -> &str {
         match setting {
-            // Strategies other than classic require the modern edition.
+            // Override the selected edition, because strategies other than classic require the modern one.
             Setting::Edition if self.text(Setting::Strategy) != Strategy::Classic.name() => Edition::Modern.name(),
             _ => self.field_texts.get(setting.place()).map_or("", String::as_str),
         }
@@ -221,11 +235,13 @@ impl Settings {
         }
     }
 
+    /// Increments the seed, wrapping around at the maximum.
     pub fn another_seed(&mut self) {
         let seed = Setting::Seed.parse(self.text(Setting::Seed)).unwrap_or(0);
         self.set(Setting::Seed, &Setting::Seed.format_number(seed.wrapping_add(1)));
     }
 
+    /// Validates `setting`, and returns its error if it is invalid.
     pub fn wrong(&self, setting: Setting) -> Option<Wrong> {
         match setting.kind() {
             Kind::Choice(_) | Kind::Flag => None,
@@ -253,6 +269,7 @@ impl Settings {
         }
     }
 
+    /// Returns the settings that are invalid.
     pub fn all_wrong(&self) -> impl Iterator<Item = Setting> {
         Setting::all().filter(|setting| self.wrong(*setting).is_some())
     }

@@ -182,7 +182,8 @@ proptest! {
             prop_assert!(dropped.is_nothing(), "{dropped:?}");
             prop_assert_eq!(applied, scenario);
         } else {
-            // A generated name may become invalid when the Names field is split back into names.
+            // `apply` may fail only with a validation error. That can happen here, because a generated name may be
+            // invalid once the Names field is split.
             prop_assert!(settings.all_wrong().next().is_some());
         }
     }

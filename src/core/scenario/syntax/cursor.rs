@@ -4,6 +4,7 @@ use super::error::Place;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Cursor<'a> {
+    /// The text that has not been consumed yet.
     pub(crate) rest: &'a str,
     pub(crate) position: Place,
 }
@@ -29,6 +30,7 @@ impl<'a> Cursor<'a> {
         Some(c)
     }
 
+    /// Consumes the next character if it is `expected`, and returns whether it was.
     pub(crate) fn eat(&mut self, expected: char) -> bool {
         let is_match = self.peek() == Some(expected);
         if is_match {

@@ -56,7 +56,8 @@ impl DocError {
         Self::new(position, Phrase::DocExpected.with("expected", expected.into()).with("found", found.into()))
     }
 
-    /// Creates the error for a word that is not in `known`. `kind` describes what was expected, such as "an action".
+    /// Creates the error for a word that is not one of `valid_words`. `kind` describes what was expected, such as "an
+    /// action".
     pub fn unknown(position: Place, kind: impl Into<Said>, word: &str, known: &[&str]) -> Self {
         let message = match closest_match(word, known) {
             Some(candidate) => Phrase::DocUnknownNear.with("near", candidate),
@@ -107,6 +108,7 @@ pub(crate) fn quoted(word: &str) -> Said {
     Phrase::DocWord.with("word", shorten(word))
 }
 
+/// Truncates a long word with an ellipsis, for use in an error message.
 pub(crate) fn shorten(word: &str) -> String {
     const MAX_CHARS: usize = 60;
     let mut short: String = word.chars().take(MAX_CHARS).collect();
@@ -116,7 +118,7 @@ pub(crate) fn shorten(word: &str) -> String {
     short
 }
 
-/// Returns the known word that `word` is most likely a misspelling of.
+/// Returns the entry of `valid_words` that `word` is most likely a misspelling of.
 pub(crate) fn closest_match<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
     let max_distance = match word.chars().count() {
         0 | 1 => return None,

@@ -54,6 +54,7 @@ fn parse_field(cursor: &mut Cursor<'_>, depth: usize) -> Result<Field, DocError>
     Ok(Field { name, at: position, value: parse_nested(cursor, depth)? })
 }
 
+/// Parses the comma-separated items of an array or object. The cursor must be at the opening delimiter.
 fn parse_sequence<T>(
     cursor: &mut Cursor<'_>,
     closing_delimiter: char,
@@ -150,6 +151,7 @@ fn parse_hex4(cursor: &mut Cursor<'_>) -> Result<u16, DocError> {
     Ok(code)
 }
 
+/// Creates an "expected X, found Y" error for the character at the cursor.
 fn expected_error(cursor: &Cursor<'_>, label: Phrase) -> DocError {
     let mut word = String::new();
     match cursor.peek() {

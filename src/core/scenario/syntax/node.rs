@@ -5,10 +5,12 @@ use super::value::{Data, Field, Number, Value};
 use crate::scenario::limits::describe_time_limit;
 use crate::text::{Phrase, Said};
 
+/// A value and its path from the document's root.
 #[derive(Clone, Copy)]
 pub(crate) struct Node<'a> {
     pub(crate) value: &'a Value,
     parent: Option<&'a Node<'a>>,
+    /// The field name or list index that leads from `parent` to this node.
     segment: PathSegment<'a>,
 }
 
@@ -52,6 +54,7 @@ impl<'a> Node<'a> {
         self.attach_location(DocError::new(self.value.at, message))
     }
 
+    /// Creates an "expected X, found Y" error, where Y describes this node's value.
     pub(crate) fn expected_error(&self, label: impl Into<Said>) -> DocError {
         self.attach_location(DocError::expected(self.value.at, self.value.describe(), label))
     }
@@ -68,12 +71,12 @@ impl<'a> Node<'a> {
         }
     }
 
-    /// Checks that this is an object whose fields are all known, each at most once.
+    /// Checks that this is an object, that every field name is in `allowed_names`, and that no name is repeated.
     pub(crate) fn check_fields(&self, kind: Phrase, known: &[&str]) -> Result<(), DocError> {
         self.check_known_fields(kind, "", known)
     }
 
-    /// Like [`Self::check_fields`], but errors refer to the object by its keyword, `name`.
+    /// Like [`Self::check_fields`], but the error for an unknown field mentions `object_name`.
     pub(crate) fn check_fields_of(&self, name: &str, known: &[&str]) -> Result<(), DocError> {
         self.check_known_fields(Phrase::DocFieldOf, name, known)
     }
@@ -98,6 +101,7 @@ impl<'a> Node<'a> {
         Node { value: &field.value, parent: Some(self), segment: PathSegment::Field(&field.name) }
     }
 
+    /// Returns the field `name`, treating `null` as missing.
     pub(crate) fn get<'b>(&'b self, name: &str) -> Option<Node<'b>> {
         self.get_including_null(name).filter(|node| node.value.data != Data::Null)
     }
@@ -126,6 +130,7 @@ impl<'a> Node<'a> {
         Ok(self.item_nodes(items))
     }
 
+    /// Iterates over the items of a list. Any other value is treated as a list of one item.
     pub(crate) fn items_or_self<'b>(&'b self) -> impl Iterator<Item = Node<'b>> {
         let (items, single): (&[Value], _) = match &self.value.data {
             Data::List(items) => (items, None),
@@ -184,7 +189,7 @@ impl<'a> Node<'a> {
         }
     }
 
-    /// Returns the index of this string in `known`.
+    /// Returns the index of this node's string in `choices`, or an error if it is not one of them.
     pub(crate) fn choice_index(&self, kind: Phrase, known: &[&str]) -> Result<usize, DocError> {
         let text = self.text()?;
         #[cfg(test)]

@@ -60,7 +60,8 @@ impl Number {
         if !all_digits(integer) || !all_digits(fraction) {
             return None;
         }
-        // The value in millionths is `digits * 10^power`.
+        // Read all digits as one integer, ignoring the decimal point. Multiplying that integer by `10^power_of_ten`
+        // gives the value in millionths.
         let digits = || integer.bytes().chain(fraction.bytes());
         let mut power = 6 + exponent - fraction.len() as i32;
         let mut magnitude: u128 = 0;
@@ -89,7 +90,7 @@ impl Number {
         })
     }
 
-    /// Multiplies by `unit`, such as 1,000. Returns `None` unless the result is an integer that fits in a `u64`.
+    /// Multiplies by `factor`, such as 1,000. Returns `None` unless the result is an integer that fits in a `u64`.
     pub fn scaled(self, unit: u32) -> Option<u64> {
         let divisor = MILLION / unit.clamp(1, MILLION);
         if self.is_negative || !self.millionths.is_multiple_of(divisor) {
@@ -163,6 +164,7 @@ impl Serialize for Number {
 mod tests {
     use super::*;
 
+    /// Parses a number and prints it again. Returns `-` if parsing fails.
     fn reformat(text: &str) -> String {
         Number::parse(text).map_or_else(|| "-".to_owned(), |n| n.to_string())
     }

@@ -12,20 +12,22 @@ use crate::text::{Phrase, Said};
 /// The maximum nesting depth. Typical documents need five or six levels.
 pub const DEPTH_MAX: usize = 64;
 
+/// A JSON-like value and its position in the source document.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Value {
     pub at: Place,
     pub data: Data,
-    /// The original spelling for error messages, if it differs from the value: `12s` for 12000 milliseconds.
+    /// The text as written, if parsing converted it, such as `12s` for the value 12000. Error messages quote this text.
     source_text: Option<String>,
 }
 
+/// The contents of a [`Value`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Data {
     Null,
     Bool(bool),
     Number(Number),
-    /// A number that doesn't fit [`Number`], as it was written.
+    /// The source text of a number that is too large or too precise for [`Number`].
     Digits(String),
     Text(String),
     List(Vec<Value>),
@@ -58,6 +60,7 @@ impl Value {
         if let Data::Object(fields) = &self.data { fields } else { &[] }
     }
 
+    /// Describes the value for an error message. A scalar is quoted; a list or object is named by its type.
     pub fn describe(&self) -> Said {
         match &self.data {
             _ if self.source_text.is_some() => quoted(self.source_text.as_deref().unwrap_or_default()),

@@ -9,9 +9,11 @@ use crate::mon::paxos::{Accepted, Value};
 use crate::mon::{Addr, MonId};
 use crate::sim::{EventId, Property};
 
+/// The last observed Paxos state in one monitor's store.
 #[derive(Clone, Debug, Default)]
 struct StoreState {
     last_committed: u64,
+    /// The latest event that changed `last_committed` or `accepted`.
     changed_by: Option<EventId>,
     accepted: Option<Accepted>,
 }
@@ -23,6 +25,7 @@ struct CommittedVersion {
     event: EventId,
 }
 
+/// A quorum, and the victory event that formed it.
 #[derive(Clone, Copy, Debug)]
 struct Quorum {
     map_epoch: u32,
@@ -30,6 +33,7 @@ struct Quorum {
     event: EventId,
 }
 
+/// Remembers recent Paxos commits and quorums, and checks new ones against them.
 #[derive(Clone, Debug, Default)]
 pub(super) struct History {
     stores: Vec<StoreState>,
@@ -40,7 +44,7 @@ pub(super) struct History {
 }
 
 impl History {
-    /// Creates the history of a cluster in which a majority has all versions up to `newest_version`.
+    /// Creates a checker for a cluster in which a majority has all Paxos versions up to `newest_version`.
     pub(super) fn new(monitor_count: usize, newest_version: u64) -> Self {
         Self { stores: vec![StoreState::default(); monitor_count], newest_version, ..Self::default() }
     }
@@ -113,8 +117,8 @@ impl History {
             reporter.ensure(recorded_version.value == *value, Property::Committed, Some(recorded_version.event));
             return;
         }
-        // A paused leader can finish writing a version that was already evicted from `versions`, so there is no value
-        // to compare with.
+        // Skip a version older than all of `recent_commits`, because its value is no longer known. This happens when a
+        // leader resumes after a pause and finishes an old write.
         if self.versions.len() == MAX_RECENT_ENTRIES
             && self.versions.iter().all(|recorded_version| number < recorded_version.number)
         {
@@ -127,7 +131,8 @@ impl History {
 
     fn check_quorums_intersect(&mut self, observation: &Observation<'_>, reporter: &mut Reporter<'_>) {
         let map_epoch = observation.monitor.monmap.epoch;
-        // Skip monmap epoch 0, in which the monitors of a new cluster can have different seed monmaps.
+        // Skip monmap epoch 0: a new cluster's monitors can start with different monmaps, so their quorums need not
+        // overlap.
         for (_, quorum) in observation.victories().filter(|_| map_epoch > 0) {
             let members = observation.monitor.monmap.addrs_of(quorum);
             let is_disjoint = |other: &&Quorum| other.map_epoch == map_epoch && !other.members.meets(members);
@@ -152,8 +157,8 @@ impl History {
     }
 }
 
-/// Checks SAFE-9: proposal numbers never decrease, and new ones end in the proposer's rank. A full sync is exempt,
-/// because it copies the provider's proposal numbers.
+/// Checks SAFE-9: proposal numbers never decrease, and the last two digits of a new one are the proposer's rank. A
+/// monitor in a full sync is exempt, because it copies another monitor's proposal numbers.
 pub(super) fn check_proposal_numbers(
     observation: &Observation<'_>,
     previous: &PreviousState,

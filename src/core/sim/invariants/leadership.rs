@@ -8,6 +8,7 @@ use crate::mon::paxos::Phase;
 use crate::mon::{MonId, Monitor, Rank, RankSet, State, Strategy};
 use crate::sim::{EventId, Property};
 
+/// The event at which a monitor proposed, won or became the active leader in an election epoch.
 #[derive(Clone, Copy, Debug)]
 struct EpochEvent {
     epoch: u32,
@@ -15,6 +16,7 @@ struct EpochEvent {
     event: EventId,
 }
 
+/// A monitor's state and leader in an election epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Role {
     epoch: u32,
@@ -28,7 +30,9 @@ const INITIAL_ROLE: Role = Role { epoch: 0, state: State::Down, leader: None };
 #[derive(Clone, Debug, Default)]
 pub(super) struct LeadershipChecker {
     roles: Vec<Role>,
+    /// For each monitor, the epoch, leader and event of the last time that it became a peon.
     followed_leaders: Vec<Option<(u32, Rank, EventId)>>,
+    /// The recent events at which a leader finished the Paxos collect phase.
     activations: VecDeque<EpochEvent>,
     victories: VecDeque<EpochEvent>,
     round_starts: VecDeque<EpochEvent>,
@@ -80,15 +84,15 @@ impl LeadershipChecker {
         }
     }
 
-    /// Checks SAFE-6c: at most one monitor wins an undisturbed round. `World` discards the violation if a fault is
-    /// still in effect.
+    /// Checks SAFE-6c: at most one monitor wins an election round in which all messages arrived in time. `World`
+    /// discards the violation if a fault is still in effect.
     fn check_single_victory(&self, monitor: &Monitor, epoch: u32, reporter: &mut Reporter<'_>) {
         let Some(rival) = find_rival(&self.victories, epoch, monitor.id) else {
             return;
         };
         let round_epoch = epoch.wrapping_sub(1);
         let round_start = self.round_starts.iter().find(|entry| entry.epoch == round_epoch);
-        // A round that was evicted from `round_starts` is treated as disturbed.
+        // If the round is too old to be in `round_starts`, assume that messages were lost, and report nothing.
         let is_undisturbed = round_start.is_some_and(|round_start| Some(round_start.event) > self.last_disturbance);
         reporter.ensure(!is_undisturbed, Property::OneVictory, Some(rival.event));
     }
@@ -122,6 +126,7 @@ fn role_of(monitor: &Monitor) -> Role {
     Role { epoch: monitor.elector.epoch(), state: monitor.state, leader: monitor.leader }
 }
 
+/// Returns the latest entry for `epoch` from a monitor other than `mon`.
 fn find_rival(entries: &VecDeque<EpochEvent>, epoch: u32, mon: MonId) -> Option<EpochEvent> {
     entries.iter().rev().find(|entry| entry.epoch == epoch && entry.mon != mon).copied()
 }
@@ -131,8 +136,9 @@ fn is_active_leader(monitor: &Monitor) -> bool {
     monitor.state == State::Leader && monitor.paxos.phase == Phase::Active && monitor.quorum.len() > 1
 }
 
-/// Returns whether the election strategy permits this monitor's leader. A monmap change ends the quorum, so the current
-/// monmap is the one that the election used.
+/// Returns whether the election strategy allows this monitor's current leader to lead.
+///
+/// Using the current monmap is safe: had it changed since the election, the quorum would have ended.
 fn has_valid_leader(monitor: &Monitor) -> bool {
     let (strategy, disallowed) = match monitor.monmap.rules.strategy {
         Strategy::Classic => (Strategy::Classic, RankSet::EMPTY),

@@ -1,8 +1,8 @@
 //! Safety properties that must hold in every reachable state. They are checked during the run, and violations are
 //! reported rather than asserted.
 //!
-//! [`Checker::observe`] inspects a monitor after each input. It reports each violation with the earlier event that it
-//! contradicts, and the world records both.
+//! [`Checker::observe`] inspects a monitor after each input. It reports each violation together with the earlier event
+//! that the violation conflicts with, such as the first of two victories in one epoch.
 //!
 //! * `round`: SAFE-1 to 5, one monitor's view of an election.
 //! * `leadership`: SAFE-6 and 7, leaders and their peons.
@@ -30,6 +30,7 @@ use crate::mon::{Addr, Branch, MonId, Monitor, Rank, RankSet, named};
 use crate::sim::{Event, EventId};
 
 named! {
+    /// A safety property that the simulator checks after every input to a monitor.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
     #[repr(u8)]
     pub enum Property by id {
@@ -53,7 +54,8 @@ named! {
         RankOrder => "SAFE-7",
         /// SAFE-8: a committed value was accepted by the whole quorum, and is never lost or changed.
         Committed => "SAFE-8",
-        /// SAFE-9: generated proposal numbers increase and end in the proposer's rank; accepted ones never decrease.
+        /// SAFE-9: new proposal numbers increase, and their last two digits are the proposer's rank. Accepted proposal
+        /// numbers never decrease.
         ProposalNumbers => "SAFE-9",
         /// SAFE-10: two quorums of the same monmap have a member in common.
         QuorumsMeet => "SAFE-10",
@@ -82,11 +84,12 @@ struct PreviousState {
     stored_epoch: u32,
     electing_me: bool,
     voters: RankSet,
-    /// The latest ack received from each monitor, indexed by `MonId`. Epoch 0 means none.
+    /// The epoch and event of the latest ack from each monitor, indexed by `MonId`. Epoch 0 means no ack yet.
     acks: Vec<ObservedEpoch>,
     leader_acked: Option<(Rank, EventId)>,
     /// The scores sent by the candidate that this monitor acked.
     leader_tracker: Option<ConnectionTracker>,
+    /// The last proposal number that the monitor generated, and the event that changed it.
     last_pn: (u64, Option<EventId>),
     accepted_pn: u64,
     rank: Option<Rank>,
@@ -94,6 +97,7 @@ struct PreviousState {
     reports: ScoreChecker,
 }
 
+/// Checks every [`Property`] as the simulation runs.
 #[derive(Clone, Debug, Default)]
 pub struct Checker {
     mons_by_addr: Vec<MonId>,
@@ -146,7 +150,8 @@ impl<'a> Observation<'a> {
         observation
     }
 
-    /// Returns the effects if `condition` holds, and otherwise an empty slice, to skip needless scans.
+    /// Returns all effects if `condition` is true, and otherwise none. Callers pass a flag such as `has_victory`, to
+    /// avoid searching for an effect that is known to be absent.
     const fn effects_if(&self, condition: bool) -> &'a [Effect] {
         if condition { self.effects } else { &[] }
     }
@@ -179,8 +184,10 @@ impl<'a> Observation<'a> {
     }
 }
 
-/// The number of recent rounds, victories, collects, quorums and versions to keep. A short history is enough: epochs
-/// only grow, and only a leader that was paused during a write can commit an older version again.
+/// The maximum length of each list of recent rounds, victories, active leaders, quorums or commits.
+///
+/// A short list is enough: epochs only grow, and only a leader that was paused during a write can commit an older
+/// version again.
 const MAX_RECENT_ENTRIES: usize = 16;
 
 fn push_bounded<T>(recent: &mut VecDeque<T>, entry: T) {
@@ -190,9 +197,11 @@ fn push_bounded<T>(recent: &mut VecDeque<T>, entry: T) {
     recent.push_back(entry);
 }
 
+/// Collects violations of safety properties.
 struct Reporter<'a>(&'a mut Vec<Broken>);
 
 impl Reporter<'_> {
+    /// Records a violation of `property` unless `is_satisfied` is true.
     fn ensure(&mut self, holds: bool, property: Property, against: Option<EventId>) {
         if !holds {
             self.0.push(Broken { property, against });
@@ -201,8 +210,7 @@ impl Reporter<'_> {
 }
 
 impl Checker {
-    /// Creates a checker. `owners` maps addresses to monitors, and `last_committed` is the highest Paxos version that a
-    /// majority has.
+    /// Creates a checker. `last_committed` is the highest Paxos version that a majority has.
     pub fn new(owners: &[MonId], last_committed: u64) -> Self {
         let monitor_count = owners.len();
         let previous = PreviousState { acks: vec![(0, None); monitor_count], ..PreviousState::default() };
@@ -271,13 +279,13 @@ impl Checker {
     }
 }
 
-/// Reports failed Ceph assertions, except those that a change of ranks explains.
+/// Reports failed Ceph assertions as violations, except those that can also fail in Ceph when ranks change.
 fn check_assertions(observation: &Observation<'_>, has_monmap_shrunk: bool, reporter: &mut Reporter<'_>) {
     for effect in observation.effects_if(observation.has_exited) {
         if let Effect::Abort(branch) = effect {
-            // As in Ceph, a monitor that missed a removal still uses its old rank. Acks for that rank go to its new
-            // holder, which also generates the same proposal numbers, and so mistakes promises made to the stale
-            // monitor for its own.
+            // These failures are expected after a removal, as in Ceph. A monitor that missed the removal keeps its old
+            // rank, which now belongs to another monitor. That monitor receives the acks meant for the stale one. It
+            // also generates the same proposal numbers, and so mistakes promises to the stale one for its own.
             let uses_stale_rank = matches!(branch, Branch::B5Epoch | Branch::HandleBegin2);
             let is_due_to_rank_change = *branch == Branch::C3 || has_monmap_shrunk && uses_stale_rank;
             reporter.ensure(is_due_to_rank_change, Property::Assertion, None);

@@ -34,7 +34,8 @@ pub(super) fn may_change_vote(observation: &Observation<'_>) -> bool {
     observation.event.message == Some(Kind::Propose) || observation.event.epoch != observation.event.epoch_before
 }
 
-/// Records an ack that the elector counted, with the epoch from the message rather than the monitor's.
+/// If the elector just accepted an ack, records the epoch in that message, which `check_acks` later compares with the
+/// election's epoch.
 fn record_ack(observation: &Observation<'_>, previous: &mut PreviousState) {
     let event = observation.event;
     if let (Some(Kind::Ack), Some(from)) = (event.message, event.peer)
@@ -58,7 +59,7 @@ fn check_parity(observation: &Observation<'_>, previous: &PreviousState, reporte
     let is_state_valid = match observation.monitor.state {
         _ if observation.has_exited => true,
         State::Leader | State::Peon => !is_odd_epoch,
-        // A monitor that is not participating can be in any epoch.
+        // Require an odd epoch only of participants. After `quorum exit`, a monitor can be in any epoch.
         State::Electing if observation.monitor.elector.participating() => is_odd_epoch,
         _ => true,
     };
@@ -99,7 +100,7 @@ fn check_acks(
     reporter: &mut Reporter<'_>,
 ) {
     let monitor = observation.monitor;
-    // Skip the monitor's own ack, which has its previous rank if a new monmap triggered the election.
+    // Skip the monitor's own vote. Match its previous rank too, in case a new monmap just changed its rank.
     let mut check_voters = |voters: RankSet, round_epoch: u32| {
         for voter in voters.iter().filter(|voter| ![monitor.rank, previous.rank].contains(&Some(*voter))) {
             let id = monitor.monmap.addr(voter).and_then(&mon_by_addr);
@@ -152,7 +153,7 @@ fn is_better_vote(
     match monitor.monmap.rules.strategy {
         Strategy::Classic => new_vote < old_vote,
         Strategy::Disallow => new_vote < old_vote && !monitor.monmap.disallowed_leaders().contains(new_vote),
-        // The old candidate must itself prefer the new one, according to the scores that it sent.
+        // The vote may move only if the old candidate's own scores rank the new candidate higher.
         Strategy::Connectivity => leader_tracker.is_some_and(|scores| {
             let total_score = |rank| scores.total(Some(rank)).0;
             let (new_score, old_score) = (total_score(new_vote), total_score(old_vote));

@@ -1,4 +1,4 @@
-//! Checks SAFE-11: the connection trackers of the modern elector.
+//! Checks SAFE-11: connection scores stay in range, and score reports are only replaced by newer ones.
 
 use super::{Observation, Reporter};
 use crate::mon::tracker::{ConnectionReport, ConnectionTracker, Real};
@@ -8,6 +8,7 @@ use crate::sim::{EventId, EventKind, Property};
 /// A report's epoch, and its version within that epoch.
 type ReportVersion = (u32, u64);
 
+/// Checks one monitor's connection tracker against its state at the previous check.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ScoreChecker {
     tracker_version: ReportVersion,
@@ -18,8 +19,10 @@ pub(super) struct ScoreChecker {
 }
 
 impl ScoreChecker {
-    /// Checks the monitor's connectivity scores. After a monitor is removed (`has_monmap_shrunk`), total scores have no
-    /// upper bound: as in Ceph, reports for ranks that no longer exist can keep circulating.
+    /// Checks the monitor's connectivity scores.
+    ///
+    /// Skips the upper bound on total scores if `has_monmap_shrunk`, because, as in Ceph, reports for removed ranks can
+    /// keep circulating and add to the total.
     pub(super) fn check(
         &mut self,
         observation: &Observation<'_>,
@@ -34,13 +37,15 @@ impl ScoreChecker {
         let mut is_rank_state_reset = observation.event.kind == EventKind::Boot;
         for step in observation.steps {
             match step.branch {
-                // Each peer contributes at most 1 to a total score.
+                // This branch computes a total score. Each peer contributes at most 1, so check it against
+                // `max_total_score`.
                 Branch::AScore => {
                     let total = step.values[1];
                     let is_valid = (0..=max_total).contains(&total) || total == Real::DISALLOWED.billionths();
                     reporter.ensure(is_valid, Property::Scores, None);
                 }
-                // These branches renumber ranks or clear per-rank state.
+                // These branches renumber ranks or clear per-rank state, so the recorded report versions no longer
+                // apply.
                 Branch::C2 | Branch::C3 | Branch::Dispatch6 | Branch::Reply2 => is_rank_state_reset = true,
                 _ => {}
             }
