@@ -5,7 +5,10 @@ use std::collections::BinaryHeap;
 
 use crate::mon::{MonId, Time, Timer};
 
-/// A scheduled task. An entry with a stale token has been canceled, and is skipped.
+/// A scheduled task.
+///
+/// Canceled tasks stay in the queue. A task is skipped if its `token` no longer matches the one stored with its
+/// message, timer or connection attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Due {
     Arrival {

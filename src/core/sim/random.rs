@@ -43,7 +43,7 @@ impl Chance {
         all_links(monitor_count).map(|(from, to)| Self::of_link(seed, purpose, from, to)).collect()
     }
 
-    /// Returns a uniformly distributed number below `n`, or 0 if `n` is 0.
+    /// Returns a uniformly distributed number below `bound`, or 0 if `bound` is 0.
     pub fn below(&mut self, n: u64) -> u64 {
         if n <= 1 {
             return 0;
@@ -80,7 +80,8 @@ const fn mix_bits(x: u64) -> u64 {
 mod tests {
     use super::*;
 
-    /// Pins the generator's output, because any change to it would change how shared runs replay.
+    /// Checks the generator's exact output, because any change would make saved and shared scenarios replay
+    /// differently.
     #[test]
     fn the_first_values_of_a_stream_are_pinned() {
         let mut rng = Chance::of_link(42, Purpose::Latency, MonId(0), MonId(1));

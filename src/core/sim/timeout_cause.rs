@@ -66,6 +66,7 @@ impl RecentLosses {
     }
 }
 
+/// Returns the peers from which `timer` is still awaiting a message, and the class of that message.
 fn awaited_peers(monitor: &Monitor, timer: Timer) -> (RankSet, MessageClass) {
     let peer_ranks = monitor.monmap.others(monitor.rank);
     let difference = |set: RankSet, excluded: RankSet| RankSet(set.0 & !excluded.0);
@@ -109,8 +110,8 @@ pub(super) fn explain(world: &World, mon: MonId, timer: Timer, armed: ArmedTimer
 /// Returns the clock change that made `timer` fire early, or that delayed the lease that the timer was waiting for.
 fn clock_jump_cause(world: &World, (mon, peer): (MonId, MonId), timer: Timer, armed: ArmedTimer) -> Option<EventId> {
     let own_jump = world.process(mon).jump.filter(|jump| jump.is_forward && jump.by > armed.armed_by);
-    // Look back to the leader's last renewal, because that lease may still have been in flight when the leader's clock
-    // jumped.
+    // Include jumps since the leader's last lease renewal. That lease may have been in flight when the clock jumped, in
+    // which case the jump precedes this timer.
     let since = world
         .armed_timer(peer, Timer::LeaseRenew)
         .map_or(armed.armed_by, |renewal| renewal.armed_by.min(armed.armed_by));

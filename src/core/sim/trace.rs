@@ -62,7 +62,7 @@ named! {
         PeerDown => "peer_down",
         /// The sender or receiver died while the message was in flight.
         EndDied => "end_died",
-        /// The session was dropped (a rank changed).
+        /// A monitor closed its sessions because its rank changed.
         SessionDropped => "session_dropped",
         Network => "network",
         Cut => "cut",
@@ -75,17 +75,18 @@ named! {
 /// The maximum number of branches stored in an event.
 pub const PATH_MAX: usize = 8;
 
-/// The number of branches packed into one word of the rolling hash. A second word is hashed only if an event has more
-/// branches.
+/// The number of branch ids that fit in one `u64` when an event is hashed. Any further branches go in a second `u64`.
 const BRANCHES_PER_WORD: usize = 4;
 
-/// An entry in the trace. To keep it small, branch values and full monitor states are recomputed on demand.
+/// An entry in the trace. To stay small, it omits the monitor's full state and the values behind its decisions, which
+/// are recomputed on demand.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
     pub id: EventId,
     /// The direct cause: the send event of a delivery, the event that armed a timer, or the input that produced a send.
     pub cause: Option<EventId>,
-    /// The event that explains a timeout or a loss, or that a violation contradicts.
+    /// A related earlier event: the fault behind a timeout or a lost message, or the event that a violation conflicts
+    /// with.
     pub missing: Option<EventId>,
     pub at: Time,
     pub kind: EventKind,
@@ -106,10 +107,13 @@ pub struct Event {
     /// Whether the monitor's Paxos is active after the event.
     pub active: bool,
     pub quorum: RankSet,
-    /// The distinct branches taken, in order of first occurrence.
+    /// The distinct decision branches that the monitor's handler took, in order of first occurrence.
     pub path: [Option<Branch>; PATH_MAX],
-    /// For [`EventKind::User`], the action's index in the script; for a violation, the property's discriminant; for a
-    /// time check, one bit for each monitor with clock skew.
+    /// A value whose meaning depends on `kind`:
+    ///
+    /// - [`EventKind::User`]: the action's index in the script.
+    /// - [`EventKind::Violation`]: the discriminant of the violated property.
+    /// - [`EventKind::Timecheck`]: a bit mask of the monitors with clock skew.
     pub index: u32,
 }
 
@@ -128,8 +132,8 @@ impl Event {
         RankSet(bits.into()).iter().map(|bit| MonId(bit.0))
     }
 
-    /// Returns whether the event is a mark, which is retained when its neighbors are evicted. Marks are rare, and can
-    /// explain much later events.
+    /// Returns whether this is a key event, which the trace keeps after discarding the events around it. Key events are
+    /// rare, and can explain much later events.
     pub const fn is_kept(&self) -> bool {
         matches!(
             self.kind,
@@ -181,18 +185,20 @@ fn pack_path(path: &[Option<Branch>]) -> u64 {
 /// 50,000 messages fits.
 pub const EVENTS_KEPT: usize = 3 << 16;
 
-/// The maximum number of marks (see [`Event::is_kept`]) in a trace. At the limit, the oldest state changes are evicted
-/// first. Actions are never evicted.
+/// The maximum number of key events (see [`Event::is_kept`]) in a trace. At the limit, the oldest state changes are
+/// evicted first. Actions are never evicted.
 pub const MARKS_KEPT: usize = 1 << 15;
 
-/// The retained events of a run: a contiguous window, plus the marks ([`Event::is_kept`]) of the whole run. The window
-/// ends at the latest event, unless a seek went back beyond its start.
+/// The stored events of a run: a window of consecutive events, plus the key events ([`Event::is_kept`]) of the whole
+/// run.
+///
+/// The window normally ends at the latest event. Seeking to before its start moves it back.
 #[derive(Clone, Debug, Default)]
 pub struct Trace {
-    /// The number of events before the window.
+    /// The number of events that occurred before the first one in `events`.
     pub(crate) window_offset: u32,
     events: Vec<Event>,
-    /// The marks of the whole run in order, including those inside the window.
+    /// The key events ([`Event::is_kept`]) of the whole run in order, including those inside the window.
     pub(crate) marks: Vec<Event>,
     /// The highest event id recorded and not truncated, or 0 if there is none.
     pub(crate) last_id: u32,
@@ -205,7 +211,8 @@ impl Trace {
         Self { is_disabled: true, ..Self::default() }
     }
 
-    /// Appends an event. Replayed events in or before the window are ignored, and a gap in ids starts a new window.
+    /// Appends an event. Ignores an event whose id is at or before the end of the window, as happens during a replay.
+    /// If ids were skipped, discards the window and starts a new one.
     pub fn record(&mut self, event: Event) {
         let (id, last_window_id) = (event.id.get(), self.window_offset + self.events.len() as u32);
         if self.is_disabled || id <= last_window_id {
@@ -246,8 +253,8 @@ impl Trace {
         self.marks.push(event);
     }
 
-    /// Evicts marks from the older half of the list, keeping each monitor's last state change in that half if there is
-    /// room.
+    /// Removes old state changes from the first half of `marks`, except each monitor's last. If that frees too little
+    /// room, removes everything but actions from that half.
     fn evict_marks(&mut self) {
         let cutoff = self.marks[MARKS_KEPT / 2].id;
         let mut last_state_changes = [None; MONITORS_MAX];
@@ -264,6 +271,7 @@ impl Trace {
         }
     }
 
+    /// Empties the window, so that it next starts with the event after `last_id`.
     pub fn begin_after(&mut self, last_id: u32) {
         self.events.clear();
         self.window_offset = last_id;
@@ -283,7 +291,7 @@ impl Trace {
         &self.events
     }
 
-    /// Returns the events in the window with ids greater than `after`, up to and including `until`.
+    /// Returns the events in the window with ids greater than `after_id`, up to and including `last_id`.
     pub fn between(&self, after: u32, until: u32) -> &[Event] {
         let index_after = |event_id: u32| self.events.len().min(event_id.saturating_sub(self.window_offset) as usize);
         let end_index = index_after(until);

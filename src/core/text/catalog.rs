@@ -1,4 +1,4 @@
-//! The catalog format: one `id = text` per line.
+//! Parses translation catalogs, which have one `id = text` entry per line.
 
 use std::collections::BTreeMap;
 
@@ -19,7 +19,8 @@ pub fn parse_catalog(source: &str) -> impl Iterator<Item = Result<(&str, &str), 
     })
 }
 
-/// Builds a catalog. Malformed and empty entries, which the tests report, are skipped and fall back to English.
+/// Builds a catalog from the contents of its files. Skips malformed and empty entries, so those phrases fall back to
+/// English. The tests report such entries.
 pub(super) fn load(sources: &[&'static str]) -> Catalog {
     sources.iter().flat_map(|source| parse_catalog(source)).flatten().filter(|(_, text)| !text.is_empty()).collect()
 }

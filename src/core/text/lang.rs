@@ -18,17 +18,18 @@ macro_rules! catalogs {
     };
 }
 
-// The English catalog holds only the branch texts. All other English text is defined in the Rust source.
+// Only the descriptions of decision branches need an English catalog. All other English text is in the Rust source.
 static EN: LazyLock<Catalog> = LazyLock::new(|| catalog::load(catalogs!("en": branches)));
 static ZH: OnceLock<Catalog> = OnceLock::new();
 
-/// Loads the built-in translations. With the `fetch-catalogs` feature, only binaries that call this contain them.
+/// Loads the translations that are compiled into the binary. With the `fetch-catalogs` feature, they are left out of
+/// any binary that never calls this function.
 pub fn install_embedded_catalogs() {
     ZH.get_or_init(|| catalog::load(catalogs!("zh")));
 }
 
-/// Loads the catalog for `lang` from `source`, unless it is already loaded. Returns whether the language is now
-/// available.
+/// Loads the catalog for `lang` from the text that `read_source` returns, unless it is already loaded. Returns whether
+/// the language is now available.
 pub fn install_catalog(lang: Lang, source: impl FnOnce() -> Option<String>) -> bool {
     if lang == Lang::Zh
         && lang.catalog().is_none()

@@ -11,9 +11,12 @@
 //! assert_eq!(message.text(Lang::Zh), "3 行");
 //! ```
 
-/// Defines a table of phrases. Phrases before `@internal` are released as constants of [`Phrase`]. New phrases follow
-/// `@internal` and become constants of [`Strings`], so that they can be renamed or removed later. A released phrase
-/// that is unused outside `compat` is marked `#[deprecated]`.
+/// Defines a table of phrases.
+///
+/// Phrases before `@internal` become constants of [`Phrase`], and are part of the public API. If only `compat` uses
+/// one, it is marked `#[deprecated]`.
+///
+/// Add new phrases after `@internal`. They become constants of [`Strings`], which can be renamed or removed later.
 macro_rules! phrases {
     ($($(#[$attr:meta])* $name:ident = $text:literal,)* $(@internal $($new:ident = $new_text:literal,)*)?) => {
         phrases!(@define Phrase: $($(#[$attr])* $name = $text,)*);
@@ -79,8 +82,8 @@ pub(crate) use template::{Piece, parse_template};
 #[allow(deprecated, reason = "released paths")]
 pub use crate::compat::text::{TABLES, translation};
 
-/// All phrases, by the name of their source file and catalog. Add new tables at the end: `TABLES`
-/// exposes the first ten.
+/// Every phrase table, with the name that its source file and translation file share. Add new tables at the end,
+/// because the public `TABLES` constant exposes the first ten.
 pub(crate) const PHRASES: &[(&str, &[Phrase])] = &[
     ("page", page::ALL),
     ("run", run::ALL),

@@ -2,17 +2,20 @@
 
 use super::{Lang, Phrase};
 
-/// A message: a phrase with its arguments. Errors and findings can store one, as it has no language until rendered.
+/// A translatable message: a phrase and the values of its placeholders. The language is chosen only when it is
+/// rendered.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Said {
     phrase: Phrase,
     values: Vec<(&'static str, Arg)>,
 }
 
+/// The value of a placeholder.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Arg {
     /// Text that is the same in every language, such as a number, a name or a keyword.
     Text(String),
+    /// A nested message, which is rendered in the same language.
     Said(Said),
 }
 
@@ -23,7 +26,7 @@ impl Said {
         self
     }
 
-    /// Renders plain text. Style marks and placeholders without a value are left out.
+    /// Renders the message as plain text, omitting style tags and placeholders that have no value.
     pub fn text(&self, lang: Lang) -> String {
         let mut text = String::new();
         self.render(lang, &mut |piece| {
@@ -50,7 +53,8 @@ impl Said {
         self.values.iter().find_map(|(key, value)| (*key == name).then_some(value))
     }
 
-    /// Emits the text with its values substituted. Style marks and unbound placeholders are emitted as `Piece::Name`.
+    /// Passes the rendered message to `emit`, one piece at a time. Style tags and placeholders that have no value are
+    /// passed as `TemplatePiece::Placeholder`.
     pub(crate) fn render(&self, lang: Lang, emit: &mut dyn FnMut(Piece<'_>)) {
         self.substitute(lang.template(self.phrase), lang, emit);
     }
@@ -100,6 +104,7 @@ pub fn decimal(n: u64) -> String {
     n.to_string()
 }
 
+/// A part of a template: literal text, or the name between a pair of braces.
 pub(crate) enum Piece<'a> {
     Text(&'a str),
     Name(&'a str),

@@ -1,4 +1,4 @@
-//! Describes actions in words.
+//! Formats faults and operator commands as translated text, such as "you killed mon.a".
 
 use super::stage::scene::{DeedScene, Scene};
 use super::wording::template::push_fixed;
@@ -92,7 +92,7 @@ pub fn loss_words(share: Share, lang: Lang) -> String {
     Phrase::Percent.with("n", &percent).text(lang)
 }
 
-/// Formats `n / unit` with up to three decimals and no trailing zeros.
+/// Formats `value / unit` with up to three decimals and no trailing zeros.
 fn format_in_units(n: u64, unit: u64) -> String {
     let mut out = String::new();
     push_fixed(&mut out, n * 1_000 / unit, 3);

@@ -14,7 +14,8 @@ use crate::player::Player;
 use crate::scenario::{By, StateName};
 use crate::sim::{Event, EventKind};
 
-/// The duration after which an outage gets its own announcement. A cluster that can recover unaided does so sooner.
+/// The duration after which an ongoing outage is announced as long. Chosen to exceed the time that a cluster takes to
+/// recover on its own.
 const LONG_OUTAGE_THRESHOLD: Span = Span::from_secs(30);
 
 /// The state of the cluster, at the level of detail that is announced.
@@ -150,7 +151,7 @@ impl Aloud {
     }
 }
 
-/// Returns the verdict as sentences: `mon.b leads in epoch 6. Quorum b c d e. mon.a is out of quorum.`
+/// Describes the leader and quorum: `mon.b leads in epoch 6. Quorum b c d e. mon.a is out of quorum.`
 fn describe_leadership(scene: &Scene, now: Time, lang: Lang) -> String {
     let verdict = verdict(scene, now, lang);
     let to_sentence = |line: &Line| {
@@ -164,7 +165,8 @@ fn describe_leadership(scene: &Scene, now: Time, lang: Lang) -> String {
     [to_sentence(&verdict.headline), to_sentence(&verdict.line)].join(" ").trim_end().to_owned()
 }
 
-/// Returns `An election begins, called by mon.b, epoch 5.`, or `None` if there is no candidate yet.
+/// Describes a new election, as in `An election begins, called by mon.b, epoch 5.` Returns `None` if there is no
+/// candidate yet.
 fn describe_election_start(scene: &Scene, lang: Lang) -> Option<String> {
     let is_candidate = |monitor: &&MonScene| {
         monitor.state == Some(StateName::Electing) && monitor.electing_me && monitor.participating

@@ -1,8 +1,8 @@
 //! Connection setup between messengers, including the rules that slow down reconnection after a restart.
 //!
-//! Each process has a sequence number that starts at 1 and increases with every attempt that it makes or accepts. Each
-//! endpoint remembers the peer's number from their last connection, and rejects lower ones as stale. A restarted
-//! process is therefore refused until its retries have raised its number far enough.
+//! Each process has a sequence number that starts at 1 and increases with every connection attempt that it makes or
+//! accepts. Its peers remember the number from the last connection, and reject lower ones as stale. A restarted process
+//! counts from 1 again, so it is refused until its retries have raised its number far enough.
 //!
 //! If two processes with no earlier session connect to each other at once, the lower address wins and the other waits.
 //!
@@ -22,10 +22,11 @@ const CONNECT_TIMEOUT: Span = Span::from_secs(1);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum ConnectOutcome {
+    /// A cut link silently drops the packets.
     Lost,
     /// The peer is down, the network resets the connection, or the sequence number is stale.
     Refused,
-    /// The peer is connecting at the same time, and wins the race.
+    /// The peer is connecting at the same time and has the lower address, so this endpoint must wait.
     Wait,
     Accepted,
 }
@@ -55,6 +56,7 @@ impl Wire {
         queue.push(attempt_at, Due::Call { from, to, token });
     }
 
+    /// Returns whether the connection attempt `token` is still pending, and is not blocked by a paused process.
     pub fn is_called(&self, from: MonId, to: MonId, token: u32) -> bool {
         let attempt = self.messenger.endpoints[self.link_index(from, to)].attempt;
         attempt.is_some_and(|attempt| attempt.token == token && !attempt.is_blocked)
@@ -81,7 +83,7 @@ impl Wire {
                     let initiator = &mut self.messenger.hosts[from.index()];
                     initiator.seq += 1;
                     let seq = Some(initiator.seq);
-                    // A half-open endpoint now learns that the old peer process has ended.
+                    // Reaching the new peer process reveals that the old one ended, so stop retransmitting to it.
                     let endpoint = &mut self.messenger.endpoints[link];
                     endpoint.is_half_open = false;
                     endpoint.retries = None;
@@ -101,7 +103,8 @@ impl Wire {
         }
     }
 
-    /// Returns the outcome of a connection attempt, or of its first packet if `seq` is `None`.
+    /// Returns the outcome of a connection attempt. If `seq` is `None`, the handshake has not started, so this only
+    /// checks whether the peer is reachable.
     fn connect_outcome(&self, from: MonId, to: MonId, seq: Option<u32>) -> ConnectOutcome {
         let (link, reverse) = (self.link_index(from, to), self.link_index(to, from));
         let cuts = [link, reverse].map(|link| self.is_cut(link).then_some(self.links[link].how));
@@ -166,7 +169,7 @@ impl Wire {
         }
     }
 
-    /// Clears the retransmission state of an open session's endpoints once their `resumes_at` time has passed.
+    /// Clears the retransmission state of each endpoint between `a` and `b` whose delivery has resumed by `now`.
     pub(super) fn clear_finished_retries(&mut self, now: Time, a: MonId, b: MonId) {
         if self.session_state(a, b) == SessionState::Broken {
             return;
@@ -179,6 +182,7 @@ impl Wire {
         }
     }
 
+    /// Returns a random duration for a handshake, including the timeouts for any lost packets.
     fn sample_handshake_time(&mut self, from: MonId, to: MonId) -> Span {
         let links = [self.link_index(from, to), self.link_index(to, from)];
         let latencies = [self.latency_of(from, to), self.latency_of(to, from)];

@@ -23,9 +23,10 @@ pub(super) enum SessionState {
     Open,
 }
 
+/// One monitor's side of its session with a peer.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Endpoint {
-    /// The incarnation of the peer process in this session, or 0 if there is no session.
+    /// Identifies the peer process of this session by its start count, or is 0 if there is no session.
     pub(super) peer_incarnation: u32,
     /// The peer's sequence number for this connection. Attempts with a lower number are refused.
     pub(super) peer_seq: u32,
@@ -36,7 +37,7 @@ pub(super) struct Endpoint {
     pub(super) retries: Option<RetrySchedule>,
     /// The time of the first successful retransmission, once known.
     pub(super) resumes_at: Option<Time>,
-    /// If only acknowledgments are being lost, the time until which outgoing messages still arrive.
+    /// The time at which outgoing messages stop arriving. Set only if the link loses acknowledgments but not data.
     stalls_at: Option<Time>,
     /// Whether the peer process ended without this endpoint being notified.
     pub(super) is_half_open: bool,
@@ -45,9 +46,11 @@ pub(super) struct Endpoint {
 /// An endpoint's pending connection attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct ConnectAttempt {
+    /// The time at which the attempt starts or, once `seq` is set, at which the reply arrives.
     pub(super) at: Time,
+    /// Identifies this attempt's queue entry, so that entries for earlier attempts can be ignored.
     pub(super) token: u32,
-    /// The sequence number, once the handshake has started. `at` is then the time of the reply.
+    /// The initiator's sequence number, or `None` before the handshake starts.
     pub(super) seq: Option<u32>,
     /// Whether the attempt is due, but waiting for a paused process to resume.
     pub(super) is_blocked: bool,
@@ -71,10 +74,11 @@ pub(super) struct Messenger {
     /// The sender's endpoint of each link.
     pub(super) endpoints: Vec<Endpoint>,
     pub(super) rngs: Vec<Chance>,
-    /// The state of each session, at the index of the link from the lower `MonId` to the higher.
+    /// The state of each session, by link index. Of a pair's two links, only the one from the lower `MonId` is used.
     pub(super) states: Vec<SessionState>,
 }
 
+/// Whether a link is delivering messages, retransmitting or disconnected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkState {
     Passes,
@@ -103,6 +107,7 @@ impl Messenger {
 }
 
 impl Endpoint {
+    /// Cancels any connection attempt and retransmission, but keeps the peer's identity and the backoff.
     pub(super) fn clear_pending(&mut self) {
         *self = Self {
             peer_incarnation: self.peer_incarnation,
@@ -175,7 +180,8 @@ impl Wire {
             self.ensure_connecting(now, from, to, queue);
             let (peer_incarnation, host) =
                 (self.messenger.endpoints[forward].peer_incarnation, self.messenger.hosts[to.index()]);
-            // Messages in a session with an ended process are lost. Without a session, they are queued.
+            // Drop the message if its session belongs to a peer process that has ended. Otherwise, hold it until a
+            // connection opens.
             if peer_incarnation > 0 && !host.up {
                 return Some((Loss::PeerDown, None));
             }
@@ -202,7 +208,7 @@ impl Wire {
         None
     }
 
-    /// Transmits a message at `at`, or later if random packet loss forces retransmissions.
+    /// Transmits a message at `departs_at`, or later if random packet loss forces retransmissions.
     fn transmit_with_retries(&mut self, at: Time, slot: u32, queue: &mut Queue) {
         let Some(flight) = &self.flights[slot as usize] else {
             return;
@@ -226,7 +232,8 @@ impl Wire {
         self.transmit(at, slot, queue);
     }
 
-    /// Updates a session after its link is cut: a reset breaks it, and a silent drop stalls it.
+    /// Updates a session after its link is cut. `How::Reset` closes the connection; `How::Drop` leaves it open but
+    /// retransmitting.
     pub(super) fn cut_sessions(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
         self.clear_finished_retries(now, from, to);
         if self.session_state(from, to) != SessionState::Open {
@@ -278,7 +285,8 @@ impl Wire {
         for (link_index, opposite_index) in [(forward, reverse), (reverse, forward)] {
             let peer_resumes_at = self.messenger.endpoints[opposite_index].resumes_at;
             let endpoint = &mut self.messenger.endpoints[link_index];
-            // The peer's retransmission also acknowledges the data that it has received.
+            // If only acknowledgments were lost, resume as soon as either side retransmits, because the peer's packet
+            // carries the missing acknowledgment.
             if endpoint.stalls_at.is_some()
                 && let (Some(resumes_at), Some(peer_resumes_at)) = (endpoint.resumes_at, peer_resumes_at)
             {
@@ -347,7 +355,8 @@ impl Wire {
                 let at = endpoint.resumes_at.or_else(|| next_retry(&mut endpoint));
                 at.map_or(LinkState::Passes, |at| LinkState::Retries { at })
             }
-            // A half-open endpoint is still retransmitting its last packet.
+            // The sender does not know that its peer has ended, so report it as retransmitting rather than
+            // disconnected.
             SessionState::Broken if endpoint.is_half_open => {
                 next_retry(&mut endpoint).map_or(LinkState::Passes, |at| LinkState::Retries { at })
             }

@@ -1,4 +1,4 @@
-//! Links, cuts and messages in flight, under each session model.
+//! The simulated network: links between monitors, their faults, and the messages in flight.
 //!
 //! Lossless sessions are ordered, and lose nothing while both ends are up. A cut holds messages, and healing it
 //! releases them in order. When a process dies, its messages in flight are lost; after a clean close, those that it has
@@ -29,7 +29,7 @@ pub use messenger::LinkState;
 pub use settings::{How, Network, Session, Share};
 pub use tamper::Order;
 
-/// The [`Flight::progress`] of a message that has arrived.
+/// The full length of a link in the units of [`Flight::progress`], which reaches this value on arrival.
 pub const WAY: u16 = 1_000;
 
 /// A message in flight.
@@ -41,14 +41,16 @@ pub struct Flight {
     pub ordinal: u32,
     pub message: Message,
     pub sent: Time,
-    /// The departure time, reset when a held message is released. Can be in the future, pending a retransmission.
+    /// The time at which the message leaves the sender, or moves again after a cut link held it. Can be in the future
+    /// while a retransmission is pending.
     pub left: Time,
     /// The distance already traveled at departure, in thousandths of the link. Zero unless a cut held the message.
     pub from_way: u16,
-    /// The arrival time, or `None` while the message is held.
+    /// The arrival time, or `None` while the message is waiting for a cut link or broken connection to recover.
     pub due: Option<Time>,
     /// The extra delay from `delay` actions, applied when the held message is released.
     delay: Span,
+    /// Identifies the queue entry for the arrival, so that outdated entries can be ignored.
     token: u32,
 }
 
@@ -63,7 +65,7 @@ impl Flight {
             return WAY;
         }
         let remaining = u64::from(WAY - self.from_way);
-        // `elapsed < duration`, so the sum stays within `WAY`.
+        // The cast cannot overflow, because `elapsed_us < duration_us` keeps the sum below `WAY`.
         self.from_way + (remaining * elapsed / duration) as u16
     }
 
@@ -74,8 +76,10 @@ impl Flight {
     }
 }
 
-/// The number of messages in flight above which a link drops its oldest held message for each new one. This bounds
-/// memory during a permanent cut. The largest cluster stays below the limit for half an hour of simulated time.
+/// The limit on messages in flight, which bounds memory while a link stays cut. Above it, a link drops its oldest held
+/// message for each new one.
+///
+/// The largest cluster stays below the limit for half an hour of simulated time.
 pub const HELD_MAX: usize = 1 << 12;
 
 /// The number of held messages that a link keeps regardless of [`HELD_MAX`].
@@ -94,8 +98,10 @@ pub enum End {
     Dropped,
 }
 
+/// One direction of the network path between two monitors.
 #[derive(Clone, Debug, Default)]
 pub struct Link {
+    /// The event that cut this link, or `None` if it is not cut.
     pub cut_by: Option<EventId>,
     pub how: How,
     /// The previous cut, and the time at which delivery resumed after it.
@@ -107,7 +113,7 @@ pub struct Link {
     pub loss_by: Option<EventId>,
     /// A bit mask of the message kinds to drop, and the action that set it.
     pub filter: Option<(u32, EventId)>,
-    /// The slots of the held messages, oldest first.
+    /// The messages waiting for the link to recover, oldest first, as indices into `Wire::flights`.
     held: VecDeque<u32>,
     /// The arrival time of the last message sent, used to keep messages in order.
     last_due: Time,
@@ -127,10 +133,11 @@ pub struct Wire {
     links: Vec<Link>,
     /// The random number generator for each link's latencies.
     rngs: Vec<Chance>,
+    /// The messages in flight. An index into this list is called a slot; `None` marks a free slot.
     flights: Vec<Option<Flight>>,
     free_slots: Vec<u32>,
-    /// The sorted slots of messages that are not held. This index avoids scanning the thousands of messages that a cut
-    /// can hold.
+    /// The sorted indices into `flights` of the messages that have an arrival time. This avoids scanning the thousands
+    /// of messages that can be waiting on a cut link.
     scheduled_slots: Vec<u32>,
     flight_counts_by_kind: [u32; Kind::COUNT],
     next_token: u32,
@@ -140,7 +147,7 @@ pub struct Wire {
     /// The state of the lossy session model. Empty under other models.
     lossy: LossyModel,
     messenger: Messenger,
-    /// Actions on messages that have not been sent yet.
+    /// Requests to drop, delay, duplicate or deliver messages that have not been sent yet.
     pending_orders: Vec<Order>,
 }
 
@@ -195,6 +202,7 @@ impl Wire {
         self.flights.len() - self.free_slots.len()
     }
 
+    /// Returns the approximate memory use in bytes.
     pub const fn weight(&self) -> usize {
         let endpoint_bytes = self.messenger.endpoints.len() * size_of::<(messenger::Endpoint, Chance)>();
         self.links.len() * size_of::<(Link, Chance)>() + self.flights.len() * size_of::<Flight>() + endpoint_bytes
@@ -205,6 +213,7 @@ impl Wire {
         self.flights.iter().flatten()
     }
 
+    /// Returns the messages that have an arrival time, and so are not waiting on a cut link.
     pub fn flying(&self) -> impl Iterator<Item = &Flight> {
         self.scheduled_slots.iter().filter_map(|slot| self.flights[*slot as usize].as_ref())
     }
@@ -223,7 +232,8 @@ impl Wire {
         self.flights().find(|flight| flight.has_address(Address { kind, from, to, ordinal }))
     }
 
-    /// Schedules or holds a message. Returns the reason if it is lost immediately.
+    /// Sends a message: schedules its arrival, or queues it until the link recovers. Returns the reason if the message
+    /// is lost immediately.
     pub fn send(&mut self, now: Time, sent_by: EventId, to: MonId, message: Message, queue: &mut Queue) -> LostAtOnce {
         let link_index = self.link_index(message.from, to);
         let kind = message.body.kind();
@@ -286,7 +296,7 @@ impl Wire {
         slot
     }
 
-    /// Samples a latency and schedules the arrival of a message that departs at `at`.
+    /// Samples a latency, and schedules the arrival of the message in `slot`.
     fn transmit(&mut self, at: Time, slot: u32, queue: &mut Queue) {
         let default_latency = self.latency;
         let Some(flight) = self.flights[slot as usize].as_mut() else {
@@ -297,7 +307,7 @@ impl Wire {
         let (min, max) = link.latency.unwrap_or(default_latency);
         let mut due = at + self.rngs[index].span(min, max) + flight.delay;
         if self.session == Session::Lossy {
-            // Time must advance, even with zero latency.
+            // Add at least 1 µs, so that simulated time advances even with zero latency.
             due = due.max(at + Span(1));
         } else {
             due = due.max(link.last_due + Span(1));
@@ -349,8 +359,8 @@ impl Wire {
         flight
     }
 
-    /// Cuts one direction of a link and holds its messages. In the lossy model, they are instead removed and returned,
-    /// oldest first.
+    /// Cuts one direction of a link, and returns the messages that are lost, oldest first. Only the lossy model loses
+    /// any; the other models hold them until the link is healed.
     pub fn cut(&mut self, now: Time, (from, to): Ends, how: How, cause: EventId, queue: &mut Queue) -> Vec<Flight> {
         let link_index = self.link_index(from, to);
         let existing_cut = self.links[link_index].cut_by;
@@ -367,7 +377,7 @@ impl Wire {
         Vec::new()
     }
 
-    /// Holds the messages on a link that match `predicate`, preserving the send order.
+    /// Suspends delivery of a link's messages that match `predicate`, and queues them in the order they were sent.
     fn hold_matching(&mut self, now: Time, from: MonId, to: MonId, predicate: &dyn Fn(&Flight) -> bool) {
         let (mut held, mut last_due) = (VecDeque::new(), now);
         for slot in self.slots_between(from, to) {
@@ -375,7 +385,8 @@ impl Wire {
                 continue;
             };
             match flight.due {
-                // A message that is only waiting for a paused receiver has already arrived.
+                // Hold only messages that are still traveling. An overdue one has arrived, and is waiting for a paused
+                // receiver.
                 Some(due) if due > now && predicate(flight) => {
                     flight.from_way = flight.progress(now);
                     flight.due = None;
@@ -414,7 +425,7 @@ impl Wire {
         self.links[link_index].last_cut = Some((cause, resumes_at));
     }
 
-    /// Transmits a link's held messages in order, departing at `at`.
+    /// Transmits a link's held messages in order, starting at `departs_at`.
     fn release_held(&mut self, at: Time, from: MonId, to: MonId, queue: &mut Queue) {
         for slot in std::mem::take(&mut self.link_mut(from, to).held) {
             self.transmit(at, slot, queue);
@@ -462,8 +473,7 @@ impl Wire {
             let (outgoing, incoming) = (self.link_index(mon, peer), self.link_index(peer, mon));
             self.links[outgoing].held.clear();
             self.links[incoming].held.clear();
-            // Reset the ordering constraint on links whose messages are lost: a new session's messages only have to
-            // follow those that survive.
+            // Reset `last_arrival_time` on links whose messages are lost, so that new messages don't wait behind them.
             self.links[incoming].last_due = Time::ZERO;
             if matches!(end, End::Broken | End::Silent) {
                 self.links[outgoing].last_due = Time::ZERO;

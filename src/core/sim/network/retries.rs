@@ -11,7 +11,7 @@ pub(super) const MAX_BACKOFF: Span = BACKOFF_RANGE.1;
 /// The kernel's minimum and maximum retransmission timeouts.
 const RTO_RANGE: (Span, Span) = (Span::from_ms(200), Span::from_secs(120));
 
-/// The range of a connection's average acknowledgment delay, in addition to the round-trip time.
+/// The minimum and maximum time that a receiver takes to acknowledge a packet on average, excluding network latency.
 const ACK_DELAY_RANGE: (Span, Span) = (Span::from_ms(6), Span::from_ms(18));
 
 /// The number of retransmissions after which the kernel closes the connection and the messenger reconnects.
@@ -20,7 +20,7 @@ const MAX_RETRANSMISSIONS: u8 = 15;
 /// The finest resolution of the kernel's timer wheel.
 const KERNEL_TICK: Span = Span::from_ms(4);
 
-/// Returns the reconnect delay that follows `previous`.
+/// Returns the next reconnect delay: twice `previous_delay`, within `BACKOFF_RANGE`.
 pub(super) fn next_backoff(previous: Span) -> Span {
     Span(previous.0 * 2).clamp(BACKOFF_RANGE.0, BACKOFF_RANGE.1)
 }
@@ -68,13 +68,15 @@ pub(super) fn sample_retransmit_timeout(latency: (Span, Span), rng: &mut Chance)
     RTO_RANGE.0 + min + max + rng.span(ACK_DELAY_RANGE.0, ACK_DELAY_RANGE.1)
 }
 
-/// Estimates the packet latency range from the message latency range, which also includes delays in monitor threads.
+/// Estimates a packet's latency range as the lowest quarter of a message's. The rest of a message's latency is
+/// attributed to delays in the monitor's threads.
 pub(super) fn packet_latency((min, max): (Span, Span)) -> (Span, Span) {
     (min, min + Span((max - min).0 / 4))
 }
 
-/// Rounds a deadline up as the kernel's timer wheel does, by up to an eighth of `delay`. All hosts share one wheel, so
-/// their retries coincide, like those of real monitors on a single host.
+/// Rounds a deadline up as the Linux kernel's timer wheel does, by up to an eighth of `delay`.
+///
+/// The rounding is the same for all monitors, so their retries coincide, like those of real monitors on one host.
 fn round_to_timer_wheel(deadline: Time, delay: Span) -> Time {
     const SLOTS_PER_LEVEL: u64 = 63;
     let mut tick = KERNEL_TICK;

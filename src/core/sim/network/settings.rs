@@ -2,6 +2,7 @@
 
 use crate::mon::{Span, named};
 
+/// The latency, loss rate and delivery guarantees of the simulated network.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Network {
     /// The minimum and maximum message latency, inclusive.

@@ -13,21 +13,23 @@ pub struct Order {
 }
 
 impl Wire {
-    /// Tampers with a message, and returns it if it is dropped. The order is deferred if the message has not been sent
-    /// yet, and ignored if it is no longer in flight.
+    /// Drops, delays, duplicates or delivers a message, and returns the message if it is dropped.
+    ///
+    /// A request for a message that has not been sent yet is saved until it is. A request for a message that is no
+    /// longer in flight is ignored.
     pub fn meddle(&mut self, now: Time, order: Order, queue: &mut Queue) -> Option<Flight> {
         let address = order.message;
         if address.ordinal > self.link(address.from, address.to).sent_counts[address.kind as usize] {
             self.pending_orders.push(order);
             return None;
         }
-        // A message that is only waiting for a paused receiver has already arrived.
+        // Exclude overdue messages: they have arrived, and are only waiting for a paused receiver.
         let is_in_flight = |flight: &Flight| flight.due.is_none_or(|due| due > now);
         let slots = self.slots_in_send_order(&|flight| flight.has_address(address) && is_in_flight(flight));
         self.apply_action(now, *slots.first()?, order.deed, queue)
     }
 
-    /// Applies the deferred orders for a message that was just sent, unless `loss` shows that the message is already
+    /// Applies the saved tamper requests for the message that was just sent, unless `loss` shows that it is already
     /// lost. Returns the reason for the loss, if any.
     pub(super) fn apply_pending_orders(
         &mut self,
@@ -110,7 +112,8 @@ impl Wire {
         self.slots_between(from, to)
     }
 
-    /// Postpones a message until `due`. In an ordered session, later messages stay behind it.
+    /// Postpones a message until `arrives_at`. In an ordered session, also postpones later messages to keep their
+    /// order.
     fn postpone(&mut self, slot: u32, due: Time, queue: &mut Queue) {
         self.schedule(slot, due, queue);
         if self.session == Session::Lossy {

@@ -7,31 +7,31 @@ use super::start::FSID;
 use crate::mon::{Kind, MonId, Monitor, RankSet, Span, State, Time};
 use crate::sim::World;
 
-/// The time after an election, plus one round trip, during which a late message from that election can end the new
-/// quorum.
+/// How long after an election a late message from it can still end the new quorum. Callers add one network round trip.
 const ELECTION_RACE_WINDOW: Span = Span::from_secs(1);
 
 /// The maximum number of times that startup may re-elect the same quorum. Further repeats are treated as an election
 /// storm.
 const MAX_STARTUP_REPEATS: u8 = 3;
 
-/// Statistics for the period up to the first quorum with a committed monmap.
+/// Statistics for the cluster's startup, which lasts until the first quorum with a committed monmap.
 ///
-/// Until an action occurs, the period extends to later elections that only add monitors or restore a quorum that a race
-/// ended.
+/// A later election extends the startup if it enlarges the quorum, or restores a quorum that a late election message
+/// ended. Any action after the first quorum ends the startup for good.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Startup {
     pub end: Time,
     pub victory_count: u32,
     pub blocked_time: Span,
     quorum: RankSet,
-    /// Whether `quorum` ended so soon after its election that a late election message explains the end.
+    /// Whether `quorum` ended within `ELECTION_RACE_WINDOW` of forming, probably because of a late election message.
     was_quorum_brief: bool,
     repeat_count: u8,
     /// Whether later elections can no longer be part of the startup.
     is_final: bool,
 }
 
+/// The longest and total durations of one kind of outage, such as having no leader.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Outages {
     pub(super) ongoing_since: Option<Time>,
@@ -42,7 +42,7 @@ pub(crate) struct Outages {
     finished_total: Span,
 }
 
-/// A run starts in an outage.
+/// Starts with an ongoing outage, because there is no leader at time zero.
 impl Default for Outages {
     fn default() -> Self {
         Self {
@@ -95,6 +95,7 @@ impl World {
         self.update_serving_leader();
     }
 
+    /// Recomputes which leader, if any, can reach its whole quorum and so can update maps.
     pub(in crate::sim) fn update_serving_leader(&mut self) {
         let is_serving = |monitor: &&Monitor| self.is_established_leader(monitor) && self.can_reach_quorum(monitor);
         let was_serving = self.serving_leader.is_some();
@@ -150,6 +151,7 @@ impl World {
         peon_ranks.map(|rank| Some(self.monitor(self.owner(leader.monmap.addr(rank)?)?)))
     }
 
+    /// Returns whether `leader` leads a large enough quorum of this cluster, and all its peons still follow it.
     fn is_established_leader(&self, leader: &Monitor) -> bool {
         let is_following = |peon: &Monitor| {
             peon.state == State::Peon && peon.leader == leader.rank && peon.elector.epoch() == leader.elector.epoch()

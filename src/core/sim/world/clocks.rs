@@ -28,6 +28,7 @@ pub struct Jump {
     pub is_forward: bool,
 }
 
+/// A leader's next comparison of its peons' clocks with its own.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Timecheck {
     token: u32,
@@ -52,7 +53,8 @@ impl World {
         self.monitor(mon).lease_end()
     }
 
-    /// The monitors that `MON_CLOCK_SKEW` currently names, by rank. Only the next time check changes the list.
+    /// Returns the monitors in the `MON_CLOCK_SKEW` warning, in rank order. The list reflects the last time check, not
+    /// the current clocks.
     pub fn clock_warning(&self) -> &[Skew] {
         &self.skews
     }
@@ -66,7 +68,8 @@ impl World {
         if !std::mem::replace(&mut self.has_set_clocks, true) {
             self.schedule_first_timechecks();
         }
-        // Setting a clock at time zero is not a jump: the clock was already wrong when the daemon started.
+        // Move pending timers only if a running daemon sees the clock jump. A clock set at time zero was already wrong
+        // when the daemon started.
         if now == Time::ZERO || !self.processes[i].up || !self.monitors[i].has_wall_clock_timers() {
             return;
         }
@@ -90,8 +93,8 @@ impl World {
         }
     }
 
-    /// Schedules each leader's next time check. Earlier checks would have found no skew, so the regular interval still
-    /// applies, counted from the leader's victory.
+    /// Starts each leader's time checks, which are not simulated until a clock is first set. Schedules the next one as
+    /// if checks had run at the regular interval since the leader's victory.
     fn schedule_first_timechecks(&mut self) {
         for i in 0..self.monitors.len() {
             let monitor = &self.monitors[i];
@@ -141,7 +144,7 @@ impl World {
         let peons = leader.members().iter().filter_map(|rank| self.owner(leader.monmap.addr(rank)?));
         let skews = peons.map(|mon| Skew { mon, amount: self.clock_offset(mon).distance(leader.clock) });
         self.skews = skews.filter(|skew| skew.amount > options.mon_clock_drift_allowed).collect();
-        // After the first clean round, one more follows soon, to confirm that the skew is gone.
+        // When skew first disappears, schedule one more early check to confirm that it is gone.
         let (backoff_steps, skewed_rounds) =
             if self.skews.is_empty() { (skewed_rounds.min(1), 0) } else { (skewed_rounds + 1, skewed_rounds + 1) };
         self.schedule_timecheck(mon, self.now + timecheck_delay(&options, backoff_steps), skewed_rounds);

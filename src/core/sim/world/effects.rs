@@ -20,7 +20,7 @@ impl World {
                 self.queue.push(self.now + duration, Due::Timer { mon, timer, token: armed.token });
             }
             Effect::Cancel(timer) => self.processes[i].timers[timer as usize] = None,
-            // The monitor has already updated its store, and the write takes no virtual time.
+            // Nothing to do: the monitor has already updated its store, and the write takes no simulated time.
             Effect::Persist(_) => {}
             Effect::QueueWrite => {
                 let armed = self.new_armed_timer(cause);
@@ -58,6 +58,7 @@ impl World {
         ArmedTimer { token: self.new_token(), armed_by: cause, armed_at: self.now }
     }
 
+    /// Returns a fresh id for a queue entry. The entry is skipped if its owner no longer stores that id.
     pub(super) const fn new_token(&mut self) -> u32 {
         self.next_token = self.next_token.wrapping_add(1);
         self.next_token
@@ -71,7 +72,7 @@ impl World {
         let monitor = &self.monitors[mon.index()];
         let message = Message {
             from: mon,
-            // Not `monitor.rank`, which differs if the monitor bootstrapped after producing this effect.
+            // Use the rank from when the message was produced. `monitor.rank` may have changed since, in a bootstrap.
             source: self.processes[mon.index()].rank,
             addr: monitor.addr,
             con_features: monitor.supported.con,
@@ -134,7 +135,6 @@ impl World {
         }
     }
 
-    /// Records the loss of a message in flight.
     pub(in crate::sim) fn record_lost_flight(
         &mut self,
         flight: &Flight,

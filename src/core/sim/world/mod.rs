@@ -25,17 +25,19 @@ use availability::{Outages, Startup};
 use clocks::Timecheck;
 use record::compact_path;
 
+/// The simulator's state for one monitor daemon: whether it is running, its timers, and its recent faults.
 #[derive(Clone, Debug, Default)]
 pub struct Process {
     /// Whether the process exists, even if it is paused.
     pub up: bool,
     pub paused_by: Option<EventId>,
+    /// The time at which the process last started, ended, paused or resumed.
     pub since: Time,
     /// The event that last ended the process. Remains set after a restart.
     pub ended_by: Option<EventId>,
     /// The previous pause, and the time at which it ended.
     pub last_pause: Option<(EventId, Time)>,
-    /// The command that made the monitor exit the quorum, while it is not participating.
+    /// The `quorum exit` command that is keeping the monitor out of elections, if any.
     pub exited_by: Option<EventId>,
     /// The latest timeout that sent the monitor back to probing.
     pub gave_up_by: Option<EventId>,
@@ -45,7 +47,7 @@ pub struct Process {
     /// Whether the monitor starts as a monmap member. A `boot` without arguments skips non-members.
     pub seat: bool,
     pub capable: bool,
-    /// The queue entries deferred while the process is paused.
+    /// The timers, messages and other tasks that came due while the process was paused. They run when it resumes.
     pub(super) deferred: Vec<(Time, Due)>,
     /// The source rank of outgoing messages.
     rank: Option<Rank>,
@@ -56,9 +58,11 @@ pub struct Process {
     pending_write: Option<ArmedTimer>,
     /// The next time check, if the monitor is the leader.
     timecheck: Option<Timecheck>,
+    /// A bit set of the decision branches that this monitor has ever taken, indexed by `Branch`.
     taken_branches: [u64; BRANCHES.len().div_ceil(64)],
 }
 
+/// A pending timer or disk write, and the event that started it.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct ArmedTimer {
     token: u32,
@@ -82,7 +86,8 @@ pub struct World {
     pub(super) losses: RecentLosses,
     pub(super) checker: Checker,
     checks_invariants: bool,
-    /// The quorum size that a leader needs if monitors start with different monmaps, and otherwise 0.
+    /// The quorum size below which a leader is not recognized as the cluster's. Needed only if monitors start with
+    /// different monmaps, and otherwise 0.
     min_quorum_size: usize,
     /// The groups of the latest partition, which may since have been partly healed.
     pub(super) partition_groups: Vec<Vec<MonId>>,
@@ -98,10 +103,11 @@ pub struct World {
     violation_buffer: Vec<Broken>,
     leader: Option<MonId>,
     pub(crate) leaderless_outages: Outages,
+    /// The leader, if it can reach its whole quorum and so can update maps.
     serving_leader: Option<MonId>,
     update_outages: Outages,
-    /// The script index of the last action, and the total time for which map updates had been blocked when that action
-    /// ran.
+    /// The last action's script index, and the total time that map updates had been blocked before it. Subtracting that
+    /// time from the current total gives the downtime since the action.
     pub(super) last_action: Option<(u32, Span)>,
     /// The number of matching events for each filter registered with [`Self::count`].
     event_counts: Vec<(Stretch, u32)>,
@@ -110,7 +116,7 @@ pub struct World {
     /// The result of the latest time check.
     skews: Vec<Skew>,
     outcome: Outcome,
-    /// The event whose details are to be captured.
+    /// The event for which to save the monitor's state and decision steps in `captured_details`.
     watched_event: Option<EventId>,
     capture: Option<Box<Watched>>,
 }
@@ -202,7 +208,7 @@ impl World {
                 Due::Timecheck { mon, token } => self.awaits_timecheck(mon, token).then_some(mon),
                 Due::Write { mon, token } => {
                     let pending_write = self.processes[mon.index()].pending_write;
-                    // The monitor may already have completed the write synchronously (MON-WAITWRITE).
+                    // Skip the entry if the monitor already completed the write synchronously (branch MON-WAITWRITE).
                     let is_writing = self.monitors[mon.index()].paxos.phase.is_writing();
                     pending_write.is_some_and(|write| is_writing && write.token == token).then_some(mon)
                 }
@@ -222,7 +228,7 @@ impl World {
         let message = &flight.message;
         let draft = Event {
             cause: Some(flight.sent_by),
-            // After `quorum exit`, the monitor discards election messages. Link them to that command.
+            // Record any `quorum exit` command as the reason why the monitor will discard this election message.
             missing: self.processes[flight.to.index()].exited_by.filter(|_| matches!(message.body, Body::Election(_))),
             ..self.draft_message_event(&message.body, EventKind::Deliver, flight.to, message.from)
         };

@@ -26,7 +26,7 @@ impl World {
     /// Returns the monitor that listens on `addr`, if any.
     pub fn owner(&self, addr: Addr) -> Option<MonId> {
         let default_owner = self.addr_owners.get(addr.0 as usize).copied().filter(|id| self.monitor(*id).addr == addr);
-        // A monitor can listen on a different address from the one in its peers' monmaps.
+        // Fall back to a search, because `public_addr` can make a monitor listen on another address than its default.
         default_owner.or_else(|| self.monitors.iter().find(|monitor| monitor.addr == addr).map(|monitor| monitor.id))
     }
 
@@ -34,7 +34,8 @@ impl World {
         self.addr_owners.iter().copied()
     }
 
-    /// Returns this cluster's newest monmap on any monitor, up or down, preferring monitors that have joined a quorum.
+    /// Returns the newest monmap that any monitor has, even one that is down. Prefers monitors that belong to this
+    /// cluster and have joined a quorum.
     pub fn newest_map(&self) -> Option<&Arc<MonMap>> {
         let recency_key =
             |monitor: &&Monitor| (monitor.monmap.fsid == FSID, monitor.has_ever_joined, monitor.monmap.epoch);
@@ -80,7 +81,7 @@ impl World {
         if is_intact { &self.partition_groups } else { &[] }
     }
 
-    /// Returns the leader whose whole quorum is following it in its epoch.
+    /// Returns the current leader, provided that every peon in its quorum follows it in the same epoch.
     pub const fn leader(&self) -> Option<MonId> {
         self.leader
     }
@@ -205,8 +206,10 @@ impl World {
         self.processes[mon.index()].timers[timer as usize]
     }
 
-    /// Returns the event that explains why `mon` received nothing from `peer` after `since`: a crash, pause or cut,
-    /// even one that has ended, or the peer's exit from the quorum or return to probing.
+    /// Returns the event that explains why `mon` received nothing from `peer` after `wait_start`.
+    ///
+    /// The cause can be a crash, pause or cut link, even one that is now over. It can also be the peer's `quorum exit`,
+    /// or a timeout that sent the peer back to probing.
     pub(in crate::sim) fn silence_cause(&self, mon: MonId, peer: MonId, since: (EventId, Time)) -> Option<EventId> {
         let process = self.process(peer);
         let event_if_recent =

@@ -9,8 +9,9 @@ use crate::sim::{Event, EventId, EventKind, Property, Trace, World};
 /// The maximum number of violations to keep. Further ones are usually repeats.
 const MAX_VIOLATIONS: usize = 1_000;
 
-/// A filter for events of one kind in an inclusive time range. The world counts matches, because the trace of a long
-/// run evicts old events.
+/// A filter for events of one kind in an inclusive time range.
+///
+/// The world counts matching events as they occur, because a long run's trace discards old ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stretch {
     pub kind: EventKind,
@@ -26,10 +27,12 @@ impl Stretch {
 }
 
 impl World {
+    /// Starts counting the events that match `filter`.
     pub fn count(&mut self, filter: Stretch) {
         self.event_counts.push((filter, 0));
     }
 
+    /// Returns the number of matching events so far, or `None` if `filter` was not passed to [`Self::count`].
     pub fn counted(&self, filter: Stretch) -> Option<u32> {
         self.event_counts.iter().find(|(other, _)| *other == filter).map(|(_, count)| *count)
     }
@@ -122,7 +125,8 @@ impl World {
     }
 }
 
-/// Converts a path to the form stored in events, omitting repeated branches, such as those of queued requests.
+/// Packs the decision branches that a handler took into the fixed-size array of an event. Omits repeats, which occur
+/// when a handler processes several queued requests, for example.
 pub(super) fn compact_path(choices: impl Iterator<Item = Branch>) -> [Option<Branch>; PATH_MAX] {
     let mut path = [None; PATH_MAX];
     let mut length = 0;

@@ -20,7 +20,7 @@ const DEFAULT_ELECTION_EPOCH: u32 = 2;
 /// The simulated cluster's fsid. Other clusters get higher values.
 pub(super) const FSID: u32 = 1;
 
-/// A type that [`World::new`] accepts: a cluster or, for compatibility with release `432a30c`, a scenario.
+/// A type that [`World::new`] accepts: a cluster or, for backward compatibility, a scenario.
 pub trait ToCluster {
     fn to_cluster(&self) -> Cow<'_, Cluster>;
 }
@@ -74,7 +74,8 @@ impl World {
             processes: cluster.monitors.iter().map(build_process).collect(),
             wire: Wire::new(monitor_count, &cluster.network, cluster.seed),
             checker,
-            // The invariants assume that all monitors start with the same monmap.
+            // Skip the invariant checks if monitors start with different monmaps, because the invariants assume a
+            // common one.
             checks_invariants: !has_divergent_maps,
             min_quorum_size: if has_divergent_maps { member_count / 2 + 1 } else { 0 },
             addr_owners: cluster.by_addr.clone(),
@@ -123,7 +124,7 @@ impl<'a> MonitorBuilder<'a> {
         monitor.with(settings)
     }
 
-    /// Builds a monitor's initial store. If the monitor never joined, the store has only a seed monmap.
+    /// Builds a monitor's initial store. A monitor that never joined a quorum has a monmap but, by default, no commits.
     fn build_store(&self, id: MonId, spec: &MonSpec) -> Store {
         let own_map = self.build_own_map(id, spec);
         let joined_by_default = match &own_map {
@@ -134,7 +135,7 @@ impl<'a> MonitorBuilder<'a> {
         let (epoch, version) = if joined { (DEFAULT_ELECTION_EPOCH, 1) } else { (0, 0) };
         let committed_map = own_map.clone().filter(|_| spec.is_apart());
         let monmap = own_map.unwrap_or_else(|| Arc::clone(if joined { &self.initial_map } else { &self.seed_map }));
-        // A monitor that missed a monmap change also missed a Paxos version.
+        // Start a monitor with an old monmap one Paxos version behind, because it missed the commit of the new monmap.
         let is_outdated = monmap.fsid == FSID && (1..self.initial_map.epoch).contains(&monmap.epoch);
         Store {
             election_epoch: spec.epoch.unwrap_or(epoch),
@@ -168,7 +169,8 @@ impl<'a> MonitorBuilder<'a> {
         Some(Arc::new(map))
     }
 
-    /// Returns the address that a monitor listens on. `public_addr` overrides are numbered after all regular addresses.
+    /// Returns the address that a monitor listens on. A monitor with a `public_addr` gets an address id above all the
+    /// regular ones, so that it matches no entry in its peers' monmaps.
     fn listen_addr(&self, id: MonId) -> Addr {
         match self.cluster.monitors[id.index()].public_addr {
             Some(_) => Addr(MONITORS_MAX as u8 + id.0),
@@ -190,6 +192,7 @@ impl<'a> MonitorBuilder<'a> {
     }
 }
 
+/// Returns the oldest Paxos version that remains after trimming.
 fn first_committed(last_committed: u64, options: &Options) -> u64 {
     if last_committed.saturating_sub(1) > options.paxos_min.saturating_add(options.paxos_trim_min) {
         (last_committed - options.paxos_min).max(1)

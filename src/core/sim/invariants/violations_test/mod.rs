@@ -1,5 +1,7 @@
-//! Tests that the checker detects a violation of each property. Each test runs a normal simulation, corrupts one
-//! monitor, and checks the reported property and the event that it contradicts.
+//! Tests that the checker detects a violation of each safety property.
+//!
+//! Each test runs a normal simulation, and then corrupts a copy of one monitor. It checks which property is reported,
+//! and which earlier event the violation conflicts with.
 
 mod stored_state;
 mod votes;
@@ -32,9 +34,9 @@ struct Setup<'a> {
     monitor_count: usize,
     /// The monitors to boot at time zero, or empty for all of them.
     boot_mons: &'a [u8],
-    /// The rules for the modern elector, or `None` for Luminous.
+    /// The monmap's election settings, such as the strategy. `None` selects Luminous, which has no such settings.
     rules: Option<Rules>,
-    /// Later actions, with their times in seconds.
+    /// The actions to apply after booting, each with its time in seconds.
     actions: &'a [(u64, Action)],
 }
 
@@ -68,6 +70,7 @@ impl<'a> Setup<'a> {
     }
 }
 
+/// A finished simulation, plus a monitor, event and outcome that a test corrupts and passes to the checker.
 struct Run {
     world: World,
     trace: Trace,
@@ -76,6 +79,7 @@ struct Run {
     outcome: Outcome,
 }
 
+/// Simulates `setup` until `until_ms`, and copies the monitor `mon` for the test to corrupt.
 fn run(setup: Setup<'_>, until_ms: u64, mon: MonId) -> Run {
     let (world, trace) = simulate(setup, until_ms);
     assert_eq!(world.violations(), []);

@@ -1,4 +1,4 @@
-//! Tests that violations of SAFE-8 to SAFE-11 are detected.
+//! Tests that the checker detects invalid commits, proposal numbers, quorums and scores (SAFE-8 to SAFE-11).
 
 use super::*;
 
@@ -87,7 +87,7 @@ fn safe_11_detects_stale_and_overwritten_reports() {
     let changes: [(u8, ReportChange); 4] = [
         (1, |report| report.version -= 1),
         (1, |report| report.epoch -= 1),
-        // mon.a's own report, which peers must not change.
+        // Change mon.a's own report without changing its tracker's version, as if a peer had overwritten the report.
         (0, |report| report.version += 1),
         (1, |report| {
             report.version += 1;

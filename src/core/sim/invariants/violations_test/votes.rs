@@ -1,4 +1,4 @@
-//! Tests that violations of SAFE-1 to SAFE-7 are detected.
+//! Tests that the checker detects invalid epochs, votes and leaders (SAFE-1 to SAFE-7).
 
 use super::*;
 
@@ -141,7 +141,7 @@ fn safe_5_uses_the_scores_of_the_acked_candidate() {
     let vote_event = run.last_event(|e| {
         e.kind == EventKind::Deliver && e.branches().any(|b| b == Branch::AConn7a) && e.mon == Some(MonId(3))
     });
-    // mon.a has an equal score and a lower rank, so mon.b would defer to it.
+    // Switching the vote to mon.a is valid, because mon.a has the same score as mon.b and a lower rank.
     run.logic().leader_acked = Some(Rank(0));
     run.assert_no_violations();
     run.logic().leader_acked = Some(Rank(2));
@@ -178,7 +178,7 @@ fn safe_6c_detects_two_victories_on_a_healthy_network() {
     run.push_victory(epoch, &[1, 2]);
     let expected_violation = Broken { property: Property::OneVictory, against: first_victory };
     assert!(run.violations().contains(&expected_violation));
-    // Two victories are possible after a message loss.
+    // Once the checker is told that a message may have been lost, two victories are no longer a violation.
     let mut checker = run.world.checker.clone();
     checker.disturbed(run.event.id);
     let mut violations = Vec::new();
