@@ -8,7 +8,8 @@ use crate::mon::{Edition, Rank, RankSet, Release, Strategy};
 pub struct Name(pub u8);
 
 impl Name {
-    /// The first index of the `noname-…` placeholders, for seed map members that are known only by address.
+    /// The index of the first `noname-…` placeholder. The initial monmap uses these names for monitors that are known
+    /// only by address.
     pub const PLACEHOLDERS: u8 = 32;
 
     pub const fn is_placeholder(self) -> bool {
@@ -21,7 +22,7 @@ impl Name {
 pub struct Addr(pub u8);
 
 impl Addr {
-    /// The placeholder address of a seed map member that is known only by name.
+    /// The placeholder address of a monitor that the initial monmap lists only by name.
     pub const BLANK: Self = Self(63);
 }
 
@@ -55,6 +56,7 @@ pub enum Protocols {
     V2,
 }
 
+/// A monitor's entry in the monmap.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Member {
     pub name: Name,
@@ -72,6 +74,7 @@ impl Member {
 /// The sites that have no monitor in the quorum, and the monitors at those sites.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct DeadSites {
+    /// A bit mask, indexed by site.
     sites: u64,
     pub mons: NameSet,
 }
@@ -89,7 +92,7 @@ impl DeadSites {
 /// A monitor map. A member's index is its rank.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct MonMap {
-    /// The map's version; not an election epoch. 0 before the cluster exists.
+    /// The monmap's version, which is unrelated to the election epoch. It is 0 until the cluster has formed.
     pub epoch: u32,
     pub fsid: u32,
     pub members: Vec<Member>,
@@ -124,8 +127,8 @@ impl Rules {
 }
 
 impl MonMap {
-    /// Sorts the members by address, if the edition ranks this map that way. Blank addresses come first, and names
-    /// break ties.
+    /// Sorts the members by address, if `edition` assigns ranks by address at this map's epoch. Blank addresses come
+    /// first, and names break ties.
     pub fn sort(&mut self, edition: Edition) {
         if !edition.ranks_follow_addresses(self.epoch) {
             return;
@@ -215,6 +218,7 @@ impl MonMap {
         ranks.iter().filter_map(|rank| self.addr(rank)).collect()
     }
 
+    /// Returns all ranks except `own_rank`.
     pub fn others(&self, me: Option<Rank>) -> RankSet {
         let mut ranks = RankSet::below(self.members.len());
         if let Some(me) = me {

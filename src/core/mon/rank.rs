@@ -16,7 +16,8 @@ impl MonId {
     }
 }
 
-/// A monitor's rank: its index in a monmap. Lower wins a classic election. Ceph's -1 is `None` here.
+/// A monitor's rank: its index in a monmap. The lowest rank wins a classic election. Where Ceph uses -1 for "no rank",
+/// the simulator uses `None`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Rank(pub u8);
 
@@ -86,6 +87,7 @@ pub(super) use bit_set;
 bit_set!(RankSet of Rank);
 
 impl RankSet {
+    /// Returns the set of the ranks `0..count`.
     pub const fn below(n: usize) -> Self {
         if n >= 64 { Self(u64::MAX) } else { Self((1 << n) - 1) }
     }

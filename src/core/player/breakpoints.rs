@@ -8,6 +8,7 @@ use crate::scenario::{Condition, DocError, Place, Scenario, read_conditions};
 use crate::sim::{Event, EventKind, Property, Trace, World};
 use crate::text::Phrase;
 
+/// The maximum number of breakpoints.
 pub const STOPS_MAX: usize = 20;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,6 +19,7 @@ pub struct Breakpoint {
     matches_any_branch: bool,
     is_negated: bool,
     conditions: Vec<Condition>,
+    /// Whether the breakpoint was met at the previous check. It triggers only on a change from unmet to met.
     was_met: bool,
 }
 
@@ -38,6 +40,7 @@ impl Breakpoint {
         let text = text.trim();
         // The expectation parser accepts only upper bounds, so flip the operator.
         let upper_bound = as_upper_bound(text);
+        // The parser does not accept `branch any`, so substitute an arbitrary branch id, which `is_met` ignores.
         let any_branch_text =
             text.strip_prefix("branch any ").map(|rest| ["branch ", Branch::Propose4.id(), " ", rest].concat());
         let rewritten = upper_bound.as_ref().or(any_branch_text.as_ref());
@@ -101,11 +104,13 @@ fn threshold_time(condition: &Condition, world: &World) -> Option<Option<Time>> 
     Some(outage_start.map(|since| since + *min_duration))
 }
 
+/// The breakpoints, notes and questions that can pause playback.
 #[derive(Clone, Debug, Default)]
 pub(super) struct StopConditions {
     pub(super) breakpoints: Vec<Breakpoint>,
+    /// The index of the breakpoint that the latest step triggered.
     hit_index: Option<usize>,
-    /// The time of the note or question at which playback pauses.
+    /// The time at which playback next pauses to show a scenario's note or question.
     pub(super) note_at: Option<Time>,
     /// The time of the next unanswered question. The run cannot advance beyond this time.
     pub(super) question_at: Option<Time>,
@@ -128,7 +133,7 @@ impl StopConditions {
             if is_met && !breakpoint.was_met {
                 self.hit_index.get_or_insert(index);
             }
-            // A transient condition can trigger again on the next step.
+            // Treat a branch or violation breakpoint as unmet again, so that it can trigger on consecutive steps.
             breakpoint.was_met = is_met && !breakpoint.conditions.iter().any(is_transient);
         }
     }
@@ -180,8 +185,8 @@ impl Player {
         self.stops.breakpoints.get(self.stops.hit_index?)
     }
 
-    /// Advances to a note or an outage breakpoint that is due by `until` and before the next event. Returns whether
-    /// playback should stop.
+    /// Advances to the next pause that no event causes: a scenario's note, or an outage that reaches a breakpoint's
+    /// duration. Does nothing if `until` or the next event comes first. Returns whether playback should stop.
     pub(crate) fn advance_to_stop(&mut self, until: Time) -> bool {
         if self.advance_to_note(until) {
             return true;

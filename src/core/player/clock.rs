@@ -3,13 +3,14 @@
 use super::Player;
 use crate::mon::{Kind, Span, Time};
 
-/// The real time that a message's flight should take at normal speed.
+/// The real time for which slow motion shows a message in flight, at 1× playback speed.
 const FLIGHT_DISPLAY_US: u64 = 2_000_000;
 
-/// The minimum latency used to compute the slowdown. Without it, zero latency would give a factor of two million.
+/// The lower bound on the message latency from which the slow motion factor is computed. It keeps a link with no
+/// latency from nearly freezing playback.
 const MIN_FLIGHT_US: u64 = 100;
 
-/// The real time taken to ease back to full speed.
+/// The real time that the transition from slow motion back to full speed takes.
 const EASE_DURATION_US: u64 = 200_000;
 
 /// The real time, at normal speed, after which continuous slow motion fades out. Long enough for one election.
@@ -18,27 +19,29 @@ const MAX_SLOW_MOTION_US: u64 = 20_000_000;
 /// The interval at which the slowdown halves once slow motion has lasted for [`MAX_SLOW_MOTION_US`].
 const SLOWDOWN_HALF_LIFE_US: u64 = 250_000;
 
-/// The virtual time after which `Clock::slow_motion_us` resets, if no messages but leases and pings were in flight.
+/// The virtual time without message traffic that ends a period of continuous slow motion. Leases and pings do not count
+/// as traffic.
 const QUIET_PERIOD: Span = Span::from_secs(1);
 
 /// The maximum number of simulation steps per call to [`Clock::play`]. On a slow device, playback then lags instead of
 /// freezing the page.
 const MAX_STEPS_PER_CALL: usize = 20_000;
 
-/// How long each frame is shown in stepped playback, at normal speed.
+/// How long each frame is shown at 1× speed when playback advances in steps, for reduced motion.
 const FRAME_DURATION_US: u64 = 1_000_000;
 
 /// The minimum frame duration at any speed. More than three changes per second would flicker.
 const MIN_FRAME_DURATION_US: u64 = 400_000;
 const MAX_FRAME_DURATION_US: u64 = 8_000_000;
 
-/// The speedup of idle periods when [`Clock::hurries`] is set.
+/// The factor by which fast-forwarding speeds up idle periods.
 const FAST_FORWARD_FACTOR: u64 = 5;
 
 /// The minimum speed, in thousandths of real time.
 pub const SPEED_MIN: u32 = 10;
 pub const SPEED_MAX: u32 = 100_000;
 
+/// The playback clock, which converts elapsed real time to virtual time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Clock {
     /// Virtual time per real time, in thousandths: 1000 is real time.
@@ -47,14 +50,18 @@ pub struct Clock {
     pub slow_down: bool,
     /// Whether to fast-forward idle periods, such as the wait for a story's next note.
     pub hurries: bool,
+    /// The factor by which slow motion currently divides the speed, or 1 at full speed.
     slowdown: u64,
+    /// The slowdown from which the transition back to full speed starts.
     peak_slowdown: u64,
-    /// The progress of easing back to full speed, up to [`EASE_DURATION_US`].
+    /// The real time spent on the transition back to full speed, up to [`EASE_DURATION_US`].
     eased_us: u64,
     /// The real time spent in continuous slow motion, scaled to normal speed.
     slow_motion_us: u64,
+    /// The last time at which a message in flight caused slow motion.
     last_flight_at: Time,
-    /// The virtual time carried over between calls, in units of `1 / (1000 * slowdown)` microseconds.
+    /// The virtual time that rounding left over, which the next call adds back. The unit is `1 / (1000 * slowdown)`
+    /// microseconds.
     remainder: u64,
     /// How long the current frame has been shown in stepped playback.
     frame_elapsed_us: u64,
@@ -106,7 +113,8 @@ impl Clock {
         self.play_beside(real_us, player, None);
     }
 
-    /// Like [`Self::play`], with a second run at the same time. Messages in either run slow the clock down.
+    /// Like [`Self::play`], but also keeps `second_player` at the same virtual time. Messages in either run cause slow
+    /// motion.
     pub fn play_beside(&mut self, real_us: u64, player: &mut Player, mut second_player: Option<&mut Player>) {
         self.play_events(real_us, player, second_player.as_deref_mut());
         if let Some(second_player) = second_player {
@@ -154,8 +162,8 @@ impl Clock {
         }
     }
 
-    /// Plays for reduced motion: jumps to the next election event or whole second, and holds each frame long enough to
-    /// read. Returns whether there is a new frame.
+    /// Plays without animation, for users who prefer reduced motion. Jumps to the next election event or whole second,
+    /// and holds each frame long enough to read. Returns whether there is a new frame.
     ///
     /// A `real_us` of zero means that playback has just started, and takes a step immediately.
     pub fn play_in_steps(&mut self, real_us: u64, player: &mut Player) -> bool {
@@ -194,7 +202,8 @@ impl Clock {
         Span((real_us * self.effective_speed_milli() + self.remainder) / (1_000 * self.slowdown))
     }
 
-    /// Returns the real microseconds needed to play `span`, rounded up, and carries the excess over.
+    /// Returns the real microseconds needed to play `span`, rounded up. Saves the rounding excess in
+    /// `virtual_remainder`.
     fn consume_virtual_span(&mut self, span: Span) -> u64 {
         let (scaled_span, speed) = (span.0.saturating_mul(1_000 * self.slowdown), self.effective_speed_milli());
         let used_us = scaled_span.saturating_sub(self.remainder).div_ceil(speed);
@@ -209,8 +218,8 @@ impl Clock {
         }
     }
 
-    /// Computes the slow motion factor. Slowing down is immediate, because a flight lasts only milliseconds; speeding
-    /// up is eased.
+    /// Computes the slow motion factor. The factor rises at once, because a message is in flight for only milliseconds,
+    /// and then falls gradually.
     fn compute_slowdown(&mut self, player: &Player, second_player: Option<&Player>) -> u64 {
         if !self.slow_down {
             return 1;
@@ -232,7 +241,8 @@ impl Clock {
     }
 }
 
-/// Returns the shortest latency among messages in flight. Leases and pings are ignored, because they never stop.
+/// Returns the shortest latency among messages in flight. Ignores leases and pings, because their constant traffic
+/// would cause permanent slow motion.
 fn shortest_flight_us(player: &Player) -> Option<u64> {
     let now = player.now();
     let wire = player.world().wire();

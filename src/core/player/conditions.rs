@@ -5,8 +5,8 @@ use crate::scenario::Condition;
 use crate::sim::world::Stretch;
 use crate::sim::{EventKind, Trace, World};
 
-/// Returns whether any condition covers a whole period. Such conditions hold trivially at first, so they are only
-/// evaluated at the deadline.
+/// Returns whether any condition describes a whole period, as `outage <= 10s` does. Such a condition can hold early and
+/// fail later, so it must be evaluated only at the deadline.
 pub(crate) fn needs_full_period(conditions: &[Condition]) -> bool {
     conditions.iter().any(|condition| {
         matches!(
@@ -60,6 +60,7 @@ pub fn holds(condition: &Condition, at: Time, world: &World, trace: &Trace) -> b
     }
 }
 
+/// Returns a filter for the events that `condition` counts, or `None` if it does not count events.
 pub(crate) fn event_filter(condition: &Condition) -> Option<Stretch> {
     let (kind, message, from, to) = match *condition {
         Condition::Elections { from, to, .. } | Condition::ElectionsAtLeast { from, to, .. } => {
@@ -71,8 +72,8 @@ pub(crate) fn event_filter(condition: &Condition) -> Option<Stretch> {
     Some(Stretch { kind, message, from, to })
 }
 
-/// Counts the events that the condition refers to. The world keeps no counters for breakpoint conditions, so those are
-/// counted from the trace and miss evicted events.
+/// Counts the events that the condition refers to, using the world's counter if it has one. Breakpoints have no
+/// counters, so their events are counted in the trace, which may have dropped the oldest events.
 fn count_events(condition: &Condition, world: &World, trace: &Trace) -> u32 {
     let Some(filter) = event_filter(condition) else {
         return 0;

@@ -35,8 +35,8 @@ impl Score {
         &self.rows
     }
 
-    /// Marks the expectations due at or after a user action at `at` as void, except `expect by` lines that were decided
-    /// before their deadline.
+    /// Marks the expectations due at or after `action_time` as void, because a user's action has changed the run. An
+    /// `expect by` line that was already decided keeps its status.
     pub(super) fn void_from(&mut self, at: Time) {
         for (expect, status) in &mut self.rows {
             let early_status = if expect.never { Met::No } else { Met::Yes };
@@ -82,7 +82,7 @@ impl Score {
         }
     }
 
-    /// Resolves the `by` expectations that the latest step made true.
+    /// Resolves the `expect by` lines whose conditions hold after the latest step.
     pub(super) fn check_after_step(&mut self, world: &World, trace: &Trace) {
         if self.open_count == 0 {
             return;

@@ -9,11 +9,11 @@ use crate::mon::message::{Body, Message, Probe, ProbeOp};
 use crate::mon::paxos::sync::Extent;
 use crate::mon::{Addr, Branch, Monitor, Name, RankSet, Release, State, Time, Timer};
 
-/// An outgoing probe. As in Ceph, `first_committed` is left at 0.
+/// The operation that every outgoing probe carries. Ceph leaves `first_committed` at 0 in probes.
 const PROBE_REQUEST: ProbeOp = ProbeOp::Probe { first_committed: 0 };
 
 impl Monitor {
-    /// BOOT-13: probes every other monitor in the monmap, then the extra probe peers.
+    /// BOOT-13: probes every other monitor in the monmap, then the known peers that the monmap does not list.
     pub(super) fn probe_peers(&self, out: &mut Outcome) {
         let peers = self.monmap.others(self.rank);
         out.path.take1(Branch::Boot13, peers);
@@ -138,14 +138,16 @@ impl Monitor {
             return self.start_election(now, out);
         }
         out.path.take1(Branch::Reply10b, *quorum);
-        // The peer's ranks are valid here, because a monitor that has never joined adopts the peer's map (REPLY-2).
+        // Look up the peer's ranks in the local monmap. The two maps agree, because a monitor that has never joined has
+        // already adopted the peer's map (REPLY-2).
         if let Some(addr) = self.edition.asked_to_join(*quorum, *leader).and_then(|target| self.monmap.addr(target)) {
             self.ask_to_join(addr, out);
         }
         Ok(())
     }
 
-    /// REPLY-3 and 4: fills in a peer's missing name or address in the seed monmap. Returns whether to bootstrap again.
+    /// REPLY-3 and 4: fills in a peer's missing name or address in the initial (epoch 0) monmap. Returns whether the
+    /// caller must bootstrap again.
     fn learn_peer_identity(&mut self, from: Addr, probe: &Probe, out: &mut Outcome) -> bool {
         let mut map = (*self.monmap).clone();
         if let Some(member) = map.members.iter_mut().find(|m| m.addr == from && m.name.is_placeholder()) {

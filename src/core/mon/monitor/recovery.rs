@@ -6,7 +6,7 @@ use crate::mon::message::{Paxos as PaxosMessage, PaxosOp};
 use crate::mon::paxos::{Accepted, PeerVersions, Phase};
 use crate::mon::{Branch, Monitor, Rank, State, Time, Timer};
 
-/// A proposal number is a multiple of this step plus the proposer's rank.
+/// The gap between a monitor's proposal numbers. Each number is a multiple of this step plus the monitor's rank.
 const PN_STEP: u64 = 100;
 
 impl Monitor {
@@ -89,7 +89,7 @@ impl Monitor {
         Ok(())
     }
 
-    /// HANDLE-LAST: handles a peon's reply to a collect.
+    /// HANDLE-LAST: handles a peon's reply to the leader's collect message. Ceph calls this reply "last".
     pub(super) fn handle_last(
         &mut self,
         now: Time,
@@ -196,6 +196,7 @@ impl Monitor {
         None
     }
 
+    /// Inserts or replaces a peon's entry in `paxos.peers`, which stays sorted by rank.
     fn record_peer_versions(&mut self, versions: PeerVersions) {
         match self.paxos.peers.binary_search_by_key(&versions.peer, |peer| peer.peer) {
             Ok(index) => self.paxos.peers[index] = versions,

@@ -19,7 +19,8 @@ impl Monitor {
             (State::Peon, Some(leader)) => {
                 out.path.take1(Branch::RequestForward, leader);
                 if matches!(request, Request::Join { .. }) {
-                    // A join needs no reply, because the joining monitor retries after its next probe.
+                    // Send a join without keeping it for a resend, because the joining monitor retries after its next
+                    // probe.
                     self.send(leader, Body::Request(request), out);
                     return Ok(());
                 }
@@ -56,7 +57,8 @@ impl Monitor {
         self.execute_request(now, forward.request, Some(forwarder), out)
     }
 
-    /// Handles the leader's reply that a forwarded command, or one of its commits, has completed.
+    /// Handles the leader's reply to the forwarded command with transaction id `tid`. The leader replies once per
+    /// commit, so the command stays pending until its last commit.
     pub(super) fn handle_route(&mut self, tid: u64, out: &mut Outcome) {
         out.path.take1(Branch::RequestRoute, tid);
         self.routed.retain_mut(|forward| forward.tid != tid || advance_request(&mut forward.request));
@@ -95,6 +97,7 @@ impl Monitor {
         Self::send_reply(forwarder, out);
     }
 
+    /// Replies to the peon that forwarded a request. Does nothing if the request was not forwarded.
     fn send_reply(forwarder: Option<Forwarder>, out: &mut Outcome) {
         if let Some((to, tid)) = forwarder {
             out.effects.push(Effect::Send { to, body: Body::Route(tid) });

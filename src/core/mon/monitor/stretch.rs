@@ -12,8 +12,8 @@ use crate::mon::monmap::{DeadSites, NameSet};
 use crate::mon::{Branch, Monitor, State, Time, Timer};
 
 impl Monitor {
-    /// C4: passes the monmap's disallowed leaders to the elector. If they changed and `may_elect` is set, the elector
-    /// starts an election directly, bypassing `start_election`.
+    /// C4: passes the monmap's disallowed leaders to the elector. If they changed and `may_start_election` is set, the
+    /// elector starts an election directly, bypassing `start_election`.
     pub(super) fn update_disallowed_leaders(&mut self, now: Time, may_elect: bool, out: &mut Outcome) -> MonitorResult {
         let disallowed = self.monmap.disallowed_leaders();
         let Some(owner) = self.elector.modern_mut() else {
@@ -37,12 +37,13 @@ impl Monitor {
         let dead_sites = self.monmap.dead_sites(self.quorum);
         let previous_dead = std::mem::replace(&mut self.dead_sites, dead_sites);
         out.path.take2(Branch::C5, self.quorum, self.monmap.ranks_of(dead_sites.mons));
-        // Retry if an election interrupted the switch to degraded mode, as Ceph's wait-for-writeable callback does.
+        // Keep `wants_degraded` set across elections, so that an interrupted switch to degraded mode is retried, as in
+        // Ceph.
         self.wants_degraded |= dead_sites != previous_dead && dead_sites.len() >= previous_dead.len();
         if self.wants_degraded {
             self.degrade_stretch(now, dead_sites, out)?;
         }
-        // With no dead sites, all OSDs are up, which exceeds any recovery ratio below 1.
+        // All OSDs are assumed to be up once no site is dead, so any recovery ratio below 1 (1,000 thousandths) is met.
         let enough_osds_up = self.options.mon_stretch_cluster_recovery_ratio < 1_000;
         if dead_sites.is_empty() && self.is_degraded() && enough_osds_up {
             self.arm_timer(now, Timer::Recovery, self.options.mon_stretch_recovery_min_wait, out);
@@ -75,6 +76,7 @@ impl Monitor {
         self.propose_marked_down(now, NameSet::EMPTY, out)
     }
 
+    /// Proposes a monmap in which exactly `mons` are marked down.
     fn propose_marked_down(&mut self, now: Time, mons: NameSet, out: &mut Outcome) -> MonitorResult {
         let mut map = self.next_map(&self.newest_map(), |_| false);
         map.rules.marked_down = mons;

@@ -12,7 +12,7 @@ use crate::mon::{Addr, Branch, Monitor, Span, State, Time, Timer};
 /// The assumed size of a Paxos version, which determines how many fit in `mon_sync_max_payload_size`.
 const VERSION_BYTES: u64 = 4_096;
 
-/// The bit offset of the provider's election epoch in a cookie. The lower bits are a counter.
+/// The bit offset of the provider's election epoch in a cookie (a sync session id). The lower bits are a counter.
 const COOKIE_EPOCH_SHIFT: u32 = 24;
 
 impl Monitor {
@@ -68,7 +68,7 @@ impl Monitor {
             SyncOp::Cookie(cookie) => self.handle_cookie(now, message.addr, *cookie, out),
             SyncOp::GetChunk(cookie) => self.handle_get_chunk(now, message.addr, *cookie, out),
             SyncOp::Chunk { .. } => self.handle_chunk(now, message.addr, op, out)?,
-            // The provider has no sync session for this monitor.
+            // Start over, because the provider has no sync session for this monitor.
             SyncOp::NoCookie => {
                 out.path.take(Branch::NoCookie);
                 self.bootstrap(now, out)?;
@@ -77,8 +77,9 @@ impl Monitor {
         Ok(())
     }
 
-    // -- Provider: any monitor that is not itself synchronizing, even out of quorum
+    // -- The provider's side. Any monitor that is not synchronizing can provide data, even out of quorum.
 
+    /// Opens a sync session for a requester, and replies with the session's id (the cookie).
     fn handle_get_cookie(
         &mut self,
         now: Time,
@@ -114,17 +115,21 @@ impl Monitor {
         self.send_sync(message.addr, SyncOp::Cookie(cookie), out);
     }
 
+    /// Returns the time at which a sync session that is used at `now` expires: after twice `mon_sync_timeout`.
     fn cookie_expiry(&self, now: Time) -> Time {
         now + self.options.mon_sync_timeout + self.options.mon_sync_timeout
     }
 
-    /// Returns whether the client's cookie has been discarded, which happens on the first tick after its deadline.
+    /// Returns whether the client's sync session has expired. Ceph discards a session on the first periodic tick after
+    /// its deadline, so the deadline is rounded up to a tick.
     fn is_cookie_expired(&self, client: &Client, now: Time) -> bool {
         let (tick_us, expiry_uptime_us) =
             (self.options.mon_tick_interval.0.max(1), client.expires.since(self.started).0);
         self.started + Span(expiry_uptime_us.div_ceil(tick_us) * tick_us) <= now
     }
 
+    /// Sends a requester its next chunk, or `NoCookie` if its session is gone or the versions that it needs are
+    /// trimmed.
     fn handle_get_chunk(&mut self, now: Time, from: Addr, cookie: Cookie, out: &mut Outcome) {
         let mut clients = std::mem::take(&mut self.sync_clients);
         clients.retain(|client| !self.is_cookie_expired(client, now));
@@ -150,7 +155,7 @@ impl Monitor {
         let chunk_end = last_committed.min(position + capacity).max(position);
         client.expires = expires;
         client.position = chunk_end;
-        // New versions take priority. The store snapshot fills the rest of the chunk.
+        // Fill the chunk with new versions first, and use any remaining room for the store snapshot.
         let content = advance_scan(&mut client.scan, capacity - (chunk_end - position));
         let is_last = chunk_end >= last_committed && client.scan.is_none();
         out.path.take3(Branch::GetChunk3, position, chunk_end, is_last);
@@ -161,8 +166,9 @@ impl Monitor {
         self.send_sync(from, SyncOp::Chunk { cookie, share, content, last: is_last }, out);
     }
 
-    // -- Requester
+    // -- The requester's side
 
+    /// Stores the session id that the provider issued, and requests the first chunk.
     fn handle_cookie(&mut self, now: Time, from: Addr, cookie: Cookie, out: &mut Outcome) {
         let is_expected = |sync: &&mut Requester| sync.provider == from && sync.cookie.is_none();
         let Some(sync) = self.syncing.as_mut().filter(is_expected) else {
@@ -175,6 +181,7 @@ impl Monitor {
         self.send_sync(from, SyncOp::GetChunk(cookie), out);
     }
 
+    /// Applies a chunk, or buffers it in a full sync. Then requests the next chunk or finishes the sync.
     fn handle_chunk(&mut self, now: Time, from: Addr, op: &SyncOp, out: &mut Outcome) -> MonitorResult {
         let SyncOp::Chunk { cookie, share, content, last } = op else {
             return Ok(());
@@ -205,8 +212,8 @@ impl Monitor {
         self.finish_sync(now, out)
     }
 
-    /// Completes the sync after the last chunk. Clears the stored `last_committed_floor`, but keeps `sync_floor` in
-    /// memory.
+    /// Completes the sync after the last chunk, and returns to probing. The in-memory `sync_floor` is kept, so that the
+    /// monitor still refuses to sync from a peer that is behind the store that it wiped.
     fn finish_sync(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         if let Some(sync) = self.syncing.take()
             && let Some(content) = sync.content
@@ -230,7 +237,7 @@ impl Monitor {
     }
 }
 
-/// Advances a full sync by up to `capacity` keys. Returns the store snapshot once all keys have been sent.
+/// Advances a full sync by up to `max_keys` keys. Returns the store snapshot once all keys have been sent.
 fn advance_scan(scan: &mut Option<Scan>, capacity: u64) -> Option<Arc<PaxosStore>> {
     let progress = scan.as_mut()?;
     progress.left = progress.left.saturating_sub(capacity);

@@ -9,12 +9,13 @@ use crate::mon::{ClockOffset, MonMap, Rank, RankSet, Time};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+/// The content of one Paxos version.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Value {
     /// An opaque client update, identified by a number.
     Plain(u32),
     Monmap(Arc<MonMap>),
-    /// Discards all versions before this one.
+    /// Discards all versions before the given version.
     Trim(u64),
 }
 
@@ -32,6 +33,7 @@ pub struct Accepted {
 pub struct PaxosStore {
     pub first_committed: u64,
     pub last_committed: u64,
+    /// The last proposal number that this monitor generated.
     pub last_pn: u64,
     /// The highest proposal number that this monitor has promised.
     pub accepted_pn: u64,
@@ -41,7 +43,7 @@ pub struct PaxosStore {
     pub maps: Maps,
 }
 
-/// Monmaps by version, ascending; shared between monitors and messages.
+/// Monmaps, each with the Paxos version that committed it, in ascending order.
 pub type Maps = Vec<(u64, Arc<MonMap>)>;
 
 /// The committed versions `from..=to`, as sent to another monitor.
@@ -64,11 +66,12 @@ impl Share {
 }
 
 impl PaxosStore {
-    /// Returns the committed versions after `peer_last`, or `None` if there are none.
+    /// Returns the committed versions after `peer_last_version`, or `None` if there are none.
     pub fn share_beyond(&self, peer_last: u64) -> Option<Share> {
         self.share_between(peer_last, self.last_committed)
     }
 
+    /// Returns the versions after `peer_last_version`, up to and including `to`, or `None` if there are none.
     pub fn share_between(&self, peer_last: u64, to: u64) -> Option<Share> {
         let maps_in_range =
             || self.maps.iter().filter(|(version, _)| *version > peer_last && *version <= to).cloned().collect();
@@ -82,7 +85,7 @@ impl PaxosStore {
 
     /// STORE: appends the new versions in `share`, unless that would leave a gap. Returns whether the store changed.
     ///
-    /// Also adopts the sender's `first_committed`, which stands in for any trims among those versions.
+    /// Also adopts the sender's `first_committed`, because `share` does not list the trims among its versions.
     pub fn apply(&mut self, share: &Share) -> bool {
         if share.from > self.last_committed + 1 || share.to <= self.last_committed {
             return false;
@@ -114,6 +117,7 @@ impl PaxosStore {
         self.accepted.as_ref().filter(|accepted| accepted.version == self.last_committed + 1)
     }
 
+    /// Discards the accepted value if its version has already been committed.
     fn clear_stale_accepted(&mut self) {
         if self.accepted.as_ref().is_some_and(|accepted| accepted.version <= self.last_committed) {
             self.accepted = None;
@@ -121,6 +125,7 @@ impl PaxosStore {
     }
 }
 
+/// The state of the Paxos state machine.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Phase {
     /// The latest committed state has not been confirmed with the quorum.
@@ -150,6 +155,7 @@ impl Phase {
     }
 }
 
+/// A peon's last committed version, as reported to the leader during recovery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PeerVersions {
     pub peer: Rank,
@@ -157,6 +163,7 @@ pub struct PeerVersions {
 }
 
 impl Paxos {
+    /// Creates the initial in-memory state from the on-disk state.
     pub fn of(store: &PaxosStore) -> Self {
         Self { accepted_pn: store.accepted_pn, ..Self::default() }
     }
@@ -166,10 +173,10 @@ impl Paxos {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Paxos {
     pub phase: Phase,
-    /// The highest proposal number promised, initially from the store. A leader does not store this value when it picks
-    /// its own number (COLLECT-4).
+    /// The highest proposal number that this monitor has promised. May exceed the value on disk, because a leader does
+    /// not persist its promise to itself (COLLECT-4).
     pub accepted_pn: u64,
-    /// The number of replies to the current collect, counting the leader.
+    /// The number of monitors that have answered the leader's current collect message, including the leader itself.
     pub num_last: usize,
     /// The versions of the peons that have replied, in rank order.
     pub peers: Vec<PeerVersions>,
@@ -177,12 +184,14 @@ pub struct Paxos {
     pub uncommitted: Option<Accepted>,
     /// The value that is being proposed or written.
     pub new_value: Option<Value>,
+    /// The ranks that have accepted `new_value`.
     pub accepted: RankSet,
     /// The expiry time of the current lease, or zero if there is none.
     pub lease_expire: Time,
-    /// The leader's clock offset when it granted the latest lease. Ceph stores the expiry as that clock's reading at
-    /// `lease_expire`.
+    /// The leader's clock offset when it granted the latest lease. Needed to model clock skew, because Ceph expresses a
+    /// lease's expiry in the leader's wall-clock time.
     pub lease_clock: ClockOffset,
+    /// The ranks that have acknowledged the latest lease.
     pub acked_lease: RankSet,
     /// The values that the leader has yet to propose, oldest first.
     pub proposals: VecDeque<Value>,

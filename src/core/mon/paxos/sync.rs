@@ -9,6 +9,7 @@ use crate::mon::{Addr, Time};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Cookie(pub u64);
 
+/// How much of the provider's store a sync copies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Extent {
     /// Wipes the local store, and copies the provider's.
@@ -17,6 +18,7 @@ pub enum Extent {
     Recent,
 }
 
+/// The state of a sync session on the monitor that is catching up.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Requester {
     pub provider: Addr,
@@ -28,11 +30,12 @@ pub struct Requester {
     pub beside: Option<Share>,
 }
 
-/// A provider's state for one requester.
+/// The state of a sync session on the monitor that provides the data.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Client {
     pub cookie: Cookie,
     pub addr: Addr,
+    /// The Paxos version after which the next chunk starts.
     pub position: u64,
     /// In a full sync, the snapshot that is still being sent.
     pub scan: Option<Scan>,
@@ -40,7 +43,7 @@ pub struct Client {
     pub expires: Time,
 }
 
-/// The transfer of a store snapshot, which was taken when the cookie was issued.
+/// The progress of sending a store snapshot, which the provider took when the sync session began.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scan {
     /// The number of keys that remain to be sent.
@@ -66,6 +69,7 @@ pub enum SyncOp {
         extent: Extent,
         last_committed: u64,
     },
+    /// Grants a sync session with the given id.
     Cookie(Cookie),
     /// Requests the next chunk.
     GetChunk(Cookie),

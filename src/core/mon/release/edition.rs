@@ -24,7 +24,8 @@ named! {
         /// The single `Elector` class of Ceph v12.
         #[default]
         Luminous => "luminous",
-        /// `ElectionLogic` with its strategies, and the `Elector` that owns it.
+        /// The design of later releases, in which `Elector` delegates to an `ElectionLogic` that has several
+        /// strategies.
         Modern => "modern",
     }
 }
@@ -63,8 +64,8 @@ impl Edition {
         }
     }
 
-    /// Returns whether a process starts in Ceph's INIT state before probing. The state ends during boot, so it appears
-    /// only in the decision branches that the boot event records.
+    /// Returns whether a process starts in Ceph's INIT state before probing. The monitor leaves INIT within the boot
+    /// event, so the state is visible only in that event's recorded decision.
     pub const fn begins_in_init(self) -> bool {
         matches!(self, Self::Modern)
     }

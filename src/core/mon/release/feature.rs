@@ -14,10 +14,12 @@ pub struct Named {
     pub bit: Features,
 }
 
+/// Defines a connection feature.
 const fn con(name: &'static str, con: u64) -> Named {
     Named { name, bit: Features { con, mon: 0 } }
 }
 
+/// Defines a monitor feature.
 const fn mon(name: &'static str, mon: u64) -> Named {
     Named { name, bit: Features { con: 0, mon } }
 }
@@ -63,6 +65,7 @@ impl Features {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Release(pub u8);
 
+/// The release names in order, starting at major version 12.
 pub const RELEASES: &[&str] =
     &["luminous", "mimic", "nautilus", "octopus", "pacific", "quincy", "reef", "squid", "tentacle", "umbrella"];
 

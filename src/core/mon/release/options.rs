@@ -39,7 +39,7 @@ options! {
     mon_lease_renew_interval_factor: u64 = 600, Factor;
     /// How long the leader waits for lease acks, and a peon for a lease, in thousandths of `mon_lease`.
     mon_lease_ack_timeout_factor: u64 = 2_000, Factor;
-    /// How long the leader waits for replies to a collect or a begin, in thousandths of `mon_lease`.
+    /// How long the leader waits for replies to a Paxos collect or begin message, in thousandths of `mon_lease`.
     mon_accept_timeout_factor: u64 = 2_000, Factor;
     /// How long a probing monitor waits before it bootstraps again.
     mon_probe_timeout: Span = Span::from_secs(2), Seconds;
@@ -54,7 +54,8 @@ options! {
     /// The interval of the monitor's periodic tick, at which a sync provider discards expired sync sessions. A tick
     /// never starts an election.
     mon_tick_interval: Span = Span::from_secs(5), Seconds;
-    /// The monitors that may form a new cluster's first quorum. If empty, all monitors in the seed map may.
+    /// The monitors that may form a new cluster's first quorum. An empty set allows every monitor in the initial
+    /// monmap.
     mon_initial_members: NameSet = NameSet::EMPTY, Names;
     /// Whether a monitor starts even though it has been removed from the monmap.
     mon_force_quorum_join: bool = false, Flag;
@@ -102,6 +103,7 @@ options! {
     mon_stretch_recovery_min_wait: Span = Span::from_secs(15), Seconds;
 }
 
+/// The type of an option's value, which determines how it is encoded as a `u64`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unit {
     /// Seconds; stored in microseconds.
@@ -118,6 +120,7 @@ pub enum Unit {
     Strategy,
 }
 
+/// An option's name, unit and accessors.
 #[derive(Clone, Copy, Debug)]
 pub struct OptionInfo {
     pub name: &'static str,
@@ -146,6 +149,7 @@ trait RawValue {
     fn from_raw(number: u64) -> Self;
 }
 
+/// Implements `RawValue` for each type, given the expressions that encode and decode it.
 macro_rules! stored {
     ($($type:ty: $value:ident => $to:expr, $number:ident => $from:expr;)*) => {
         $(impl RawValue for $type {

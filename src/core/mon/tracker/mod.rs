@@ -89,8 +89,8 @@ pub struct Merge {
 
 /// A monitor's view of the connectivity between all monitors.
 ///
-/// Clones are cheap, so elections and messages use them as snapshots. The state is copy-on-write: an update copies one
-/// pointer per monitor, and no report other than this monitor's own.
+/// Cloning is cheap, because the state is copy-on-write, so elections and messages keep clones as snapshots. Updating a
+/// shared tracker copies only this monitor's report and the pointers to the other reports.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ConnectionTracker(Arc<Held>);
 
@@ -124,7 +124,8 @@ impl ConnectionTracker {
 
     // -- This monitor's links
 
-    /// Moves to `epoch` and resets the version, if the epoch is newer and the rank is known. Returns whether it did.
+    /// Sets the epoch and resets the version, if `epoch` is newer and the rank is known. Returns whether the epoch
+    /// changed.
     pub fn increase_epoch(&mut self, epoch: u32) -> bool {
         let Some(rank) = self.rank.filter(|_| epoch > self.epoch) else {
             return false;
@@ -186,6 +187,7 @@ impl ConnectionTracker {
         merge
     }
 
+    /// Returns the changes that merging the reports in `other` would make, without applying them.
     fn plan_merge(&self, other: &Self) -> Merge {
         let mut merge = Merge::default();
         for (rank, incoming) in other.peer_reports.iter() {
@@ -207,7 +209,7 @@ impl ConnectionTracker {
         merge
     }
 
-    /// Returns the sum of the scores of the live links to `peer`, and their number. Both are 0 if `peer` is `None`.
+    /// Returns the total score and the count of the live links to `peer`. Both are 0 if `peer` is `None`.
     pub fn total(&self, peer: Option<Rank>) -> (Real, usize) {
         let Some(peer) = peer else {
             return (Real::ZERO, 0);
@@ -320,6 +322,7 @@ impl Held {
         Arc::make_mut(&mut self.my_report)
     }
 
+    /// Stores this monitor's report in `peer_reports`, which is what its peers merge.
     fn publish_own_report(&mut self, rank: Rank) {
         self.peer_reports.insert(rank, Arc::clone(&self.my_report));
     }

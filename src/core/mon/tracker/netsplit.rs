@@ -8,8 +8,8 @@ use crate::mon::{Rank, RankSet, Span, Time};
 pub type Pair = (Rank, Rank);
 
 impl ConnectionTracker {
-    /// Returns the split pairs in `up`, in ascending order. A pair is split if, according to the reports, neither
-    /// monitor can reach the other, but each is reachable from some other monitor.
+    /// Returns the split pairs among `up_ranks`, in ascending order. A pair is split if, according to the reports,
+    /// neither monitor can reach the other, but each is reachable from some other monitor.
     pub fn splits(&self, up: RankSet) -> Vec<Pair> {
         // Collect each rank's live peers, and a bit mask of the ranks that at least one other monitor can reach.
         let mut live_peers = [RankSet::EMPTY; 64];
@@ -52,7 +52,7 @@ impl Netsplits {
         }
     }
 
-    /// Returns the pairs that have been split for at least `grace`.
+    /// Returns the pairs that have been split for at least `grace_period`.
     pub fn reported(&self, now: Time, grace: Span) -> impl Iterator<Item = Pair> {
         self.start_times.iter().filter(move |(_, start_time)| now.since(*start_time) >= grace).map(|(pair, _)| *pair)
     }

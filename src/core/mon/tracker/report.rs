@@ -15,6 +15,7 @@ pub struct ConnectionReport {
     pub version: u64,
     /// The peers whose liveness is known: the keys of Ceph's `current` map.
     current: RankSet,
+    /// The peers whose link is alive.
     pub(crate) alive: RankSet,
     /// The peers that have a score: the keys of Ceph's `history` map.
     history: RankSet,

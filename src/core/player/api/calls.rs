@@ -27,18 +27,19 @@ pub enum Call {
     Scenario,
 }
 
+/// The filter of an `events` call. Both times are inclusive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct EventRange {
     pub from: Time,
     pub to: Time,
-    /// Only events with a greater id are included.
+    /// The id of the last event to skip. Only events with a greater id are included.
     pub after: u32,
 }
 
 /// A range of event ids as `(start, end)`, where `start` is exclusive and `end` is inclusive.
 pub type Stretch = (u32, u32);
 
-/// The batch size at which a call stops returning further events.
+/// The maximum number of events that one call returns. The caller repeats the call to get the rest.
 const MAX_EVENTS_PER_CALL: usize = 10_000;
 
 const CALL_NAMES: &[&str] = &["step", "runUntil", "apply", "seek", "events", "snapshot", "scenario"];
@@ -76,11 +77,12 @@ impl Call {
         Ok(call)
     }
 
-    /// Returns whether the call is a seek. Events that a seek skips are not announced.
+    /// Returns whether the call is a seek, which sends no notifications for the events that it skips.
     pub const fn travels(&self) -> bool {
         matches!(self, Self::Seek(_))
     }
 
+    /// Returns whether the call is read-only.
     pub const fn looks(&self) -> bool {
         matches!(self, Self::Events(_) | Self::Snapshot | Self::Scenario)
     }
@@ -116,12 +118,14 @@ impl Problem {
     }
 }
 
+/// The result of an API call.
 #[derive(Clone, Debug, Serialize)]
 #[serde(untagged)]
 pub enum Answer {
     /// Serializes as `null`.
     Nothing,
     Event(Option<EventView>),
+    /// A batch of events, and whether more remain.
     Events(Vec<EventView>, bool),
     Snapshot(Box<Snapshot>),
     Scenario(Value),
@@ -176,10 +180,12 @@ impl Player {
         })
     }
 
-    /// Returns a batch of past events in `range`, and whether there are more. Evicted events are recovered by replay.
+    /// Returns a batch of past events in `range`, and whether there are more. Replays the run to recover events that
+    /// are no longer in memory.
     pub(in crate::player) fn events_in_range(&self, range: EventRange) -> (Vec<Event>, bool) {
         let current_event = self.world().last_event();
         let is_too_early = |event: &Event| event.at < range.from || event.id.get() <= range.after;
+        // Appends the events that are in range, and returns whether any did not fit in the batch.
         let fill_batch = |batch: &mut Vec<Event>, events: &[Event]| {
             let events = events.iter().skip_while(|event| is_too_early(event));
             for event in events.take_while(|event| event.at <= range.to && event.id.get() <= current_event) {

@@ -5,7 +5,8 @@ use serde::Serialize;
 use crate::player::Player;
 use crate::sim::Trace;
 
-/// The target number of events per chunk. The last step of a chunk can add a few more.
+/// The target number of events per chunk. A chunk can hold a few more, because one simulation step can produce several
+/// events.
 const EVENTS_PER_CHUNK: u32 = 1_000;
 
 /// An iterator over chunks of JSON Lines. It replays its own copy of the run, so the player can continue independently.
@@ -26,6 +27,7 @@ impl Player {
 }
 
 impl Lines {
+    /// Returns the percentage of the events that have been exported so far.
     pub fn percent(&self) -> u8 {
         let scaled_event_count = u64::from(self.replay.world.last_event()) * 100;
         (scaled_event_count / u64::from(self.last_event.max(1))).min(100) as u8
@@ -51,7 +53,7 @@ impl Iterator for Lines {
 
 /// Serializes a value from [`super::snapshot`] as one line of JSON, including the newline.
 pub fn line(value: &impl Serialize) -> String {
-    // Serialization fails only for maps with non-string keys, which these values do not contain.
+    // Ignore errors: only a map with non-string keys fails to serialize, and the API's types contain none.
     let mut line = serde_json::to_string(value).unwrap_or_default();
     line.push('\n');
     line

@@ -1,4 +1,4 @@
-//! The notifications that an element dispatches as DOM events while a run plays.
+//! The notifications that the custom element dispatches as DOM events while a run plays.
 
 use serde::Serialize;
 
@@ -29,8 +29,8 @@ impl News {
 
 #[doc(hidden)]
 impl Player {
-    /// Returns the DOM events for a range of retained events: one for the whole batch, then one per victory or
-    /// violation.
+    /// Returns the notifications for the simulation events in `id_range`: one for the whole batch, then one per victory
+    /// or violation. Skips events that are no longer in memory.
     pub fn news(&self, events: Stretch) -> Vec<News> {
         let events = self.known_between(events.0, events.1);
         if events.is_empty() {

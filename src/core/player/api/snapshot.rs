@@ -104,7 +104,7 @@ pub struct MessageView {
     pub ordinal: u32,
     /// The election epoch in the message, if any.
     pub epoch: Option<u32>,
-    /// The arrival time, or `None` while the message is held.
+    /// The arrival time, or `None` if the message is being held back and has no delivery scheduled.
     pub due_ms: Option<f64>,
 }
 
@@ -151,6 +151,7 @@ impl ViolationView {
     }
 }
 
+/// A simulation event, as the API returns it.
 #[derive(Clone, Debug, Serialize)]
 pub struct EventView {
     pub id: u32,
@@ -170,6 +171,7 @@ pub struct EventView {
     pub timer: Option<&'static str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<&'static str>,
+    /// The name of the action, such as `kill`.
     #[serde(rename = "do", skip_serializing_if = "Option::is_none")]
     pub deed: Option<&'static str>,
     /// The full action in scenario syntax, such as `partition 0 1 | 2 3 4`.
@@ -189,9 +191,10 @@ pub struct EventView {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub skewed: Option<Box<[u8]>>,
     pub branch: Option<&'static str>,
+    /// The ids of the decision branches that the monitor took, in order.
     pub path: Vec<&'static str>,
     pub cause: Option<u32>,
-    /// The id of the event that explains a timeout or a loss.
+    /// For a timeout or a lost message, the id of the earlier event that explains it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub missing: Option<u32>,
 }

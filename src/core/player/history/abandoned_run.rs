@@ -1,19 +1,22 @@
-//! Saves the run that is abandoned when the user seeks back and acts, so that it can be restored.
+//! Saves and restores an abandoned run. When the user seeks back and applies an action, the run takes a new course, and
+//! its previous continuation is abandoned.
 
 use crate::mon::Time;
 use crate::player::Player;
 use crate::scenario::{By, Scripted};
 
+/// The data needed to replay a run that the user left by acting at an earlier time.
 #[derive(Clone, Debug)]
 pub(in crate::player) struct AbandonedRun {
     script: Vec<Scripted>,
+    /// The id of the last event that this run has in common with the current run.
     last_shared_event: u32,
     known_until: Time,
 }
 
 #[doc(hidden)]
 impl Player {
-    /// Discards the known future and the user's actions in it, saving them as the abandoned run.
+    /// Discards the simulated events and user actions after the current position, and saves them as the abandoned run.
     pub(in crate::player) fn fork(&mut self) {
         let last_event = self.world.last_event();
         let is_user_action = |entry: &Scripted| entry.by == By::User;
@@ -41,6 +44,7 @@ impl Player {
         AbandonedRun { script: self.timeline.entries.to_vec(), last_shared_event, known_until: self.known_until() }
     }
 
+    /// Returns whether there is an abandoned run to restore.
     pub const fn has_left(&self) -> bool {
         self.abandoned_run.is_some()
     }

@@ -4,27 +4,30 @@
 use crate::player::expectations::Score;
 use crate::sim::World;
 
-/// The minimum number of events between keyframes. Larger worlds use longer intervals.
+/// The minimum number of events between keyframes. A large cluster gets a longer interval, because it is slower to
+/// clone.
 const MIN_INTERVAL_EVENTS: u32 = 400;
 
 /// The number of bytes of a world that can be cloned in about the time it takes to simulate one event.
 const CLONED_BYTES_PER_EVENT: usize = 256;
 
-/// The number of keyframes above which distant ones are evicted.
+/// The maximum number of keyframes. Beyond it, keyframes far from the current position are evicted.
 const MAX_KEYFRAMES: usize = 192;
 
-/// The total size of keyframes above which distant ones are evicted.
+/// The maximum total size of the keyframes. Beyond it, keyframes far from the current position are evicted.
 const MAX_TOTAL_BYTES: usize = 10 << 20;
 
-/// The divisor that gives the share of keyframes protected from eviction: the `len / PROTECTED_SHARE_DIVISOR` just
-/// before the current position.
+/// Determines how many keyframes just before the current position are exempt from eviction: 3 means a third of all
+/// keyframes.
 const PROTECTED_SHARE_DIVISOR: usize = 3;
 
+/// A saved state of the run, from which a seek can replay.
 #[derive(Clone, Debug)]
 pub(in crate::player) struct Keyframe {
     pub(in crate::player) world: World,
-    /// The number of timeline entries applied so far.
+    /// The number of scripted actions that had been applied when the keyframe was taken.
     pub(in crate::player) applied_count: usize,
+    /// The status of the scenario's expectations.
     pub(in crate::player) score: Score,
 }
 
@@ -81,7 +84,8 @@ impl History {
         }
     }
 
-    /// Evicts the unprotected keyframe whose removal leaves the smallest gap. Returns `false` if there is none.
+    /// Evicts the keyframe whose removal leaves the smallest gap, sparing the first keyframe and those just before the
+    /// current position. Returns `false` if none can be evicted.
     fn evict_one(&mut self, current_event: u32) -> bool {
         let frames = &self.keyframes;
         let event_at = |index: usize| frames[index.min(frames.len() - 1)].last_event();

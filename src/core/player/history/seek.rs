@@ -1,20 +1,22 @@
-//! Seeks to a time or an event, steps back, and searches for the next or previous notable event.
+//! Seeks to a time or an event, steps back, and searches for the next or previous event of a given kind.
 
 use crate::mon::{Kind, Span, Time, Timer};
 use crate::player::Player;
 use crate::sim::{Event, EventId, EventKind, World};
 
-/// The maximum number of events to examine when searching for a notable one. An idle cluster has none, so the search
-/// needs a limit.
+/// The maximum number of events that a search examines. Without a limit, a search in an idle cluster would never end.
 const MAX_SEARCH_EVENTS: usize = 50_000;
+/// How far ahead a search looks, in virtual time.
 pub(in crate::player) const MAX_SEARCH_SPAN: Span = Span::from_secs(600);
 
-/// The number of earlier events to restore after seeking to an evicted part of the run.
+/// The number of events before the current position to restore, after a seek to a part of the run that is no longer in
+/// memory.
 const RESTORED_EVENTS_BEFORE: u32 = 20_000;
+/// The number of events after the current position to restore after such a seek.
 const RESTORED_EVENTS_AFTER: u32 = 10_000;
 
-/// The minimum number of retained events on each side of the current position. With fewer, evicted events are restored
-/// by replay.
+/// The minimum number of events that the trace must hold on each side of the current position. If it holds fewer, the
+/// run is replayed to refill it.
 const MIN_MARGIN_EVENTS: u32 = 1_000;
 
 impl Player {
@@ -41,7 +43,7 @@ impl Player {
         false
     }
 
-    /// Moves to just after a known event and its immediate effects. Returns `false` if the event is unknown.
+    /// Moves to just after an event and its immediate effects. Returns `false` if the event has not been simulated yet.
     pub fn go_to_event(&mut self, id: EventId) -> bool {
         if id.get() > self.trace.last_id {
             return false;
@@ -56,7 +58,7 @@ impl Player {
     /// false, the predicate must stay false for the rest of the run.
     fn restore_nearest_keyframe(&mut self, predicate: impl Fn(&World) -> bool) {
         let keyframe_world = &self.history.latest_matching(|frame| predicate(&frame.world)).world;
-        // Keyframes also speed up forward seeks over parts that were already played.
+        // Restore if the target is in the past, or if the keyframe lets a forward seek skip ahead.
         if !predicate(&self.world) || keyframe_world.last_event() > self.world.last_event() {
             self.restore_keyframe(|world, _| predicate(world));
         }
@@ -108,7 +110,7 @@ impl Player {
     /// Moves back to just after the previous matching event. If there is none, moves to time zero and returns `false`.
     pub fn previous_of(&mut self, target: Target) -> bool {
         let previous_event = self.event_before_step(self.world.last_event()).unwrap_or_default();
-        // In the evicted part of the run, only the events kept in `Trace::marks` can be searched.
+        // Also search `Trace::marks`, which keeps the key events from the part of the run that is no longer in memory.
         let last_evicted = previous_event.min(self.trace.window_offset);
         let older_marks = self.trace.marks.iter().rev().skip_while(|mark| mark.id.get() > last_evicted);
         let matching_event =
@@ -201,6 +203,7 @@ impl Player {
     }
 }
 
+/// The kind of event to search for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
     /// An election message or timer, a state change, a victory or an action.
@@ -218,9 +221,10 @@ impl Target {
     }
 }
 
+/// Returns whether the event gets a marker on the timeline.
 pub fn is_mark(event: &Event) -> bool {
     match event.kind {
-        // The initial boot is not marked.
+        // Mark every action except the cluster's initial boot.
         EventKind::User => event.at > Time::ZERO || event.mon.is_some(),
         EventKind::Victory | EventKind::Violation | EventKind::Abort | EventKind::Exit => true,
         _ => false,
