@@ -1,4 +1,4 @@
-//! The `words` module of release `432a30c`, which is now `view::wording`.
+//! Re-exports items of `text` and `view::wording` under their old paths, for compatibility with release `432a30c`.
 
 pub use crate::text::{Lang, Phrase, Said};
 pub use crate::view::wording::template::{Line, Role, Run, Tone, Val};

@@ -11,10 +11,11 @@ use crate::input::observation::{Fact, Message, Monmap, Observation, parse_placeh
 
 /// The maximum number of monitors tracked. Corrupt input could otherwise name arbitrarily many.
 const MAX_MONITORS: usize = 64;
-/// How long before another log a log may end without being outdated. Generous, because logs collected together can end
-/// hours apart, for example if their time zones differ.
+/// A log is outdated if it ends more than this long before another log. The limit is generous because logs that were
+/// collected together can end hours apart, for example if their time zones differ.
 const MAX_LOG_AGE_US: i64 = 24 * 3_600 * 1_000_000;
 
+/// Everything that the input shows about a cluster.
 pub(super) struct Cluster<'a> {
     pub observations: &'a [Observation],
     pub monmap: Option<&'a Monmap>,
@@ -23,6 +24,7 @@ pub(super) struct Cluster<'a> {
     /// Monitors that answered for an unrelated cluster. They are not in `monitors`.
     pub unrelated: Vec<String>,
     pub verdict: Verdict<'a>,
+    /// The latest timestamp in the input, excluding client timeouts.
     pub logs_end: Option<Instant>,
 }
 
@@ -90,8 +92,8 @@ impl<'a> Cluster<'a> {
             .map(|it| it.member(name).is_some())
     }
 
-    /// Returns whether the monmap can be assumed current. It cannot if it comes only from out-of-quorum monitors, which
-    /// may have missed a change.
+    /// Returns whether the monmap can be assumed current. Returns `false` if only out-of-quorum monitors reported the
+    /// monmap, because they may have missed a change.
     pub fn is_monmap_current(&self) -> bool {
         let epoch = self.monmap.map(|monmap| monmap.epoch);
         let mut sources =
@@ -168,7 +170,8 @@ fn find_cluster_conflict<'a>(observations: &'a [Observation], chosen: Option<&'a
     foreign_observations.find_map(|other| Conflict::between_clusters(source, other))
 }
 
-/// Whether a monitor is in quorum according to its own evidence. Used if no quorum lists its members.
+/// Returns whether a monitor is in quorum, judging only by observations of that monitor. This is the fallback when the
+/// current quorum's members are unknown.
 fn in_quorum_by_own_evidence(monitor: &Monitor<'_>, observations: &[Observation]) -> Option<bool> {
     if monitor.is_stopped() || monitor.out_of_quorum_state().is_some() {
         return Some(false);
@@ -178,7 +181,8 @@ fn in_quorum_by_own_evidence(monitor: &Monitor<'_>, observations: &[Observation]
         is_cleared(observations, health_notice, "MON_DOWN")
             || monitor.last_joined.is_some_and(|election| election.is_after(health_notice))
     };
-    // The log of a killed monitor simply ends, with the monitor still in quorum.
+    // Ignore a state that precedes a stop or loss, because the log of a killed monitor ends while it is still in
+    // quorum.
     let departures =
         monitor.observations.iter().filter(|it| matches!(it.fact, Fact::Incident(Kind::Stop | Kind::Lost)));
     match monitor.state().filter(|(state_obs, _)| !departures.clone().any(|loss| loss.is_after(state_obs))) {

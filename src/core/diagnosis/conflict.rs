@@ -13,6 +13,7 @@ use crate::text::{Phrase, Said, Strings};
 pub(super) struct Conflict<'a> {
     /// The monitor whose state is in doubt.
     pub disputed_monitor: Option<&'a str>,
+    /// The monitor name to insert into `phrase`, or an empty string.
     subject: &'a str,
     text: Phrase,
     /// The conflicting observations, with the healthy one first.
@@ -40,8 +41,8 @@ impl<'a> Conflict<'a> {
         self.text == Strings::ConflictMemberFailed && !self.subject.is_empty() && !self.is_missing_socket()
     }
 
-    /// Creates a conflict between a stable quorum and the last election of a storm that continues to the end of the
-    /// logs.
+    /// Creates a conflict between output that shows a stable quorum and logs that end during an election storm.
+    /// `election` is the storm's last election.
     pub fn with_storm(stable: &'a Observation, election: &'a Observation) -> Option<Self> {
         Self::new(Strings::ConflictStorm, "", [stable, election])
     }
@@ -52,7 +53,7 @@ impl<'a> Conflict<'a> {
     }
 }
 
-/// Removes the replies of disputed monitors, so that no finding rests on either side of a conflict.
+/// Removes the replies of each monitor whose state is disputed, so that no finding is based on contradictory evidence.
 pub(super) fn discard_disputed_replies(conflicts: &[Conflict<'_>], monitors: &mut [Monitor<'_>]) {
     for monitor in
         monitors.iter_mut().filter(|monitor| conflicts.iter().any(|it| it.disputed_monitor == Some(monitor.name)))
@@ -111,7 +112,8 @@ pub(super) fn find_for_monitor<'a>(monitor: &Monitor<'a>) -> Option<Conflict<'a>
     replies.iter().find_map(|first| replies.iter().find_map(|second| find_conflict(first, second)))
 }
 
-/// Returns the conflicts with `quorum`, the newest of the `claims` in status output.
+/// Finds evidence that contradicts `quorum`. `claims` holds every quorum reported in status output, and `quorum` is the
+/// newest of them.
 pub(super) fn find_for_quorum<'a>(
     quorum: &QuorumClaim<'a>,
     claims: &[QuorumClaim<'a>],
@@ -184,8 +186,8 @@ fn known_leader<'a>(claim: &QuorumClaim<'a>) -> Option<&'a str> {
     claim.leader.or(claim.members.first().filter(|_| is_classic).map(String::as_str))
 }
 
-/// Returns a conflict if the logs contradict the quorum in status output. Status output is normally assumed to be newer
-/// than the logs, except if they show that quorum ending, or end without a quorum.
+/// Returns a conflict if the logs show that the quorum in status output ended, or if they end without a quorum. In all
+/// other cases, status output is assumed to be newer than the logs.
 fn find_in_logs<'a>(
     quorum: &QuorumClaim<'a>,
     members: &[&Monitor<'a>],

@@ -14,6 +14,7 @@ use crate::input::observation::{Fact, Message, Observation, Period, StepResult};
 use crate::shell::{Command, Target};
 use crate::text::{Lang, Phrase, Said, Strings};
 
+/// One conclusion of the diagnosis, with its evidence and next steps.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Finding {
@@ -23,6 +24,7 @@ pub struct Finding {
     pub monitors: Vec<String>,
     /// One line that names the monitors and the cause.
     pub title: String,
+    /// Sentences that give the likely cause, after any remarks.
     pub likely: Option<String>,
     pub when: Option<Occurrence>,
     pub evidence: Vec<Quote>,
@@ -50,7 +52,7 @@ impl Finding {
         Phrase::ReportSentence.with("text", title)
     }
 
-    /// The title and the likely cause as running text.
+    /// Returns the title and the likely cause as one paragraph.
     pub fn sentences(&self, lang: Lang) -> String {
         let title = self.title_sentence();
         match &self.likely {
@@ -92,6 +94,7 @@ pub struct Occurrence {
     pub(crate) span: When,
 }
 
+/// A line of input that is quoted as evidence.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Quote {
@@ -113,6 +116,7 @@ impl Quote {
     }
 }
 
+/// A suggested action, with its shell commands.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct NextStep {
@@ -183,7 +187,7 @@ impl FindingWriter<'_> {
                 quotes.push(quote);
             }
         }
-        // The file with the strongest evidence stays first, and each file reads from top to bottom.
+        // Group the quotes by file, keeping the file with the strongest evidence first, and sort each group by line.
         let files: Vec<String> = quotes.iter().map(|quote| quote.file.clone()).collect();
         quotes.sort_by_key(|quote| (files.iter().position(|file| *file == quote.file), quote.line));
         quotes
@@ -217,7 +221,7 @@ impl FindingWriter<'_> {
         };
         let same_kind = || detection.evidence.iter().filter(is_same_kind);
         let period = same_kind().filter_map(|it| it.period).reduce(Period::union)?;
-        // A single election is dated by its end.
+        // For a single election, report only the time at which it ended.
         let is_one_election = matches!(strongest.fact, Fact::Election(_)) && same_kind().count() == 1;
         let period = if is_one_election { Period::at(period.last) } else { period };
         let counts = same_kind().map(|it| it.count);
@@ -314,7 +318,7 @@ pub(super) fn render_step<'a>(
     address_of: &dyn Fn(&str) -> Option<&'a str>,
     options: &Options,
 ) -> NextStep {
-    // A finding about the whole cluster applies its steps to any monitor.
+    // If the finding names no monitors, it is about the whole cluster, so run the step on `peers`.
     let subjects = if monitors.is_empty() { peers } else { monitors };
     let targets = match step.scope {
         Scope::Monitors => subjects,

@@ -5,13 +5,15 @@ use crate::input::observation::{Answer, Fact, Message, Observation};
 use crate::mon::State;
 
 const SECOND_US: i64 = 1_000_000;
-/// How long a monitor must probe or elect to be considered stuck. A healthy monitor needs a few seconds at most.
+/// How long a monitor must be probing or electing to be considered stuck. A healthy monitor needs a few seconds at
+/// most.
 const MIN_STUCK_US: i64 = 20 * SECOND_US;
 /// The longest time for which a monitor keeps logging after a fatal error.
 const MAX_EXIT_DELAY_US: i64 = 30 * SECOND_US;
 /// The longest time between the log lines of one startup.
 const MAX_STARTUP_US: i64 = 2 * SECOND_US;
-/// The number of final errors that are attributed to an exit. Earlier errors get a separate finding.
+/// The maximum number of a monitor's last errors to report as possible causes of its exit. Earlier errors get a
+/// separate finding.
 const MAX_LAST_ERRORS: usize = 3;
 
 /// The log messages after which the monitor process exits.
@@ -41,6 +43,7 @@ pub(super) const FATAL_MESSAGES: &[Message] = &[
     Message::ContainerFailed,
 ];
 
+/// What the input shows about one monitor.
 pub(super) struct Monitor<'a> {
     /// The monitor's name, or an empty string if the input does not name it.
     pub name: &'a str,
@@ -55,7 +58,7 @@ pub(super) struct Monitor<'a> {
 impl<'a> Monitor<'a> {
     pub fn new(name: &'a str, all_observations: &'a [Observation]) -> Self {
         let is_subject = |obs: &&Observation| match obs.fact {
-            // In these messages, the second monitor is only the sender.
+            // Attribute these messages only to their first monitor, the receiver. The second is the sender.
             Fact::Message(Message::LeaseExpired | Message::FutureStamp, _) => obs.monitors[0] == name,
             Fact::Election(_) | Fact::Quorum(_) => false,
             _ => obs.is_about(name),
@@ -120,8 +123,8 @@ impl<'a> Monitor<'a> {
     pub fn stuck_state(&self) -> Option<(&'a Observation, State)> {
         let (observation, state) = self.logged_state().filter(|(_, state)| !state.in_quorum())?;
         let period = observation.period?;
-        // A monitor logs when it stops probing, so that state lasts to the end of the log. It does not log becoming a
-        // peon, so electing lasts only to its last line.
+        // Assume that the state lasts to the end of the log, unless it is `Electing`: a monitor can become a peon
+        // without logging the change.
         let end = if state == State::Electing { period.last } else { self.log_end().unwrap_or(period.last) };
         // A slow-ops warning also shows that the monitor is stuck, because Ceph reports operations as slow only after
         // 30 s.
@@ -145,6 +148,7 @@ impl<'a> Monitor<'a> {
         errors.split_off(errors.len().saturating_sub(MAX_LAST_ERRORS))
     }
 
+    /// Returns whether newer evidence, such as a restart or an election, makes `message` obsolete.
     fn is_superseded(&self, message: &Observation) -> bool {
         let is_later = |other: &Observation, margin_us: i64| match other.at().zip(message.at()) {
             Some((other, logged_at)) => other.since(logged_at) > margin_us,
@@ -175,8 +179,8 @@ impl<'a> Monitor<'a> {
             || state.is_some_and(|(state_obs, _)| state_obs.at().is_some() && is_later(state_obs, MAX_EXIT_DELAY_US))
     }
 
-    /// Whether the service started successfully after `failure`. The journal records every exit, but often nothing
-    /// after a successful start.
+    /// Returns whether the service restarted after `failure` and kept running. The systemd journal records every exit,
+    /// so a start with no later exit is considered successful.
     fn has_service_recovered(&self, failure: &Observation) -> bool {
         let Some(start) = latest(self.messages(&[Message::ServiceStarted]).into_iter()) else { return false };
         // Compare line numbers, because the journal's timestamps and Ceph's may be in different time zones.
@@ -195,7 +199,8 @@ impl<'a> Monitor<'a> {
         evidence.extend(process.filter(|it| it.fact == Fact::Process { is_running: false }));
         evidence.retain(|it| answer.is_none_or(|answer| it.is_after(answer)));
         if process.is_none_or(|it| it.fact != Fact::Process { is_running: true }) {
-            // A second process that finds the store or the port taken leaves the first one running.
+            // Ignore a locked store or a port in use. These errors come from a duplicate process, while the original
+            // keeps running.
             let is_second_process = |obs: &&Observation| obs.is(Message::StoreLocked) || obs.is(Message::AddressInUse);
             let fatal_messages = self
                 .messages(FATAL_MESSAGES)
@@ -210,7 +215,8 @@ impl<'a> Monitor<'a> {
         !self.stop_evidence().is_empty()
     }
 
-    /// Returns the state of a monitor that is running but out of quorum, unless it may just be in a brief election.
+    /// Returns the state of a monitor that is running but out of quorum. A state from the logs is used only if the
+    /// monitor is stuck in it.
     pub fn out_of_quorum_state(&self) -> Option<(&'a Observation, State)> {
         let state = match self.answer() {
             Some((observation, answer)) => Some((observation, answer.state)),

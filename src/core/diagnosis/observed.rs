@@ -10,7 +10,7 @@ use crate::input::observation::{Fact, Observation};
 use crate::mon::State;
 use crate::text::{Phrase, Said, Strings};
 
-/// How long before the other logs a monitor's log may end while its last state is still considered current.
+/// If a monitor's log ends more than this long before the other logs, its last logged state is considered outdated.
 const MAX_LOG_LAG_US: i64 = 10_000_000;
 
 pub(crate) struct ObservedMonitor {
@@ -40,7 +40,7 @@ pub(crate) fn monitors(evidence: &Evidence, findings: &[Finding]) -> Vec<Observe
     named_monitors.map(|monitor| observe(monitor, &cluster, findings)).collect()
 }
 
-/// Whether the input also has answers from another cluster.
+/// Returns whether the input includes status output from monitors of another cluster.
 pub(crate) fn has_unrelated_monitors(evidence: &Evidence) -> bool {
     !Cluster::new(&evidence.observations).unrelated.is_empty()
 }
@@ -73,12 +73,12 @@ fn observe(monitor: &Monitor<'_>, cluster: &Cluster<'_>, findings: &[Finding]) -
     let is_disputed = is_disputed(monitor, cluster);
     let (state, is_inferred, epoch) = match (quorum, answer) {
         _ if is_disputed => (None, false, None),
-        // In stretch mode, the lowest rank need not lead.
+        // Don't guess the leader in stretch mode, where it may not be the monitor with the lowest rank.
         (Some(quorum), _) if quorum.leader.is_none() && cluster.is_stretch_mode() => {
             (answer.map(|answer| answer.state).filter(|state| state.in_quorum()), false, quorum.epoch)
         }
         (Some(quorum), _) => {
-            // If the leader is not named, assume the lowest rank, as the report's notes state.
+            // If the input does not name the leader, assume that it is the member with the lowest rank.
             let is_leader = quorum.leader.unwrap_or(&quorum.members[0]) == monitor.name;
             let state = if is_leader { State::Leader } else { State::Peon };
             let is_role_listed = quorum.leader.is_some() && (is_leader || !quorum.is_logged());
@@ -93,7 +93,7 @@ fn observe(monitor: &Monitor<'_>, cluster: &Cluster<'_>, findings: &[Finding]) -
     let is_listed = |names: &[String]| names.iter().any(|name| name == monitor.name);
     let mut answers = cluster.monitors.iter().filter_map(Monitor::answer);
     let has_answered_probe = answers.any(|(_, it)| it.state == State::Probing && is_listed(&it.reached));
-    // A monitor's own log does not prove that it is still in a quorum.
+    // If the only evidence is an outdated state in the monitor's own log, don't report the monitor as in quorum.
     let is_outdated = state.is_none() && cluster.quorum().is_none() && monitor.logged_state().is_some();
     let in_quorum = monitor
         .in_quorum

@@ -1,4 +1,4 @@
-//! Simulated predictions for an imported cluster. No finding depends on them.
+//! Simulates an imported cluster to predict how long its recovery or a restart will take.
 
 use serde::Serialize;
 
@@ -15,15 +15,15 @@ use crate::text::{Lang, Phrase, Said};
 const RESTART_DOWNTIME: Span = Span::from_secs(5);
 /// The start offsets to simulate. An outage's length depends on where in the 3 s lease cycle it begins.
 const LEASE_PHASES: [Span; 3] = [Span::ZERO, Span::from_secs(1), Span::from_secs(2)];
-/// The largest cluster that is simulated at all `LEASE_PHASES`. Larger clusters are slow to simulate, so only the first
-/// phase is tried.
+/// The maximum cluster size for which every offset in `LEASE_PHASES` is simulated. Larger clusters are slow to
+/// simulate, so they use only the first offset.
 const MAX_SWEPT_MONITORS: usize = 9;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Prediction {
     pub text: String,
-    /// The shortest and longest simulated time, rounded outwards to seconds.
+    /// The shortest and longest simulated outage, rounded down and up to whole seconds.
     pub range_ms: [u64; 2],
 }
 
@@ -31,7 +31,7 @@ pub struct Prediction {
 #[derive(Clone, Copy)]
 pub(crate) struct Outage {
     pub leader: MonId,
-    /// The duration in the run without a start offset, which is the run that the user can replay.
+    /// The outage's duration when the actions start with no delay, as they do when the user replays them.
     pub duration_ms: u64,
     pub range_ms: [u64; 2],
 }
@@ -42,6 +42,7 @@ impl Outage {
     }
 }
 
+/// Actions to simulate, each with its time offset.
 pub(crate) type Actions = Vec<(Span, Action)>;
 
 pub(crate) fn start_actions(monitors: &[MonId]) -> Actions {
@@ -80,7 +81,7 @@ impl<'a> Simulator<'a> {
             let delayed_actions: Actions =
                 actions.iter().map(|(offset, action)| (*offset + *phase, action.clone())).collect();
             let Recovery { leads, outage, .. } = self.baseline.simulate(&delayed_actions);
-            // Without a quorum, the delay itself would count as part of the outage.
+            // If the cluster starts without a quorum, the measured outage includes the added delay, so subtract it.
             let delay_us = if self.baseline.leader().is_some() { 0 } else { phase.0 };
             Some((leads?, outage.0.saturating_sub(delay_us) / 1_000))
         };

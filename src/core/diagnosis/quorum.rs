@@ -12,8 +12,9 @@ use crate::input::timeline::Change;
 use crate::mon::State;
 
 const SECOND_US: i64 = 1_000_000;
-/// The minimum number of unrequested elections in a storm. Each must be within `MAX_STORM_GAP_US` of the next.
+/// The minimum number of consecutive elections in an election storm, excluding any that an operator requested.
 const MIN_STORM_ELECTIONS: usize = 4;
+/// The maximum time between the starts of consecutive elections in an election storm.
 const MAX_STORM_GAP_US: i64 = 40 * SECOND_US;
 const MIN_STORM_US: i64 = 15 * SECOND_US;
 /// The minimum age at which a quorum is considered to have outlasted any election storm in the logs.
@@ -22,7 +23,7 @@ const MIN_STABLE_SECS: u64 = 45;
 const MAX_HEALTH_LAG_US: i64 = 60 * SECOND_US;
 /// The minimum time without a quorum that is reported as an outage. A shorter gap may be an ordinary election.
 const MIN_OUTAGE_US: i64 = 9 * SECOND_US;
-/// The maximum time before the end of the logs at which a line still describes the final state.
+/// A logged state is considered current if it is within this long of the end of the logs.
 const MAX_STATE_AGE_US: i64 = 40 * SECOND_US;
 
 /// Whether the cluster has a quorum.
@@ -30,6 +31,7 @@ const MAX_STATE_AGE_US: i64 = 40 * SECOND_US;
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum QuorumState {
+    /// The evidence shows that there is a quorum.
     Shown,
     /// Quorums form, but each ends within seconds.
     Unstable,
@@ -38,6 +40,7 @@ pub enum QuorumState {
     Unknown,
 }
 
+/// The conclusion about the cluster's quorum, with its supporting evidence.
 pub(super) struct Verdict<'a> {
     pub state: QuorumState,
     /// The newest quorum. It may have ended.
@@ -50,12 +53,13 @@ pub(super) struct Verdict<'a> {
     pub lost_monitors: Vec<&'a str>,
     /// The running monitors whose logs end without a quorum, and the time at which the last of them lost it.
     pub outage: Option<(Vec<&'a str>, Instant)>,
-    /// A monitor's own state, if that is the only evidence of the quorum.
+    /// A log line that shows a monitor in quorum, and that monitor's state. Set only if `last_quorum` is `None`.
     pub in_quorum_evidence: Option<(&'a Observation, State)>,
     /// Contradictions in the evidence. If there are any, `state` is `Unknown`.
     pub conflicts: Vec<Conflict<'a>>,
 }
 
+/// The evidence from which the quorum state is determined.
 pub(super) struct Inputs<'a, 'b> {
     pub observations: &'a [Observation],
     pub monitors: &'b [Monitor<'a>],
@@ -76,7 +80,7 @@ pub(super) fn determine_verdict<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<
     let status = inputs.status_claims().newest().filter(|status| !is_outdated(status));
     let mut storm = inputs.find_storm();
     if let Some(stable) = status.as_ref().filter(|status| status.age_secs >= Some(MIN_STABLE_SECS)) {
-        // Without an epoch, the stable quorum could predate the storm.
+        // Report a conflict if the status has no epoch, because it may then be older than the election storm.
         let election = storm.last().filter(|_| stable.epoch.is_none());
         conflicts.extend(election.and_then(|election| Conflict::with_storm(stable.observation, election)));
         storm.clear();
@@ -152,8 +156,8 @@ pub(super) fn own_cluster_evidence<'a>(name: &str, observations: &'a [Observatio
         else {
             return false;
         };
-        // Any cluster that grew from one monitor once had a one-member monmap, so a logged one is evidence only if it
-        // follows a larger monmap.
+        // Accept a logged one-member monmap only if a larger monmap was logged before it. Otherwise it may simply date
+        // from the cluster's creation.
         let is_larger =
             |it: &&Observation| it.monmap().is_some_and(|it| it.members.len() > 1 && it.epoch >= monmap.epoch);
         match observation.period {
@@ -178,6 +182,7 @@ impl<'a> Inputs<'a, '_> {
         self.observations.iter().filter(move |it| matches!(it.fact, Fact::Election(_)) && !is_standalone(it))
     }
 
+    /// Returns the newest quorum in the logs, from either an election or a health check.
     fn logged_claim(&self) -> Option<QuorumClaim<'a>> {
         let election =
             self.elections().filter(|it| !it.monitors.is_empty()).filter_map(QuorumClaim::from_observation).next_back();
@@ -217,13 +222,15 @@ impl<'a> Inputs<'a, '_> {
             return !members().any(|monitor| monitor.is_stopped() || has_left_since(monitor, claim))
                 && !self.elections().any(|it| it.is_after(claim_observation) && self.may_replace_quorum(it, claim));
         }
-        // A leader goes on reporting its quorum for ten seconds after its peons have died.
+        // Check for stopped members, because a leader keeps reporting its quorum for ten seconds after its peons have
+        // died.
         let is_dead = |monitor: &&Monitor<'_>| {
             monitor.stop_evidence().iter().any(|stop| stop.period.is_none() && !claim_observation.is_after(stop))
         };
         let out_of_quorum = self.monitors.iter().filter(|it| it.answer().is_some_and(|(_, it)| !it.state.in_quorum()));
         let monmap_size = claim.size.or(self.monmap.map(|monmap| monmap.members.len())).unwrap_or(claim.members.len());
-        // Paste order does not prove that a log is newer, so a log overrides the status only if every member failed.
+        // A log that was pasted after the status output may still be older, so it overrides the status only if it shows
+        // that every member failed.
         let has_failed =
             |monitor: &Monitor<'_>| monitor.stop_evidence().iter().any(|stop| stop.is_after(claim_observation));
         match members().filter(is_dead).count() {
@@ -234,8 +241,8 @@ impl<'a> Inputs<'a, '_> {
         }
     }
 
-    /// Whether a later election may have replaced the quorum. Elections called by monitors outside it may have no
-    /// effect.
+    /// Returns whether `election` may have replaced the quorum in `claim`. An election called by an out-of-quorum
+    /// monitor can leave the quorum intact.
     fn may_replace_quorum(&self, election: &Observation, claim: &QuorumClaim<'_>) -> bool {
         let is_in_quorum = |monitor: &Monitor<'_>| {
             monitor.logged_state().is_some_and(|(state_obs, state)| state.in_quorum() && state_obs.at() > election.at())
@@ -295,7 +302,8 @@ impl<'a> Inputs<'a, '_> {
         let mut next_start = self.logs_end;
         for election in self.elections().rev() {
             let is_requested = matches!(election.fact, Fact::Election(Election { is_requested: true, .. }));
-            // A long election without a winner is an outage, not a storm.
+            // Measure from the election's start, so that a long election without a winner is not treated as part of a
+            // storm.
             let is_near_next = election
                 .period
                 .zip(next_start)
@@ -318,14 +326,15 @@ impl<'a> Inputs<'a, '_> {
 }
 
 fn has_left_since(monitor: &Monitor<'_>, claim: &QuorumClaim<'_>) -> bool {
-    // Only the winner logs a victory, so a former leader's log just shows it as a peon.
+    // If the claimed leader is now a peon, the quorum has changed. Its log does not show the new result, because only
+    // the winner logs a victory.
     let has_left = |state: State| state == State::Probing || state == State::Peon && claim.leader == Some(monitor.name);
     let state = monitor.stuck_state().or(monitor.logged_state().filter(|(_, state)| has_left(*state)));
     state.is_some_and(|(state_obs, _)| state_obs.is_after(claim.observation))
         || monitor.observations.iter().any(|it| is_outage_since(it, claim.observation))
 }
 
-/// Whether this is an ongoing outage that began no earlier than `quorum` was logged.
+/// Returns whether `observation` is an ongoing outage that began no earlier than `quorum` was logged.
 fn is_outage_since(observation: &Observation, quorum: &Observation) -> bool {
     observation.fact == Fact::Change(Change::NoQuorum) && observation.period.map(|period| period.first) >= quorum.at()
 }

@@ -26,13 +26,13 @@ use crate::text::{Lang, Phrase, Said, Strings};
 #[non_exhaustive]
 pub struct Options {
     pub lang: Lang,
-    /// The time zone of times in sentences, in minutes east of UTC.
+    /// The time zone in which times are displayed, in minutes east of UTC.
     pub zone: i64,
     pub install: Install,
 }
 
 impl Options {
-    /// Creates options whose suggested commands match the installation that the evidence shows.
+    /// Creates options that use the installation method detected in `evidence`, such as cephadm or Rook.
     pub fn new(evidence: &Evidence, lang: Lang) -> Self {
         Self { lang, zone: 0, install: evidence.install.clone() }
     }
@@ -169,6 +169,7 @@ fn assemble(evidence: &Evidence, matches: &[Match<'_>], writer: &FindingWriter<'
     report
 }
 
+/// Regenerates the report's next steps for the installation method in `writer`.
 fn rewrite_steps(report: &mut Report, matches: &[Match<'_>], writer: &FindingWriter<'_>) {
     report.install = writer.options.install.method;
     for (finding, rule_match) in report.findings.iter_mut().zip(matches) {
@@ -206,7 +207,8 @@ fn summarize_checks(cluster: &Cluster<'_>, lang: Lang) -> String {
 }
 
 impl Report {
-    /// Adds predictions and notes on assumptions. For anonymized evidence, those that name a monitor are omitted.
+    /// Adds the simulator's predictions, and notes on what the log analysis assumed. If the evidence is anonymized,
+    /// omits any text that would reveal a monitor's name.
     pub(crate) fn add_predictions_and_assumptions(
         &mut self,
         evidence: &Evidence,
@@ -229,7 +231,7 @@ impl Report {
         self.findings.iter().any(|finding| finding.severity < Severity::Note)
     }
 
-    /// Whether the only trouble in the input is outside the monitors.
+    /// Returns whether the only problems found are in other parts of the cluster, not in the monitors.
     pub(crate) fn is_fault_outside_monitors(&self) -> bool {
         self.findings.iter().any(|finding| finding.kind == Cause::OutsideMonitors)
             && !self.has_faults()
@@ -277,7 +279,7 @@ fn restart_plan(writer: &FindingWriter<'_>) -> Option<RestartPlan> {
 
 fn collect_notes(cluster: &Cluster<'_>, evidence: &Evidence, is_inconclusive: bool, options: &Options) -> Vec<Said> {
     let mut notes = Vec::new();
-    // Evidence from a shared link has placeholder names, but `is_anonymized` is not set.
+    // Also check for placeholder names, because evidence from a shared link does not set `is_anonymized`.
     if evidence.is_anonymized || cluster.monitors.iter().any(|monitor| is_placeholder_name(monitor.name)) {
         notes.push(Strings::NoteAnonymized.into());
     }

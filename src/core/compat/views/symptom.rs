@@ -1,4 +1,4 @@
-//! The commands for each symptom. The page offers the collection script instead.
+//! The diagnostic commands for each symptom. Kept for compatibility with the public API: the page does not use them.
 
 use crate::shell::{Command, Install, Method, Target};
 use crate::text::Phrase;

@@ -1,4 +1,4 @@
-//! The events in the logs, and the findings that explain them.
+//! Lists the events in the logs, and links each to the findings that explain it.
 
 mod sentences;
 
@@ -14,9 +14,11 @@ pub(crate) use sentences::describe;
 const MAX_LISTED_EVENTS: usize = 60;
 /// The incidents that last until the monitor rejoins a quorum.
 const DEPARTURE_KINDS: [Kind; 5] = [Kind::Shutdown, Kind::Stop, Kind::Lost, Kind::Freeze, Kind::CutOff];
-/// The incident kinds that both monitors of a pair log, so an event and its finding may name different monitors.
+/// The incidents that are a mismatch between two monitors. Either monitor may log the mismatch, so an event and its
+/// finding may name different monitors.
 const MISMATCH_KINDS: [Kind; 3] = [Kind::ClockSkew, Kind::LateLease, Kind::OtherCluster];
 
+/// An incident from the logs, or the summary of their elections, with its translated description.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Event {
     pub episode: Episode,
@@ -43,8 +45,8 @@ impl Event {
         }
     }
 
-    /// Returns the time at which the event first appears in the timeline. A silent stop is certain only at the end of
-    /// its interval.
+    /// Returns the time at which the event first appears in the timeline. For a stop with no log message, this is the
+    /// latest time at which the monitor can have stopped.
     pub fn start(&self) -> Instant {
         let Episode { kind, occurrences, when, .. } = self.episode;
         if kind == Kind::Stop && occurrences == 1 { when.to } else { when.from }
@@ -65,7 +67,7 @@ impl Report {
     pub(crate) fn add_events(&mut self, run: &Run, lang: Lang) {
         let to_event = |episode: Episode| {
             let text = match episode.kind {
-                // Omit the assessment of the elections, because the findings are based on more evidence.
+                // Don't say whether the elections were normal. Leave that to the findings, which use more evidence.
                 Kind::Elections if self.has_faults() || episode.count == 0 => summarize_elections(run),
                 _ => describe(run, &episode),
             };
@@ -74,7 +76,7 @@ impl Report {
         };
         self.events = run.grouped_episodes().into_iter().map(to_event).collect();
         self.has_logs = !run.is_empty();
-        // Status output has no timestamp, but the logs may show when the monitors left.
+        // Date each finding that has no timestamp by when the logs show its monitors leaving the quorum.
         for (index, finding) in self.findings.iter_mut().enumerate().filter(|(_, it)| it.when.is_none()) {
             let explained_episodes =
                 self.events.iter().filter(|it| it.explained_by.contains(&index)).map(|it| &it.episode);
@@ -118,8 +120,8 @@ fn summarize_elections(run: &Run) -> Said {
     if is_quiet { Phrase::LogsNoElection.into() } else { sentences::describe_elections(run) }
 }
 
-/// Returns the untranslated next step for an incident on `monitor`. `first_monitor` is the first that the incident
-/// names.
+/// Returns the untranslated text and the commands of the next step to take on `monitor`. `first_monitor` is the first
+/// monitor involved in the incident.
 pub(crate) fn first_step(
     kind: Kind,
     method: Method,
@@ -139,7 +141,7 @@ pub(super) fn timeline_names(finding: &Finding) -> impl Iterator<Item = &str> {
 fn explaining_findings(episode: &Episode, findings: &[Finding], run: &Run) -> Vec<usize> {
     let covers_all = |finding: &Finding| finding.monitors.is_empty() || MISMATCH_KINDS.contains(&episode.kind);
     let covers = |finding: &Finding, monitor: &usize| {
-        // The reason why a monitor is out of quorum now does not explain an earlier absence.
+        // Skip a finding about why the monitor is out of quorum now if the monitor rejoined after this episode.
         let has_absence_ended =
             || DEPARTURE_KINDS.contains(&episode.kind) && has_rejoined(run, *monitor, episode.when.to);
         timeline_names(finding).any(|name| name == run.name(*monitor))

@@ -1,4 +1,4 @@
-//! Describes the elections and incidents in the logs. Only the verdict says whether there is a quorum now.
+//! Builds the sentences that describe past elections and incidents in the logs.
 
 use crate::input::logs::{Assessment, Election, Episode, EpisodeDetail, Instant, Kind, Reason, Run, State, Sure, When};
 use crate::text::{Phrase, Said, Strings};
@@ -40,7 +40,7 @@ pub(crate) fn describe(run: &Run, episode: &Episode) -> Said {
     repetition_text.with("latest", latest_text).with("count", u64::from(episode.occurrences)).with("first", first_time)
 }
 
-/// Whether a monitor whose log ends may be hung. Only a later start proves that it had exited.
+/// Returns whether a monitor that stopped logging may be hung rather than dead, because it has not restarted since.
 fn may_be_hung(run: &Run, episode: &Episode) -> bool {
     let mut last_states = episode.monitors.iter().filter_map(|monitor| run.states.get(*monitor)?.last());
     last_states.any(|last| last.state == State::Down && last.from <= episode.latest.to)
@@ -99,8 +99,8 @@ pub(super) fn describe_elections(run: &Run) -> Said {
     text.with("count", count).with("span", format_span(to.since(from))).with("outage", outage)
 }
 
-/// Whether the outage total may be too low. The cluster log has no timeouts, so it does not show how long before an
-/// election the quorum was lost.
+/// Returns whether the total outage time may be underestimated. The cluster log does not record timeouts, so without a
+/// monitor's own log it is unknown how long before an election the quorum was lost.
 fn may_omit_outage(run: &Run) -> bool {
     let is_unexplained = |election: &Election| {
         election.reason == Reason::Unknown && run.outages.binary_search_by_key(&election.at, |it| it.from).is_ok()
@@ -120,8 +120,8 @@ fn describe_assessment(run: &Run) -> Said {
     }
 }
 
-/// Describes the total outage. An outage can begin before the first log line, if that line is the timeout that detected
-/// it. That part is inferred, so it is stated separately.
+/// Describes the total outage time. If the logs begin with a timeout, the outage started before their first line. The
+/// time before that line is inferred, so the sentence gives it separately.
 fn outage_sentence(run: &Run, total_us: i64) -> Said {
     let before_logs_us = run.from.zip(run.outages.first()).map_or(0, |(from, outage)| from.since(outage.from));
     if before_logs_us <= 0 || before_logs_us >= total_us {

@@ -97,7 +97,8 @@ pub(crate) fn log_findings(report: &Report, run: &Run, options: &Options) -> Vec
     summary.into_iter().chain(cause_lines).chain(lines).collect()
 }
 
-/// Whether an event of `kind` can represent the finding. An event that is only the effect of a fault cannot.
+/// Returns whether `finding` may be merged into the line of an event of `kind`. Events that are only symptoms of a
+/// fault are excluded.
 fn can_represent(kind: Kind, finding: &Finding) -> bool {
     match kind {
         Kind::NoMajority | Kind::Outside | Kind::LeftOut | Kind::Restart | Kind::Back => false,

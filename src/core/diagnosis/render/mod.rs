@@ -29,14 +29,14 @@ impl Report {
         self.event_list(lang).filter(|list| !list.events.is_empty() || self.events[0].episode.count > 0)
     }
 
-    /// Returns the notes to show. The note on the assumed leader is relevant only to a restart plan.
+    /// Returns the notes to show. The note that names the assumed leader is omitted unless a restart plan is shown.
     fn shown_notes(&self) -> impl Iterator<Item = &String> {
         let hidden_note = self.leader_guess.as_ref().filter(|_| self.shown_restart_plan().is_none());
         self.notes.iter().filter(move |note| Some(*note) != hidden_note)
     }
 }
 
-/// The labeled facts below a finding's title.
+/// Returns a finding's likely cause, time and confidence as (label, text) pairs.
 fn labeled_facts(finding: &Finding, lang: Lang) -> impl Iterator<Item = (&'static str, &str)> {
     let facts = [
         (Phrase::ReportLikely, finding.likely.as_deref()),

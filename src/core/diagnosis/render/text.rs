@@ -17,6 +17,7 @@ pub struct ReportLine {
     pub role: LineRole,
 }
 
+/// The kind of content in a report line, which determines its style.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum LineRole {
     #[default]

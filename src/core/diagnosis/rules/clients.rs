@@ -53,7 +53,7 @@ fn detect_timeout<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let is_timeout =
         |obs: &Observation| obs.is(Message::ClientTimeout) || obs.fact == Fact::NoAnswer && obs.monitors.is_empty();
     let Some(detection) = detect_unresolved(context, is_timeout) else { return Vec::new() };
-    // Without a quorum, the timeout is only a symptom of the monitors' fault.
+    // Downgrade the timeout to a note if there is no quorum and another finding explains why.
     let is_symptom =
         !context.cluster.has_quorum() && context.matches.iter().any(|(rule, _)| rule.role == Role::Explanation);
     vec![if is_symptom { Detection { severity: Some(Severity::Note), ..detection }.with_steps(&[]) } else { detection }]

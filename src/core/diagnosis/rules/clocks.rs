@@ -15,8 +15,8 @@ use crate::text::Phrase;
 
 /// The maximum relative difference between two skews that are attributed to the same cause.
 const SKEW_TOLERANCE_RATIO: f64 = 0.25;
-/// The maximum age of a per-message clock warning that is still current. These warnings repeat within minutes while the
-/// skew lasts.
+/// How long a future-timestamp or expired-lease warning is considered current. Ceph repeats these warnings every few
+/// minutes while the skew lasts.
 const MAX_WARNING_AGE_US: i64 = 10 * 60 * 1_000_000;
 
 const STORY: &str = "clock-skew";
@@ -70,8 +70,8 @@ fn skewed_monitors<'a>(cluster: &Cluster<'a>) -> Vec<SkewedMonitor<'a>> {
             skewed.push(SkewedMonitor { name: monitor.name, skew_secs: None, evidence });
         }
     }
-    // Ceph identifies a monitor by rank in skew measurements, and by name in health summaries. Without a monmap, they
-    // can be matched only if there is one of each.
+    // Ceph identifies a monitor by rank in skew measurements, but by name in health summaries. Without a monmap, merge
+    // the two only if there is exactly one rank and one name.
     let (known_by_rank, mut named): (Vec<_>, Vec<_>) =
         skewed.into_iter().partition(|it| parse_placeholder(it.name).is_some());
     match (&mut named[..], &known_by_rank[..]) {

@@ -14,9 +14,9 @@ use crate::input::observation::{Message, Observation};
 use crate::shell::Command::CpuInfo;
 use crate::text::{Phrase, Said, Strings};
 
-/// The minimum number of crashes or unrequested starts in a crash loop. Their mean interval must not exceed
-/// `MAX_LOOP_PERIOD_US`.
+/// The minimum number of crashes or unrequested starts that make a crash loop.
 const MIN_LOOP_COUNT: u32 = 3;
+/// The maximum mean time between the crashes of a crash loop.
 const MAX_LOOP_PERIOD_US: i64 = 10 * 60 * 1_000_000;
 /// The maximum distance, in lines, between the assertion, signal and backtraces of one crash.
 const MAX_REPORT_LINES: u64 = 150;
@@ -66,7 +66,8 @@ pub(super) const EARLIER_RULES: &[Rule] = &[
         .plural_title(Strings::SystemError),
 ];
 
-/// Keywords, likely cause and next steps. The first row with a keyword in the crash report applies.
+/// Known kinds of crash, as (keywords, likely cause, next steps). The first entry with a keyword that appears in the
+/// crash report is used.
 const CRASH_PATTERNS: &[(&[&str], Phrase, &[Step])] = &[
     (&["SIGILL"], Strings::CrashCpu, &[step(Strings::StepCpu, &[CpuInfo])]),
     (&["bad_alloc"], Strings::CrashMemory, &[CHECK_MEMORY]),
@@ -104,7 +105,8 @@ impl<'a> CrashReport<'a> {
             latest(same_file_lines).is_some_and(|last| last.source.line.abs_diff(line.source.line) <= MAX_REPORT_LINES)
         };
         lines = lines.iter().copied().filter(|(line, _)| is_in_last_crash(line)).collect();
-        // Assertions and exceptions end in SIGABRT, so the report of any other signal starts with that signal.
+        // If the crash was a signal other than SIGABRT, drop the lines before it. They belong to an earlier crash,
+        // because assertions and exceptions always raise SIGABRT.
         let signals = || lines.iter().filter(|(_, crash)| matches!(crash, Crash::Signal(_)));
         let fatal_signal = signals().find(|(line, crash)| {
             crash.text() != "SIGABRT"
@@ -162,7 +164,7 @@ impl<'a> CrashReport<'a> {
             Some((_, likely, steps)) => detection.with_likely(*likely).with_steps(steps),
             // systemd reports only the signal, so keep the default steps.
             None if self.0.iter().all(|(_, crash)| matches!(crash, Crash::Signal(_))) => detection,
-            // A monitor that crashed while starting would only crash again.
+            // Don't suggest starting a monitor that crashed during startup, because it would crash again.
             None if mentions(&"Monitor::init") => detection.with_steps(&[SEARCH_TRACKER]),
             None => detection.with_steps(&[SEARCH_TRACKER, START]),
         }
@@ -179,12 +181,12 @@ fn is_crash_loop(observation: &Observation, count: u32) -> bool {
         && observation.period.is_none_or(|it| it.duration_us() / i64::from(count - 1) <= MAX_LOOP_PERIOD_US)
 }
 
-/// Repeated crashes, or repeated starts that no orderly stop precedes.
+/// Returns the log lines that show repeated crashes, or repeated starts without a clean shutdown.
 fn loop_evidence<'a>(monitor: &Monitor<'a>) -> Vec<&'a Observation> {
     let mut evidence = monitor.messages(&[Message::Crashed, Message::Exited]);
     let orderly_stop_count =
         monitor.messages(&[Message::Terminated]).iter().map(|it| it.count).max().unwrap_or_default();
-    // Without timestamps, the repetitions within one crash report cannot be told from several crashes.
+    // Require timestamps. Without them, lines repeated within one crash report look like several crashes.
     evidence.retain(|it| it.period.is_some() && is_crash_loop(it, it.count.saturating_sub(orderly_stop_count)));
     let starts = monitor.messages(&[Message::Started]).into_iter();
     evidence.extend(starts.filter(|it| is_crash_loop(it, it.count.saturating_sub(orderly_stop_count + 1))).take(1));
@@ -219,7 +221,7 @@ fn detect_earlier_crash<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
     }
     let report = CrashReport::from_monitor(monitor);
     let mut evidence = monitor.messages(&[Message::Crashed, Message::RecentCrash]);
-    // Pasted input often contains only the backtrace.
+    // Accept any line of a crash report as evidence, because pasted input often contains only the backtrace.
     evidence.extend(report.0.first().map(|(line, _)| *line).filter(|_| !context.cites_message(Message::Crashed)));
     match Detection::for_monitor(monitor, Observed, evidence) {
         Some(detection) => Some(report.describe(detection, Strings::CrashedBecause)),

@@ -15,14 +15,15 @@ use crate::input::observation::{Message, Observation};
 use crate::shell::Command::{Operations, Restart};
 use crate::text::{Phrase, Said, Strings};
 
-/// The age up to which a warning counts as ongoing. A monitor logs slow operations and rejected peers every few
-/// seconds.
+/// How long after its last warning a problem is considered ongoing. Warnings about slow operations and rejected peers
+/// repeat every few seconds.
 pub(super) const MAX_ONGOING_AGE_US: i64 = 5 * 60 * 1_000_000;
 /// The shortest delay that counts as a stall. The leader logs shorter delays after every ordinary election.
 const MIN_STALL_SECS: f64 = 30.0;
-/// The age at which an operation counts as stuck. No slow disk or election delays it this long in a working quorum.
+/// The minimum age of an operation that is reported as stuck. A slow disk or an election cannot explain so long a
+/// delay.
 const MIN_STUCK_SECS: u64 = 3_600;
-/// The maximum number of slow operations that are considered stuck. A higher number indicates a backlog.
+/// Up to this many slow operations may be reported as stuck. A higher number indicates a backlog instead.
 const MAX_STUCK_OPERATIONS: u64 = 100;
 
 const LIST_OPERATIONS: Step = step(Strings::StepOperations, &[Operations]);
@@ -37,7 +38,8 @@ pub(super) const RULES: &[Rule] =
 
 fn detect_slowness<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
-    // Operations also wait while there is no quorum, or while leases arrive expired.
+    // Don't report slowness that another fault explains: operations also wait when there is no quorum or leases have
+    // expired.
     let has_other_cause = matches!(cluster.verdict.state, QuorumState::Lost)
         || context.has_found(clocks::CAUSES)
         || context.has_found(&[Cause::BrokenLink])

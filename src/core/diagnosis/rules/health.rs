@@ -61,7 +61,7 @@ pub(super) fn is_failing(cluster: &Cluster<'_>, check: &Observation, code: &str)
         let is_healthy = |line: &Observation| line.source.text.ends_with("HEALTH_OK");
         return !cluster.health_lines().any(|line| is_healthy(line) && line.is_after(check));
     }
-    // Health output lists every failing check, so it overrules the logs.
+    // Health output lists every failing check, so ignore a logged check that it omits.
     let mut outputs = cluster.observations.iter().filter(|it| it.period.is_none());
     let has_health_output = cluster.health_lines().next().is_some();
     let is_confirmed =
@@ -79,7 +79,7 @@ fn detect_check<'a>(
 ) -> Option<Detection<'a>> {
     let mut evidence = monitor.messages(&[kind]);
     evidence.retain(|check| is_failing(context.cluster, check, code));
-    // Prefer lines that give the amount, and status output to logs.
+    // Sort lines that give a size or percentage first, and then status output before logs.
     evidence.sort_by_key(|check| (check.value().is_none(), check.period.is_some()));
     Detection::for_monitor(monitor, Observed, evidence)
 }
@@ -122,7 +122,7 @@ fn detect_netsplit<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         let link_ends = check.monitors.iter().map(String::as_str).filter(|_| check.monitors.len() == 2);
         let detection = Detection::new(link_ends.collect(), Observed, vec![check]);
         const TEST_SITES: &[Step] = &[step(Strings::StepSiteLink, &[])];
-        // Ceph names the locations instead if whole sites are split.
+        // If whole sites are disconnected, Ceph names the sites instead of monitors.
         match check.detail.as_deref() {
             _ if !detection.monitors.is_empty() => detection,
             Some(Detail::Sites([first, second])) => detection

@@ -1,4 +1,4 @@
-//! Past outages and departures from the quorum that the logs show.
+//! Rules for past outages, and for monitors that left the quorum earlier in the logs.
 
 use super::Confidence::Inferred;
 use super::steps::{CHECK_LOAD, READ_HOST_LOGS, READ_LOG, TEST_LINK};
@@ -68,7 +68,8 @@ fn detect_earlier_outages<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 /// How often the monitor left the quorum unintentionally, and the evidence.
 fn find_departures<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> (u32, Vec<&'a Observation>) {
     let explaining_causes = [Cause::CrashLoop, Cause::EarlierCrash, Cause::EarlierOutOfMemory, Cause::BrokenLink];
-    // The timeline mistakes the elections of two rival quorums for departures.
+    // Ignore departures that another finding explains. With two competing quorums, each election also looks like a
+    // departure.
     if context.has_found_for(monitor.name, &explaining_causes)
         || context.has_found(&[Cause::BrokenLink, Cause::OwnCluster])
     {
@@ -76,7 +77,7 @@ fn find_departures<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> (u32
     }
     let mut evidence = incidents(monitor, &[Kind::Lost, Kind::Stop, Kind::CutOff, Kind::Freeze]);
     if evidence.is_empty() {
-        // Rook's operator marks each departure once.
+        // Fall back to the Rook operator's out-of-quorum messages, which it logs once per departure.
         evidence = monitor.messages(&[Message::OutOfQuorum]).into_iter().filter(|it| it.value().is_some()).collect();
     }
     (evidence.iter().map(|it| it.count).sum(), evidence)

@@ -117,6 +117,7 @@ pub(super) const RULES: &[Rule] = &[
     .explains(&[Kind::QuorumExit]),
 ];
 
+/// Returns the `mon_status` output and the local monmap of a monitor that is not known to be in quorum.
 fn own_monmap<'a>(monitor: &Monitor<'a>) -> Option<(&'a Observation, &'a Monmap)> {
     monitor
         .answer()
@@ -128,11 +129,14 @@ fn status_observation<'a>(monitor: &Monitor<'a>) -> Option<&'a Observation> {
     monitor.answer().map(|(observation, _)| observation)
 }
 
-/// A mismatch in a value that all monitors must share, with the texts to use if it is unclear which monitor is wrong.
+/// Describes how to detect and report monitors that disagree on the key or the fsid.
 struct Mismatch {
     message: Message,
+    /// The title if one monitor is suspected of having the wrong value.
     suspected_title: Phrase,
+    /// The title if the monitors that disagree are known, but not which of them is wrong.
     pair_title: Phrase,
+    /// The title if a monitor disagrees with an unidentified peer.
     unknown_peer_title: Phrase,
     likely: Phrase,
 }
@@ -175,8 +179,8 @@ impl Mismatch {
         Some(Detection::for_monitor(monitor, Inferred, evidence)?.with_evidence(status_observation(monitor)))
     }
 
-    /// Detects rejections in the quorum members' logs. These do not name the peer, so an absent monitor without a log
-    /// is only a suspect.
+    /// Detects rejections in the quorum members' logs. The messages do not name the rejected peer, so `monitor` is
+    /// reported as a possible cause if it is out of quorum and its log is missing.
     fn detect_in_quorum_logs<'a>(&self, cluster: &Cluster<'a>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
         let members = cluster.monitors.iter().filter(|it| it.in_quorum == Some(true));
         let evidence = members.flat_map(|it| it.messages(&[self.message]));
@@ -191,12 +195,14 @@ impl Mismatch {
         )
     }
 
+    /// Combines the detections for which it is unclear which monitor is wrong.
     fn merge_undecided<'a>(&self, cluster: &Cluster<'a>, mut sides: Vec<Detection<'a>>) -> Option<Detection<'a>> {
         // Drop the unnamed monitor's detection: standard error repeats a monitor's log lines without its name.
         if sides.len() > 1 {
             sides.retain(|side| side.monitors != [""]);
         }
-        // Two of three monitors would form a quorum if they agreed. Two of five may both be rejecting a third.
+        // With at most three monitors, two that log rejections must disagree with each other, or they would form a
+        // quorum. In a larger cluster, both may be rejecting a third.
         let (confidence, title) = match sides.len() {
             0 => return None,
             2 if cluster.monmap_size().is_some_and(|size| size <= 3) => (Inferred, self.pair_title),
@@ -242,7 +248,8 @@ fn detect_wrong_fsid<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let (foreign, mut remaining): (Vec<_>, Vec<_>) =
         unexplained_monitors(context).into_iter().partition(|it| has_same_fsid(it) == Some(false));
     let agreeing: Vec<_> = remaining.iter().copied().filter(|it| has_same_fsid(it) == Some(true)).collect();
-    // A store with monmap epoch 0 has never been in a quorum, so it is no evidence of the cluster's fsid.
+    // Don't count monitors with monmap epoch 0. They have never joined a quorum, so their fsid may not be the
+    // cluster's.
     let count_established = |side: &[&Monitor<'a>]| {
         side.iter().filter_map(|it| own_monmap(it)).filter(|(_, local_monmap)| local_monmap.epoch != Some(0)).count()
     };
@@ -272,7 +279,8 @@ fn detect_own_cluster<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> O
     let detection = Detection::for_monitor(monitor, Inferred, own_cluster_evidence(monitor.name, cluster.observations))
         .filter(|_| !is_listed)?;
     let quorum = cluster.quorum().map(|quorum| quorum.observation);
-    // The first of two outputs in a paste may date from before the cluster grew.
+    // Lower the confidence if the one-member status was pasted before the quorum's status, because it may date from
+    // before the cluster grew.
     let may_be_older = quorum.is_some_and(|it| it.period.is_none() && it.is_after(detection.evidence[0]));
     let detection = detection.with_evidence(quorum);
     Some(if may_be_older {
@@ -308,7 +316,7 @@ fn detect_loopback<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opti
             .iter()
             .any(|member| member_ip(monmap, &member.name).is_some_and(|ip| ip.is_loopback() == is_loopback))
     };
-    // Test clusters run entirely on loopback.
+    // Don't report a cluster in which every monitor uses a loopback address, as test clusters do.
     if cluster
         .monmap
         .is_some_and(|monmap| monmap.members.len() > 1 && has_address(monmap, true) && !has_address(monmap, false))
@@ -348,7 +356,8 @@ fn detect_not_in_monmap<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
     let was_member = local_monmap.member(monitor.name).is_some() && local_monmap.epoch != Some(0);
     let detection = Detection::for_monitor(monitor, Inferred, vec![observation])
         .filter(|_| was_member && context.cluster.is_member(monitor.name) == Some(false))?;
-    // `ceph status` prints no epoch, so it may date from before the monitor was added.
+    // Lower the confidence if the monmap's epoch is unknown, as in `ceph status`: the output may date from before the
+    // monitor was added.
     Some(if context.cluster.monmap?.epoch.is_some() {
         detection
     } else {
@@ -368,7 +377,8 @@ fn detect_joining<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Optio
     let mut detection = Detection::for_monitor(monitor, Observed, answer.into_iter().chain(logged).collect())?;
     let members = cluster.monitors.iter().map(|it| it.name).filter(|name| *name != monitor.name);
     detection.peers = members.filter(|name| cluster.is_member(name) == Some(true)).collect();
-    // The quorum may have committed a monmap that this monitor has not received.
+    // Only the quorum can confirm that the monitor is not yet a member, because the monitor's own monmap may be
+    // outdated.
     let is_confirmed = cluster.has_quorum() && cluster.is_member(monitor.name) == Some(false);
     Some(if is_confirmed { detection } else { detection.with_title(Strings::JoiningByOwnMonmap) })
 }
@@ -383,8 +393,8 @@ fn detect_endless_sync<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> 
     let period = sync_obs.period.filter(|_| context.cluster.is_recent(sync_obs, MAX_RETRY_INTERVAL_US))?;
     let has_finished_sync =
         monitor.state().is_some_and(|(_, state)| !matches!(state, State::Synchronizing | State::Probing));
-    // The oldest slow operation can show that the sync began before the log excerpt. Only timestamps with a time zone
-    // can be compared.
+    // Use the oldest slow operation to date a sync that began before the log excerpt. Accept only ISO 8601 timestamps
+    // (with a `T`), because they include a time zone.
     let slow_ops = monitor.current_messages(&[Message::SlowOps]);
     let oldest_op_at =
         slow_ops.iter().filter_map(|it| Instant::parse(it.value().filter(|time| time.contains('T'))?, 0)).min();

@@ -29,6 +29,7 @@ pub struct Window {
     pub squeezed: bool,
 }
 
+/// The rendered timeline, with a table that converts x coordinates to times.
 #[derive(Clone, Debug, Serialize)]
 pub struct RecordedStrip {
     pub svg: String,
