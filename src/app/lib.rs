@@ -1,6 +1,6 @@
 //! This package provides the `monscope` command. For the Rust API, use [`monscope_core`].
 
-// The library exists only to keep the paths of release 432a30c.
+// These re-exports keep code that was written for release 432a30c compiling.
 
 #[doc(hidden)]
 #[deprecated(note = "use the crate `monscope-core`")]

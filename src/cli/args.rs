@@ -130,6 +130,7 @@ pub(crate) fn run<T: Parser>(execute: impl FnOnce(T) -> Result<ExitCode>) -> Exi
     result.unwrap_or_else(|error| error.report())
 }
 
+/// Prints the help, version or usage error that ended parsing, and returns the exit status.
 fn print_usage(mut command: clap::Command, error: &clap::Error) -> Result<ExitCode> {
     if !error.use_stderr() {
         return output::check_stdout_write(error.print()).map(|()| ExitCode::SUCCESS);
@@ -141,13 +142,13 @@ fn print_usage(mut command: clap::Command, error: &clap::Error) -> Result<ExitCo
             output::warn(format!("no help topic named `{}`", args[2..].join(" ")));
             return output::check_stdout_write(command.print_help()).map(|()| ExitCode::SUCCESS);
         }
-        // In `monscope rnu x --until 5s`, the mistake is `rnu` rather than `--until`.
+        // Check the first argument before blaming an option: in `monscope rnu x --until 5s`, the error is `rnu`.
         if error.kind() == ErrorKind::UnknownArgument && command.find_subcommand(first_arg).is_none() {
             require_known_input(Path::new(first_arg))?;
             reject_subcommand_option(&command, error)?;
         }
     }
-    // clap quotes arguments verbatim, so report the error that their escaped form produces.
+    // Parse again with escaped arguments, because clap's error would otherwise echo control characters to the terminal.
     let error = command.try_get_matches_from(args).err().unwrap_or_else(|| clap::Error::new(error.kind()));
     let _ = error.print();
     Ok(ExitCode::from(Error::EXIT_STATUS))
@@ -160,8 +161,8 @@ fn reject_subcommand_option(command: &clap::Command, error: &clap::Error) -> Res
         arg.get_long().is_some_and(|long| option == format!("--{long}"))
             || arg.get_short().is_some_and(|short| option == format!("-{short}"))
     };
-    // If several subcommands have the option, prefer any other to `why`, which takes no scenario, and `lab`, which
-    // needs Ceph.
+    // If several subcommands have the option, suggest `why` or `lab` only as a last resort: `why` takes no scenario,
+    // and `lab` needs Ceph installed.
     let owners = command.get_subcommands().filter(|it| it.get_arguments().any(matches_option));
     match owners.min_by_key(|it| matches!(it.get_name(), "why" | "lab")) {
         Some(owner) => Err(Error::new(format!("`{option}` does not apply when opening the web UI"))
@@ -170,7 +171,8 @@ fn reject_subcommand_option(command: &clap::Command, error: &clap::Error) -> Res
     }
 }
 
-/// Rejects a first argument that names no input, and so may be a misspelled command.
+/// Fails unless `name` is an existing path, a built-in scenario or `-`. The error suggests a similar command or
+/// scenario.
 pub(crate) fn require_known_input(name: &Path) -> Result<()> {
     if !input::is_missing(name) {
         return Ok(());

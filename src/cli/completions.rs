@@ -12,7 +12,7 @@ pub(crate) fn execute(shell: Shell) -> Result<()> {
         .version(env!("CARGO_PKG_VERSION"))
         .args(command.get_arguments())
         .subcommands(command.get_subcommands().filter(|it| !it.is_hide_set()));
-    // Buffered, because the generator panics on a broken pipe.
+    // Generate into a buffer, because `clap_complete` panics if it writes to a closed pipe.
     let mut script = Vec::new();
     clap_complete::generate(shell, &mut visible_command, "monscope", &mut script);
     output::print_raw(&script)

@@ -17,13 +17,13 @@ pub(crate) type Result<T> = std::result::Result<T, Error>;
 /// An error that ends a command, with advice on fixing it.
 #[derive(Debug)]
 pub(crate) struct Error {
-    /// Each message, and the lines that show where it applies.
+    /// Each message, with the excerpt of source text or program output to print below it.
     messages: Vec<(String, Vec<String>)>,
     help: Vec<String>,
 }
 
 impl Error {
-    /// The exit status for errors. As with grep, status 1 is reserved for a negative answer.
+    /// The exit status for errors. As with grep, status 1 is reserved for outcomes such as "nothing found".
     pub const EXIT_STATUS: u8 = 2;
 
     pub fn new(message: impl Into<String>) -> Self {
@@ -44,6 +44,7 @@ impl Error {
         Self::new(format!("cannot write `{}`: {cause}", path.display()))
     }
 
+    /// Adds a line of advice to print after the messages.
     pub fn help(mut self, advice: impl Into<String>) -> Self {
         self.help.push(advice.into());
         self

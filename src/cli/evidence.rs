@@ -1,4 +1,4 @@
-//! Streams files and folders through the core's reader, for `why` and `run --log`.
+//! Reads status output and monitor logs from files and folders, in chunks, for `why` and `run --log`.
 
 use std::io::{self, ErrorKind, Read};
 use std::path::{Path, PathBuf};
@@ -13,6 +13,7 @@ use crate::progress::Progress;
 const CHUNK_BYTES: usize = 256 << 10;
 
 pub(crate) struct LoadedEvidence {
+    /// The parsed contents of the readable files.
     pub input: Reading,
     /// Errors for unreadable files. As with grep, the remaining files are still read.
     pub errors: Vec<Error>,
@@ -57,7 +58,7 @@ fn feed_file(reader: &mut Reader, path: &Path, name: &str, progress: &Progress) 
     Ok(())
 }
 
-/// Returns the deepest folder that contains all `paths`. Naming files relative to it keeps evidence lines short.
+/// Returns the deepest folder that contains all `paths`. Reports omit this prefix to keep file names short.
 fn common_folder(paths: &[PathBuf]) -> PathBuf {
     let mut candidates = paths.first().into_iter().flat_map(|path| path.ancestors().skip(1));
     candidates.find(|folder| paths.iter().all(|path| path.starts_with(folder))).map(Path::to_owned).unwrap_or_default()

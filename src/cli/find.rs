@@ -128,6 +128,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
+/// Simulates runs until one meets the goal, the run limit is reached, or the user presses Ctrl-C.
 fn scan_until_hit(search: &Arc<Search>, workers: &Workers) -> Scan {
     let max_runs = search.spec().runs;
     let progress = Progress::start("Searching", Some(max_runs.into()));
@@ -142,8 +143,10 @@ fn scan_until_hit(search: &Arc<Search>, workers: &Workers) -> Scan {
     scan
 }
 
-/// Scans `runs` in parallel. The result equals that of [`Search::scan`], because only runs after a known hit are
-/// skipped and `reduce` preserves order.
+/// Searches the given runs in parallel for the first one that meets the goal.
+///
+/// The result equals that of the sequential [`Search::scan`]: a run is skipped only if an earlier one has matched, and
+/// `reduce` preserves order.
 fn scan_batch(search: &Search, runs: Range<u32>) -> Scan {
     let first_hit = AtomicU32::new(u32::MAX);
     let scan_run = |run_index: u32| {

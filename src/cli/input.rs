@@ -14,7 +14,7 @@ use monscope_core::text::{Lang, Phrase};
 use crate::error::{Error, Result};
 use crate::output;
 
-/// How much of a file is examined to recognize a log. The page uses the same amount.
+/// The number of bytes read from the start of a file to detect whether it is a log. Matches the web UI's limit.
 const SNIFF_BYTES: u64 = 64 << 10;
 
 pub(crate) fn is_stdin(path: &Path) -> bool {
@@ -38,7 +38,7 @@ pub(crate) fn label(path: &Path) -> Cow<'_, str> {
     if is_stdin(path) { "standard input".into() } else { path.to_string_lossy() }
 }
 
-/// Prompts for `expected` if `path` is standard input on a terminal. Returns whether it prompted.
+/// Asks the user to paste the input if `path` is standard input on a terminal. Returns whether it asked.
 pub(crate) fn prompt_if_interactive(path: &Path, expected: &str) -> bool {
     let is_interactive = is_stdin(path) && io::stdin().is_terminal();
     if is_interactive {
@@ -53,14 +53,15 @@ pub(crate) fn load_scenario(path: &Path, lang: Lang) -> Result<Scenario> {
     load_document(path, lang).map(|(document, _)| document.scenario)
 }
 
-/// Loads a scenario along with the file's evidence about a real cluster, which a scenario cannot fully record.
+/// Loads a scenario. Also returns what the file reports about a real cluster, because converting status output to a
+/// scenario loses details.
 pub(crate) fn load_with_evidence(path: &Path, lang: Lang) -> Result<(Scenario, Evidence)> {
     let (document, bytes) = load_document(path, lang)?;
     let evidence = document.evidence(&label(path), &bytes);
     Ok((document.scenario, evidence))
 }
 
-/// Loads a document, and returns it with the file's raw contents.
+/// Reads and parses a scenario file, and prints its warnings. Returns the parsed document and the raw bytes.
 pub(crate) fn load_document(path: &Path, lang: Lang) -> Result<(Document, Vec<u8>)> {
     if is_missing(path) {
         return Err(Error::new(format!("no file or built-in scenario named `{}`", path.display()))
@@ -142,7 +143,7 @@ fn collect_files(folder: &Path, files: &mut Vec<PathBuf>, errors: &mut Vec<Error
         Err(error) => return errors.push(Error::read(folder, error)),
     };
     entries.sort();
-    // cephadm keeps each cluster's logs in /var/log/ceph/FSID.
+    // Skip per-cluster folders (cephadm's /var/log/ceph/FSID) if there are several, to avoid mixing unrelated logs.
     let cluster_folders: Vec<PathBuf> = entries.iter().filter(|entry| is_cluster_folder(entry)).cloned().collect();
     if cluster_folders.len() > 1 {
         let names: Vec<String> = cluster_folders.iter().map(|cluster| format!("`{}`", cluster.display())).collect();
@@ -161,6 +162,7 @@ fn collect_files(folder: &Path, files: &mut Vec<PathBuf>, errors: &mut Vec<Error
     }
 }
 
+/// Returns whether `path` is a folder whose name has the form of a cluster's FSID (a UUID).
 fn is_cluster_folder(path: &Path) -> bool {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     name.split('-').map(str::len).eq([8, 4, 4, 4, 12]) && path.is_dir()

@@ -15,11 +15,12 @@ pub(crate) const BOLD: Style = Style::new().bold();
 pub(crate) const GOOD: Style = AnsiColor::Green.on_default().bold();
 pub(crate) const BAD: Style = AnsiColor::Red.on_default().bold();
 pub(crate) const WARNING: Style = AnsiColor::Yellow.on_default().bold();
+/// The style of text that the user can type, such as commands, and of the `note` and `help` labels.
 pub(crate) const LITERAL: Style = AnsiColor::Cyan.on_default().bold();
 
 /// Escapes all control characters, including line breaks, so that input cannot forge a line of output.
 ///
-/// The `\u001b` form keeps JSON valid and its values unchanged.
+/// Uses JSON's escape syntax (`\u001b`), so that escaping a line of JSON does not change its meaning.
 pub(crate) fn escape(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for c in text.chars() {
@@ -46,6 +47,7 @@ pub(crate) fn pad(text: &str, columns: usize) -> String {
 pub(crate) struct Report(String);
 
 impl Report {
+    /// Appends `text` to the current line.
     pub fn span(&mut self, style: Style, text: impl AsRef<str>) -> &mut Self {
         self.0.push_str(&format!("{style}{}{style:#}", escape(text.as_ref())));
         self
@@ -70,12 +72,12 @@ pub(crate) fn print_line(text: impl AsRef<str>) -> Result<()> {
     Report::default().line(PLAIN, text).print()
 }
 
-/// Prints bytes that are already escaped, or do not come from the input.
+/// Prints bytes without escaping them. The caller must already have escaped any user input.
 pub(crate) fn print_raw(bytes: &[u8]) -> Result<()> {
     check_stdout_write(io::stdout().write_all(bytes))
 }
 
-/// Checks a write to standard output. A reader that stops early (`| head`) is not an error.
+/// Converts the result of a write to standard output. Ignores a broken pipe, so that `monscope ... | head` succeeds.
 pub(crate) fn check_stdout_write(result: io::Result<()>) -> Result<()> {
     match result {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => {

@@ -20,7 +20,7 @@ impl Progress {
         Self { completed_work: Arc::default(), redraw_thread: None }
     }
 
-    /// Shows the elapsed time, and a percentage if the `total` amount of work is known.
+    /// Starts a progress line that shows the elapsed time, and a percentage if `total_work` is known.
     pub fn start(label: &'static str, total: Option<u64>) -> Self {
         if !io::stderr().is_terminal() || std::env::var_os("TERM").is_some_and(|term| term == "dumb") {
             return Self::hidden();

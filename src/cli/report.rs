@@ -14,7 +14,8 @@ use crate::output::{self, BAD, BOLD, LITERAL, PLAIN, Report, WARNING, escape, pa
 
 /// The minimum wrap width, which leaves room for text beside the labels.
 const MIN_COLUMNS: usize = 40;
-/// The minimum indent of a continuation line. It keeps a pasted report from being parsed as Ceph's output.
+/// The minimum indent of a wrapped line. If a report is pasted back into monscope, the indent prevents such a line from
+/// being mistaken for Ceph's output.
 const MIN_INDENT: usize = 2;
 
 pub(crate) fn print(report: &diagnosis::Report, lang: Lang) -> Result<()> {
@@ -37,7 +38,7 @@ pub(crate) fn print(report: &diagnosis::Report, lang: Lang) -> Result<()> {
     out.print()
 }
 
-/// Prints the script that collects evidence to standard error.
+/// Prints, to standard error, a shell script that collects status output and logs from a cluster.
 pub(crate) fn print_collection_script(install: &Install, lang: Lang) {
     let columns = wrap_width(terminal_size_of(io::stderr()));
     let wrap_phrase = |phrase| {

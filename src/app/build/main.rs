@@ -1,4 +1,5 @@
-//! Builds the page and generates `site.rs`: an expression that embeds its files, or says why they are missing.
+//! Builds the web UI and generates `site.rs`, which either embeds the UI's files or holds a message about why they were
+//! omitted.
 
 #[cfg(feature = "build-page")]
 mod wasm;
@@ -16,6 +17,7 @@ fn main() -> Result<()> {
     Ok(fs::write(out_dir.join("site.rs"), site_expression(&out_dir)?)?)
 }
 
+/// Builds or copies the page, if it is enabled, and returns Rust source code that evaluates to a `monscope_cli::Site`.
 fn site_expression(out_dir: &Path) -> Result<String> {
     if !cfg!(feature = "page") {
         return Ok(omitted_site_expression("build or install it again without `--no-default-features`"));
@@ -66,17 +68,19 @@ fn embedded_site_expression(sources: &Sources, site: &Path, is_optimized: bool) 
     add_package_files(sources, site)?;
     let files = file_table_expression(list_files(site)?);
     let mut sphinx_files = list_files(&sources.page.join("www/sphinx/sphinx_monscope"))?;
-    // Leaves out `dist` and `__pycache__`, which a checkout may have.
+    // Embed only the top-level Python files, because a checkout may also contain `dist` and `__pycache__`.
     sphinx_files.retain(|(name, _)| name.ends_with(".py") && !name.contains('/'));
     let sphinx_files = file_table_expression(sphinx_files);
     Ok(format!("monscope_cli::Site::embedded({files}, {is_optimized}).with_sphinx_extension({sphinx_files})"))
 }
 
+/// Returns Rust source code for a slice of `(name, contents)` pairs.
 fn file_table_expression(files: Vec<(String, PathBuf)>) -> String {
     let rows: Vec<_> = files.iter().map(|(name, path)| format!("({name:?}, include_bytes!({path:?})),\n")).collect();
     format!("&[\n{}]", rows.concat())
 }
 
+/// Returns Rust source code for a `Site` without the page. `advice` tells the user how to get a build that has it.
 fn omitted_site_expression(fix: &str) -> String {
     let message = format!("this build of monscope does not include the page\n{fix}");
     format!("monscope_cli::Site::omitted({message:?})")

@@ -11,7 +11,8 @@ use wasm_bindgen_cli_support::Bindgen;
 
 pub const TARGET: &str = "wasm32-unknown-unknown";
 
-/// The page's sources, besides `www` and the core.
+/// Paths in the page's package that trigger a rebuild when they change. `www` and the core crate are watched
+/// separately.
 pub const SOURCE_PATHS: [&str; 9] = [
     "Cargo.lock",
     "Cargo.toml",
@@ -31,11 +32,12 @@ const PROFILE: &str = if IS_QUICK_BUILD { "wasm-quick" } else { "wasm-release" }
 
 const BINARIES: [&str; 3] = ["monscope-page", "monscope-figure-app", "monscope-files"];
 
-/// The wasm-opt pass that groups similar functions, which improves compression. It needs function names, which wasm-opt
-/// then drops, so it runs here rather than with the slow passes in `monscope embed`.
+/// The wasm-opt flag that sorts functions by name, which groups similar code and so improves compression.
+///
+/// Sorting must happen during this build. By the time `monscope embed` runs the other passes, the names are stripped.
 const SORT_FUNCTIONS_FLAG: &str = "--reorder-functions-by-name";
 
-/// Flags and wrappers of the native build, which must not reach the wasm build.
+/// Environment variables that configure the native build, and so are cleared for the wasm build.
 const HOST_VARIABLES: [&str; 5] =
     ["CARGO_ENCODED_RUSTFLAGS", "RUSTFLAGS", "RUSTC_WORKSPACE_WRAPPER", "RUSTC_WRAPPER", "CLIPPY_ARGS"];
 
@@ -53,7 +55,7 @@ pub fn is_target_installed() -> Result<bool> {
 }
 
 pub fn build(sources: &Sources, site: &Path, out_dir: &Path) -> Result<()> {
-    // Use a separate target directory, because the outer build holds the lock on its own.
+    // Use a separate target directory, because the Cargo process that runs this script has locked the main one.
     let target_dir = out_dir.join("target");
     let status = cargo_build_command(sources, out_dir)?
         .args(["--profile", PROFILE, "--quiet", "--package", "monscope-page", "--bins"])
@@ -95,8 +97,8 @@ fn cargo_build_command(sources: &Sources, out_dir: &Path) -> Result<Command> {
         cargo.current_dir(&sources.page).arg("--locked");
         return Ok(cargo);
     }
-    // Sources from a registry must stay unchanged, so build a copy. It becomes its own workspace because the target
-    // directory may be inside another one.
+    // Build a copy, because sources from a registry must stay unchanged. Add `[workspace]` to its manifest, so that
+    // Cargo does not look for a workspace in the parent directories.
     let page_copy = out_dir.join("page");
     copy_dir(&sources.page, &page_copy)?;
     let manifest = page_copy.join("Cargo.toml");

@@ -1,4 +1,4 @@
-//! The arguments of `monscope lab`, which every platform accepts.
+//! The arguments of `monscope lab`. They are parsed on every platform, although the command runs only on Linux.
 
 use std::path::PathBuf;
 

@@ -1,4 +1,4 @@
-//! Ceph's programs, its configuration file and its admin socket.
+//! Locates Ceph's executables, generates their configuration, and sends admin socket commands.
 
 use std::io::{self, Read, Write};
 use std::os::fd::AsRawFd;
@@ -37,6 +37,7 @@ ms_bind_before_connect = true
 ms_bind_msgr1 = false
 ";
 
+/// The paths of the installed Ceph executables.
 pub(super) struct Ceph {
     pub ceph_mon: PathBuf,
     pub monmaptool: PathBuf,
@@ -73,7 +74,7 @@ pub(super) fn isolated_command(program: &Path, folder: &Path) -> Command {
     command
 }
 
-/// Returns the name and value of each non-default option, in `ceph.conf` syntax. The names come from `OPTIONS`.
+/// Returns the name and value of each non-default option, in `ceph.conf` syntax.
 pub(super) fn non_default_settings(plan: &Plan, options: Options) -> Vec<(&'static str, String)> {
     let options = Options { mon_election_default_strategy: plan.scenario.strategy as u64, ..options };
     let format_setting = |option: &OptionInfo| {
@@ -109,7 +110,7 @@ pub(super) fn format_fsid(random_hex: &str) -> String {
 
 /// Builds a keyring with a random key, so that cephx keeps other local users from sending commands to the monitors.
 pub(super) fn format_keyring(random_hex: &str) -> String {
-    // In base64: the header of a 16-byte AES key, and then the key.
+    // The `key` value is base64: Ceph's fixed header for a 16-byte AES key, followed by the random key itself.
     format!("[mon.]\nkey = AQAAAAAAAAAAABAA{}A==\ncaps mon = \"allow *\"\n", &random_hex[..21])
 }
 
@@ -125,8 +126,8 @@ pub(super) fn send_admin_command(folder: &Path, mon: MonId, prefix: &'static str
     if reply.starts_with("ERROR") { Err(io::Error::other(reply)) } else { Ok(()) }
 }
 
-/// Returns whether this Ceph version can leave links unscored after a boot. The `modern` edition does not simulate that
-/// behavior.
+/// Returns whether monitors of this Ceph version may skip pinging their peers after a boot, which leaves those
+/// connections without a score. The simulator's `modern` edition does not reproduce this.
 pub(super) fn skips_first_pings(version: &str) -> bool {
     let numbers: Vec<u32> = version.split(['.', '-']).map_while(|part| part.parse().ok()).collect();
     matches!(numbers[..], [..=17, ..] | [18, 2, ..=7, ..] | [19, 2, ..=3, ..])

@@ -22,6 +22,7 @@ use crate::{output, workers};
 
 const POLL_INTERVAL: Span = Span::from_ms(50);
 pub(super) const STARTUP_TIMEOUT: Span = Span::from_secs(60);
+/// The maximum number of lines of a program's output to include in an error.
 const MAX_QUOTED_LINES: usize = 4;
 const MAX_VERSION_CHARS: usize = 64;
 
@@ -33,12 +34,13 @@ pub(super) struct Cluster<'a> {
     ceph: &'a Ceph,
     plan: &'a Plan,
     fsid: String,
-    /// The actions applied to the monitors, without the events from their logs.
+    /// A record of the actions applied so far. `observe` merges a copy of it with the events in the monitors' logs.
     applied: RealRun,
     pub clock: Clock,
     pub warnings: Vec<String>,
 }
 
+/// Returns a function that converts an I/O error to the message "cannot {operation}: {error}".
 fn io_context(operation: &str) -> impl Fn(io::Error) -> Error {
     move |error| Error::new(format!("cannot {operation}: {error}"))
 }
@@ -137,6 +139,7 @@ impl<'a> Cluster<'a> {
         Error::new(message).with_output(self.read_output(label).lines().take(MAX_QUOTED_LINES))
     }
 
+    /// Runs a Ceph program to completion and returns its output.
     fn run_tool(&mut self, program: &Path, args: &[&str]) -> Result<String> {
         let (mut process, mut status) = (self.spawn(program, args, "tool")?, None);
         self.wait_until(self.clock.now() + STARTUP_TIMEOUT, |_| {
@@ -151,7 +154,8 @@ impl<'a> Cluster<'a> {
         Err(self.error_with_output(format!("`{} {}` failed ({reason})", program.display(), args.join(" ")), "tool"))
     }
 
-    /// Returns whether `is_done` became true by the deadline. Fails after Ctrl-C, or if a monitor exits.
+    /// Polls until `is_done` returns true or the deadline passes, and returns its last result. Fails after Ctrl-C, or
+    /// if a monitor exits.
     pub fn wait_until(&mut self, deadline: Time, mut is_done: impl FnMut(&Self) -> Result<bool>) -> Result<bool> {
         while !workers::is_interrupted() {
             let exited =
@@ -170,7 +174,8 @@ impl<'a> Cluster<'a> {
         Err(Error::new("interrupted"))
     }
 
-    /// Returns the run so far, read from the logs. Polling `mon_status` instead would make the monitors commit.
+    /// Returns the events of the run so far. Reads them from the logs, because polling `mon_status` would cause Paxos
+    /// commits and so disturb the run.
     pub fn observe(&self) -> Result<RealRun> {
         let applied = RealRun { end: self.clock.now(), ..self.applied.clone() };
         let logs: Result<Vec<_>> = self.plan.scenario.monitors.iter().map(|mon| self.read_log(&mon.name)).collect();
@@ -181,7 +186,8 @@ impl<'a> Cluster<'a> {
         fs::read(self.folder.path().join(logs::file_name(name))).map_err(io_context("read a monitor's log"))
     }
 
-    /// Applies an action. As in the simulator, an action that does not fit the monitor's state has no effect.
+    /// Applies a scenario action. As in the simulator, an inapplicable action (such as killing a stopped monitor) has
+    /// no effect.
     pub fn apply(&mut self, action: &Action) -> Result<()> {
         let all_mons = self.plan.scenario.by_rank();
         match action {
@@ -226,8 +232,8 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// Waits for a starting monitor to log its first state, and returns whether it is running. Simulated monitors start
-    /// instantly.
+    /// Waits for a starting monitor to log its first state, and returns whether it is running. The wait is needed
+    /// because scenarios assume that monitors start instantly.
     fn wait_for_start(&mut self, mon: MonId) -> Result<bool> {
         let start_event = self.applied.events.iter().rfind(|(_, id, event)| *id == mon && *event == RealEvent::Start);
         let started_at = self.clock.origin.plus(start_event.map_or(0, |(at, ..)| at.0 as i64));

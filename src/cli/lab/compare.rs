@@ -1,6 +1,7 @@
-//! Compares the victories after each step with those of many simulated runs.
+//! Compares the election victories of a real run with those of many simulated runs, after each step (a group of
+//! simultaneous actions).
 //!
-//! The simulations get the real times of the faults and of each process start, but nothing about the elections.
+//! Each simulation reuses the real times of the faults and process starts, and then holds its own elections.
 
 use std::collections::BTreeMap;
 
@@ -13,17 +14,20 @@ use rayon::prelude::*;
 use super::plan::{LOOPBACK_LATENCY, Plan, full_quorum};
 use super::runner::{SETTLE_TIME, Trial, quorum_timeout};
 
+/// The number of simulated runs that each real run is compared with.
 pub(super) const RUNS: u64 = 1_000;
 /// How far a real victory may fall outside the simulated time range. Covers disk writes and scheduling, which take no
 /// time in the simulator.
 pub(super) const TOLERANCE: Span = Span::from_ms(500);
-/// The maximum simulated latency. On a busy host, a message waits for the receiver's disk writes.
+/// The maximum simulated latency. It exceeds loopback latency because disk writes can delay a real receiver.
 const MAX_LATENCY: Span = Span::from_ms(20);
-/// How long before logging its first state a real monitor may accept connections.
+/// The maximum time between a real monitor starting to accept connections and logging its first state.
 const MAX_BOOT_LEAD: Span = Span::from_ms(50);
-/// The maximum time between simulated commits. Real monitors commit log entries on their own, which renews the leases.
+/// The maximum interval between the Paxos commits added to a simulation. They imitate the cluster log commits of real
+/// monitors, which renew the leases.
 const MAX_COMMIT_GAP: Span = Span::from_secs(20);
 
+/// An election that a monitor won, in a real or simulated run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Victory {
     pub at: Time,
@@ -36,11 +40,11 @@ pub(super) struct Victory {
 /// The leader and quorum of the last victory. `None` if there was no victory.
 pub(super) type Outcome = Option<(MonId, Vec<MonId>)>;
 
-/// The victories from one step to the next, over any number of runs.
+/// Statistics, over one or more runs, on the elections won between one scenario step and the next.
 #[derive(Debug, Default)]
 pub(super) struct VictorySummary {
     pub runs_by_outcome: BTreeMap<Outcome, u64>,
-    /// The (minimum, maximum) delay from the start of the step to its first victory, and to its last victory.
+    /// Two `(min, max)` ranges of time since the start of the step: one for its first victory, and one for its last.
     pub delay_ranges: Option<[(Span, Span); 2]>,
 }
 
@@ -68,6 +72,7 @@ impl StepComparison {
         self.real.runs_by_outcome.keys().filter_map(|outcome| self.simulated.runs_by_outcome.get(outcome)).sum()
     }
 
+    /// Returns whether some simulated run had the real outcome, and the real delays are within the simulated ranges.
     pub fn agrees(&self) -> bool {
         let mut delays = self.real.delay_ranges.iter().flatten().zip(self.simulated.delay_ranges.iter().flatten());
         self.matching_runs() > 0
@@ -106,8 +111,8 @@ pub(super) fn compare(plan: &Plan, trial: &Trial) -> Vec<StepComparison> {
     (0..trial.steps.len()).map(compare_step).collect()
 }
 
-/// Converts the actions applied to the real monitors to a script. A monitor boots when its process has finished
-/// loading.
+/// Converts the actions applied to the real monitors to a script for the simulator. Each boot is placed just before the
+/// monitor's first logged state, because a real process takes time to load.
 fn applied_script(real: &RealRun, rng: &mut Chance) -> Vec<Scripted> {
     let mut start_time_by_mon = BTreeMap::new();
     let script = real.events.iter().filter_map(|&(mut at, mon, ref event)| {
@@ -137,15 +142,17 @@ fn applied_script(real: &RealRun, rng: &mut Chance) -> Vec<Scripted> {
     script
 }
 
-/// Returns the victories of one simulated run, and the delay of its post-boot steps relative to the real run.
+/// Simulates one run. Returns its victories, and how much later than in the real run it applied the steps after the
+/// boot.
 fn simulate(plan: &Plan, trial: &Trial, seed: u64) -> (Vec<Victory>, Span) {
-    // Use the random stream of a nonexistent link, so that it is independent of the simulation's own streams.
+    // Seed the generator with a link ID that no cluster has, so that its numbers are independent of those that the
+    // simulation draws.
     let mut rng = Chance::of_link(seed, Purpose::Latency, MonId(u8::MAX), MonId(u8::MAX));
     let mut cluster = plan.scenario.cluster();
     cluster.seed = seed;
     cluster.network.latency.1 = rng.span(LOOPBACK_LATENCY.1, MAX_LATENCY);
-    // Alternate between session models: the relay heals a link as in `lossless`, but real monitors reconnect as in
-    // `messenger`.
+    // Alternate between the two session models, because the lab resembles both: the relay delivers held data after a
+    // heal (`Lossless`), and real monitors reconnect (`Messenger`).
     cluster.network.session = if seed.is_multiple_of(2) { Session::Lossless } else { Session::Messenger };
 
     let script = applied_script(&trial.real, &mut rng);
@@ -160,7 +167,7 @@ fn simulate(plan: &Plan, trial: &Trial, seed: u64) -> (Vec<Victory>, Span) {
             now += SETTLE_TIME;
             record_victories(&mut run, now, &mut victories);
         }
-        // A fault can come at any point between two lease renewals.
+        // Add a random delay, because a real fault can occur at any point between two lease renewals.
         now += rng.span(Span::ZERO, cluster.options.mon_lease);
     }
     let offset = now.since(boot_end);

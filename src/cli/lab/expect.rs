@@ -17,13 +17,14 @@ pub(super) enum Status {
     Undecidable,
 }
 
+/// The result of checking one `expect` line against the real run.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Check {
     pub status: Status,
     /// The time of the expectation in the real run.
     pub due: Time,
-    /// The period in which the conditions held that decides the status. If none decides it, the period nearest to
-    /// `due`.
+    /// The start and end of a period in which all conditions held: the period that determines `status`, or else the one
+    /// nearest to `due`.
     pub held_period: Option<(Time, Time)>,
 }
 
@@ -34,7 +35,8 @@ pub(super) fn check(expect: &Expect, plan: &Plan, trial: &Trial) -> Check {
         return Check { status: Status::Undecidable, due, held_period: None };
     }
     let all_hold = |at, state: &RealState| expect.what.iter().all(|it| context.holds(it, at, state) == Some(true));
-    // An upper limit is trivially true at first, so it is checked only when it is due.
+    // Check an upper limit, such as a maximum outage, only at its due time, because it always holds at the start of a
+    // run.
     let is_upper_limit = |condition: &Condition| {
         matches!(condition, Condition::Outage(_) | Condition::Unwritable(_) | Condition::Elections { .. })
     };
@@ -66,11 +68,13 @@ struct Context<'a> {
 }
 
 impl Context<'_> {
+    /// Delays a scenario time after the boot by the time that the lab spent waiting for the first quorum.
     fn shift_time(&self, at: Time) -> Time {
         if at <= self.plan.boot_time { at } else { at + self.trial.shift }
     }
 
-    /// Converts a scenario time to the real run's clock, placing it after any actions at the same time.
+    /// Converts a scenario time to the real run's clock. If actions were still being applied then, returns the time at
+    /// which they finished.
     fn real_time(&self, at: Time) -> Time {
         let at = self.shift_time(at);
         self.trial.steps.iter().rfind(|step| step.due <= at).map_or(at, |step| step.finished_at.max(at))

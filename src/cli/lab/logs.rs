@@ -10,6 +10,7 @@ use monscope_core::mon::{MonId, Rank, Time};
 use super::plan::Plan;
 use crate::error::{Error, Result};
 
+/// Measures the time since the start of a real run.
 pub(super) struct Clock {
     started: time::Instant,
     /// The wall-clock time at which the run started, for converting log timestamps.
@@ -31,7 +32,7 @@ pub(super) fn file_name(monitor: &str) -> String {
     format!("ceph-mon.{monitor}.log")
 }
 
-/// Adds the events in `logs`, which has one log for each monitor of the plan.
+/// Parses `logs`, which is indexed by `MonId`, and adds the victories and state changes to `real_run`.
 pub(super) fn merge_events(mut real: RealRun, plan: &Plan, logs: &[Vec<u8>], origin: Instant) -> Result<RealRun> {
     let ids = (0..logs.len() as u8).map(MonId);
     // Drop the incomplete last line that a running monitor may be writing.
@@ -51,7 +52,7 @@ pub(super) fn merge_events(mut real: RealRun, plan: &Plan, logs: &[Vec<u8>], ori
             (Some(leader), Some(epoch), Some(quorum)) => {
                 real.events.push((at, leader, RealEvent::Victory { epoch, quorum }));
             }
-            // A peon has received a victory message, but the winner has not become leader.
+            // Skip an unfinished election: a peon has received the victory message, but the winner is not leader yet.
             _ if election.quorum.is_none() => {}
             _ => return Err(Error::new(format!("cannot identify the monitors in the victory logged at {at} s"))),
         }

@@ -36,7 +36,7 @@ pub(crate) fn execute(args: &Args, site: Site, lang: Option<Lang>) -> Result<Exi
     let (document, source) = input::load_document(&args.scenario, lang.unwrap_or_default())?;
     let plan = Plan::new(&document.scenario, &source, &input::label(&args.scenario), args.until)?;
     let ceph = Ceph::find(args.ceph.as_deref())?;
-    // A run takes minutes, so anything that could fail after it is checked first.
+    // Bind the port and check the output folder now, so that neither fails after a run that takes minutes.
     let server = args.open.then(|| Server::bind(site, args.port, args.no_browser)).transpose()?;
     args.out.iter().try_for_each(|folder| check_out_folder(folder, &plan))?;
     plan.notes.iter().for_each(output::note);
@@ -70,8 +70,8 @@ fn run(ceph: &Ceph, plan: Plan, out_dir: Option<&Path>, workers: &Workers) -> Re
     workers.run(move || LabReport::new(plan, trial)).ok_or_else(|| Error::new("interrupted"))
 }
 
-/// Checks that the output files are writable and new. An existing file could be an earlier sample or a real cluster's
-/// log.
+/// Checks that the output files can be created. Refuses to overwrite a file, which may be a log from an earlier run or
+/// from a production cluster.
 fn check_out_folder(folder: &Path, plan: &Plan) -> Result<()> {
     let names = plan.scenario.monitors.iter().map(|mon| logs::file_name(&mon.name)).chain([REPLAY_FILE.to_owned()]);
     names.map(|name| folder.join(name)).try_for_each(|path| match path.symlink_metadata() {

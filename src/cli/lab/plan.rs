@@ -1,4 +1,4 @@
-//! Checks that real monitors can run a scenario, and reduces it to what they will run.
+//! Checks that a scenario can run on real monitors, and removes the settings that the lab ignores.
 
 use std::collections::BTreeSet;
 
@@ -21,6 +21,7 @@ pub(super) const LOOPBACK_LATENCY: (Span, Span) = (Span(200), Span::from_ms(2));
 const SUPPORTED_HELP: &str = "the lab supports boot, kill, restart, pause, resume, quorum exit, quorum enter, and \
     two-way cut, partition and heal, on monitors with default settings; `monscope run` simulates any scenario";
 
+/// A scenario that has been validated and prepared for running on real monitors.
 pub(super) struct Plan {
     /// The parts of the scenario that the lab applies. The script has every action up to `end`, and each `boot` names
     /// its monitors.
@@ -29,8 +30,10 @@ pub(super) struct Plan {
     pub end: Time,
     /// The time of the last boot that precedes the first quorum.
     pub boot_time: Time,
-    /// The quorum that must form before any later action. Empty if a fault is meant to precede it.
+    /// The members of the quorum that the lab waits for after `boot_time`. Empty if the scenario applies a fault before
+    /// a quorum can form.
     pub first_quorum: Vec<MonId>,
+    /// Messages that tell the user which settings the lab ignores.
     pub notes: Vec<String>,
 }
 
@@ -84,7 +87,7 @@ impl Plan {
     }
 }
 
-/// Whether `name` cannot be mistaken for a command-line option, a rank or one of Ceph's placeholders.
+/// Returns whether `name` is safe to pass to Ceph: it must not look like an option, a rank or a `noname-` placeholder.
 fn is_valid_name(name: &str) -> bool {
     name.starts_with(|c: char| c.is_ascii_alphabetic())
         && name.ends_with(|c: char| c.is_ascii_alphanumeric())
@@ -146,7 +149,7 @@ fn find_unsupported(scenario: &Scenario, tree: Option<&Value>) -> Option<(String
     Some((format!("the setting `{name}`"), line))
 }
 
-/// Returns the line of the innermost field that matches `is_wanted`, which receives the enclosing object and the field.
+/// Returns the line number of the innermost field for which `predicate(enclosing_object, field)` is true.
 fn find_line(value: &Value, is_wanted: &dyn Fn(&Value, &Field) -> bool) -> Option<u32> {
     let fields = value.fields().iter().filter(|field| !["compare", "expect"].contains(&field.name.as_str()));
     let mut children = fields.clone().map(|field| &field.value).chain(value.items());
@@ -154,6 +157,7 @@ fn find_line(value: &Value, is_wanted: &dyn Fn(&Value, &Field) -> bool) -> Optio
     children.find_map(|child| find_line(child, is_wanted)).or_else(own_line)
 }
 
+/// Returns a copy of `original` with only the settings that the lab applies and the actions up to `end`.
 fn reduce_scenario(original: &Scenario, end: Time) -> Scenario {
     let boots_by_default =
         |mon: &MonId| matches!(original.monitors[mon.index()], MonSpec { seat: true, starts: Starts::Up, .. });
@@ -213,7 +217,7 @@ fn find_first_quorum(scenario: &Scenario, end: Time) -> Option<(Time, Vec<MonId>
     })
 }
 
-/// Returns the running monitors if all of them are in a serving quorum.
+/// Returns the running monitors if all of them are in an active quorum, and `None` otherwise.
 pub(super) fn full_quorum(world: &World) -> Option<Vec<MonId>> {
     let quorum_size = world.monitor(world.serving()?).quorum.len();
     let running_mons: Vec<MonId> =

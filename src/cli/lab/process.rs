@@ -1,7 +1,7 @@
-//! Child processes and a folder that do not outlive this process, even if it is killed.
+//! Child processes and a temporary folder that are cleaned up when monscope exits, even if it is killed.
 //!
-//! Each has a watchdog: a shell with a fixed script, which waits for the end of a pipe that only this process holds.
-//! Unlike a parent-death signal, that needs no unsafe code, and also reaches the children of a wrapper script.
+//! Each has a watchdog: a shell that blocks reading a pipe from monscope, and cleans up when the pipe closes. Unlike
+//! `PR_SET_PDEATHSIG`, a watchdog needs no unsafe code, and also kills the children of a wrapper script.
 
 use std::ffi::OsStr;
 use std::fs::Permissions;
@@ -59,6 +59,7 @@ impl Process {
     pub fn set_paused(&mut self, is_paused: bool) -> io::Result<()> {
         kill_process_group(self.watchdog.pid(), if is_paused { Signal::STOP } else { Signal::CONT })?;
         self.is_paused = is_paused;
+        // Keep the watchdog running, so that it can still clean up while the rest of its group is paused.
         Ok(kill_process(self.watchdog.pid(), Signal::CONT)?)
     }
 

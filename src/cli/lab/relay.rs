@@ -1,7 +1,8 @@
 //! A TCP relay between the monitors, which can cut any link without root.
 //!
-//! Each monitor has its own loopback address, so the source of a connection identifies it. The monmap lists the
-//! relay's port on that address, and the monitor listens on another one. A cut holds the data until the link heals.
+//! Each monitor has its own loopback address, so a connection's source address identifies the sender. The monmap points
+//! to the relay's port on that address, and the relay forwards to the monitor's real port. While a link is cut, the
+//! relay holds back its data.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -18,14 +19,15 @@ use tokio::time::{sleep, timeout};
 const BUFFER_BYTES: usize = 64 << 10;
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
+/// An unordered pair of monitors.
 type Link = BTreeSet<MonId>;
 
 #[derive(Clone, Copy)]
 pub(super) struct Endpoint {
     pub mon: MonId,
-    /// Where the relay accepts the monitor's connections.
+    /// The address in the monmap, where the relay accepts connections for this monitor.
     pub public: SocketAddr,
-    /// Where the monitor listens.
+    /// The address that the monitor binds, and that the relay forwards to.
     pub private: SocketAddr,
 }
 
@@ -39,8 +41,8 @@ pub(super) struct Relay {
 }
 
 impl Relay {
-    /// Starts the relay. Ceph can rank monitors by port and address, so all get the same public port and ascending
-    /// addresses.
+    /// Starts the relay. Gives the monitors the same public port and ascending IP addresses, so that their ranks are
+    /// preserved if Ceph sorts them by address.
     pub fn start(mons_by_rank: &[MonId]) -> io::Result<Self> {
         let runtime = Builder::new_multi_thread().worker_threads(1).enable_all().build()?;
         let [network, subnet, ..] = getrandom::u32().map_err(io::Error::other)?.to_le_bytes();
@@ -66,6 +68,7 @@ impl Relay {
     }
 }
 
+/// Blocks a connection's traffic while its link is cut.
 #[derive(Clone)]
 struct LinkGate {
     link: Link,
@@ -85,12 +88,15 @@ fn reserve_port(address: SocketAddr) -> io::Result<TcpSocket> {
     socket.bind(address).map(|()| socket)
 }
 
-/// Relays connections to `target`, listening only while that monitor listens. Ceph counts a connection that is accepted
-/// and then closed as two attempts, which would delay its reconnection after a restart.
+/// Relays connections to `target`, listening only while that monitor listens.
+///
+/// Connections to a stopped monitor must be refused. Ceph counts one that is accepted and then closed as two attempts,
+/// and so would take longer to reconnect after a restart.
 async fn serve(target: Endpoint, endpoints: Vec<Endpoint>, cuts: watch::Receiver<BTreeSet<Link>>) {
     loop {
+        // Binding the monitor's port fails while the monitor is listening on it.
         if reserve_port(target.private).is_err() {
-            // An error here is temporary, such as a lack of file descriptors.
+            // Ignore errors and retry, because they are temporary (such as running out of file descriptors).
             let _ = accept_connections(target, &endpoints, &cuts).await;
         }
         sleep(POLL_INTERVAL).await;
@@ -108,7 +114,7 @@ async fn accept_connections(
         let (client, address) = accepted?;
         if let Some(source) = endpoints.iter().find(|endpoint| endpoint.public.ip() == address.ip()) {
             let gate = LinkGate { link: Link::from([source.mon, target.mon]), cuts: cuts.clone() };
-            // An error closes the connection, which is how the monitor learns of it.
+            // Ignore the task's result: an error closes the connection, which the monitors detect by themselves.
             tokio::spawn(relay_connection(client, target.private, gate));
         }
     }

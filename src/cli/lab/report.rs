@@ -14,7 +14,7 @@ use super::plan::Plan;
 use super::runner::{Step, Trial};
 use crate::output::{BAD, BOLD, GOOD, PLAIN, Report, WARNING};
 
-/// The maximum number of simulated outcomes in the text report, starting with the one that matches the real run.
+/// The maximum number of simulated outcomes that the text report lists for each step.
 const MAX_LISTED_OUTCOMES: usize = 3;
 
 pub(super) struct LabReport {
@@ -175,8 +175,8 @@ impl LabReport {
         Scenario { notes: self.notes(), ..scenario }
     }
 
-    /// Returns the replay's notes, at which playback stops. Every victory gets one, because two leaders may coexist for
-    /// only milliseconds.
+    /// Returns the notes at which the replay pauses. Every victory gets a note, so that playback does not skip over two
+    /// leaders that coexist for only milliseconds.
     fn notes(&self) -> Vec<Note> {
         let Trial { real, steps, .. } = &self.trial;
         let introduction = "The same actions were applied to simulated and real monitors. The real run shows those \

@@ -12,25 +12,27 @@ use super::plan::Plan;
 use crate::error::{Error, Result};
 use crate::progress::Progress;
 
-/// How long a quorum must last to be considered stable. A new cluster's first quorums last less than this.
+/// How long a quorum must last to be considered stable. Long enough to exclude the brief quorums of a newly created
+/// cluster.
 pub(super) const SETTLE_TIME: Span = Span::from_secs(2);
 
-/// The scenario's actions that share one time.
+/// A group of scenario actions that are scheduled for the same time.
 pub(super) struct Step {
-    /// The scheduled time, including `Trial::shift`.
+    /// The time at which the step was scheduled, including any delay from waiting for the first quorum.
     pub due: Time,
     pub started_at: Time,
     pub finished_at: Time,
     pub actions: Vec<Action>,
 }
 
+/// The record of running a scenario once on real monitors.
 #[derive(Default)]
 pub(super) struct Trial {
     pub real: RealRun,
     pub steps: Vec<Step>,
-    /// The delay added to all steps after the boot by waiting for the first quorum to settle.
+    /// How far the steps after the boot were postponed while the lab waited for a stable first quorum.
     pub shift: Span,
-    /// Why the run ended early.
+    /// The error message, if the run ended early.
     pub failure: Option<String>,
     pub warnings: Vec<String>,
 }
@@ -99,7 +101,7 @@ fn run_script(cluster: &mut Cluster<'_>, plan: &Plan, trial: &mut Trial) -> Resu
     Ok(())
 }
 
-/// Returns how long to wait for a quorum: enough for several rounds, even with a long election timeout.
+/// Returns how long to wait for a quorum: five election timeouts, but at least `STARTUP_TIMEOUT`.
 pub(super) fn quorum_timeout(plan: &Plan) -> Span {
     STARTUP_TIMEOUT.max(plan.scenario.options.mon_election_timeout.times_milli(5_000))
 }

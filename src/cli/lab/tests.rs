@@ -1,4 +1,4 @@
-//! Tests of the plan, the relay and the comparison that need no Ceph. `tests/ceph/test_lab.py` uses real monitors.
+//! Tests of `monscope lab` that run without Ceph. For tests with real monitors, see `tests/ceph/test_lab.py`.
 
 use std::io::{ErrorKind, Read, Write};
 use std::net::{IpAddr, SocketAddr, TcpListener, TcpStream};
@@ -35,7 +35,7 @@ fn ids(ids: &[u8]) -> Vec<MonId> {
     ids.iter().copied().map(MonId).collect()
 }
 
-/// Builds a trial in which every action was applied on time.
+/// Wraps a recording in a `Trial` in which every action was applied exactly at its scheduled time.
 fn on_time_trial(plan: &Plan, real: RealRun) -> Trial {
     let steps = plan.scenario.script.iter();
     let steps =
@@ -144,7 +144,7 @@ fn the_relay_holds_the_data_of_a_cut_link_until_it_heals() -> io::Result<()> {
     let mut stream_during_cut = connect(b.public.ip(), a.public)?;
     stream_during_cut.write_all(&[3])?;
 
-    // Only the lab's own addresses are served.
+    // The relay closes a connection that does not come from a monitor's address.
     assert_eq!(connect([127, 0, 0, 1].into(), a.public)?.read(&mut [0])?, 0);
     let mut c_to_a = connect(c.public.ip(), a.public)?;
     c_to_a.write_all(&[4])?;
@@ -184,7 +184,7 @@ fn real_logs_show_two_leaders_in_one_epoch() {
     assert_eq!([&victories[1].quorum, &victories[2].quorum], [&ids(&[1, 2, 3, 4]), &ids(&[0, 2, 3, 4])]);
 
     let recording = real_recording(&trial.real, &plan.scenario);
-    // Three monitors have voted for both candidates.
+    // Each candidate has four votes: its own, and those of the three monitors that voted for both.
     assert!(recording.scene(Time::from_ms(23_000)).monitors[..2].iter().all(|mon| mon.acked_me.len() == 4));
     let scene = recording.scene(victories[2].at);
     for (mon, rank) in scene.monitors.iter().zip([0, 1]) {

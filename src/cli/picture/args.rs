@@ -77,13 +77,15 @@ pub(super) enum Theme {
     Dark,
 }
 
-/// The kind of picture to draw. If the options request several, the earliest variant wins.
+/// The kind of picture to draw. If the options select several kinds, the one listed first here is used.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum PictureKind {
     Animation,
     Slides,
     Sequence,
+    /// A synthetic cluster (`made-up:NAME`), for testing the layout.
     Sample,
+    /// The cluster with its legend and timeline.
     Full,
     Timeline,
     Cluster,
@@ -125,7 +127,7 @@ impl Args {
             Timeline => "with `--strip`",
             Cluster => "on a static image",
         };
-        // Each option, whether it was given, and whether it applies.
+        // Each row is (option name, whether it was given, whether it applies to this kind of picture).
         let options = [
             ("--at", self.at.is_some(), !matches!(kind, Slides | Sample | Sequence) && !self.for_page),
             ("--size", self.size.is_some(), !matches!(kind, Slides | Sequence)),

@@ -15,10 +15,10 @@ use super::{scenes, theme};
 use crate::error::{Error, Result};
 use crate::run::simulation::limit_warning;
 
-/// The assumed font width, relative to the widest common font.
+/// The factor applied to text width estimates, which assume the widest common font.
 const FONT_SCALE: f32 = 0.9;
 const DEFAULT_IMAGE_SIZE: (f32, f32) = (864.0, 564.0);
-/// The minimum height, which keeps the cluster legible when only a small width is given.
+/// The minimum image height, in pixels, when the height is derived from `--width`. Keeps the cluster legible.
 const MIN_SCALED_HEIGHT: f32 = 280.0;
 const DEFAULT_ANIMATION_WIDTH: u16 = 680;
 const DEFAULT_SEQUENCE_WIDTH: u16 = 700;
@@ -140,7 +140,8 @@ impl<'a> Renderer<'a> {
             _ => Colours::Own(&light, Some(&dark)),
         };
         let svg = draw::film::svg(&self.record_animation(&shot), colors);
-        // Tell the standalone page the story's opening time, so that it starts the preview there.
+        // Store the time at which playback opens in `data-lead-in`, so that the page can start the preview at that
+        // time.
         Ok(match lead_in {
             Some(LeadIn { start, .. }) => svg.replacen('>', &format!(" data-lead-in=\"{}\">", start.0 / 1_000), 1),
             None => svg,
@@ -155,8 +156,8 @@ impl<'a> Renderer<'a> {
         animation
     }
 
-    /// Rejects an animation that would exceed `MAX_KEYFRAMES`. Counts them in a plain simulation, which is far cheaper
-    /// than recording.
+    /// Rejects an animation that would exceed `MAX_KEYFRAMES`. Counts the keyframes by simulating without drawing,
+    /// which is much faster than building the animation.
     fn check_keyframe_limit(&mut self, shot: &Shot) -> Result<()> {
         let mut player = Player::new(self.scenario.clone());
         let mut keyframe_count = 0;
@@ -175,6 +176,7 @@ impl<'a> Renderer<'a> {
         Ok(())
     }
 
+    /// Returns the time range and drawing options for an animation or slides, as set on the command line.
     fn requested_shot(&self) -> Result<Shot> {
         let (start, end) = film::whole_story(self.scenario);
         let (from, to) = (self.args.from.unwrap_or(start), self.args.to.unwrap_or(end));

@@ -73,7 +73,7 @@ fn add_message(scene: &mut Scene, kind: Kind, from: u8, to: u8, progress_permill
     });
 }
 
-/// Builds the scene named `kind`. An unknown name gives an election.
+/// Builds the synthetic scene with the given name. Any unknown name selects the election scene.
 pub fn scene(kind: &str, monitor_count: u8) -> Scene {
     let mut scene = Scene { now: NOW, ..Scene::default() };
     scene.monitors = (0..monitor_count).map(|i| monitor_scene(i, StateName::Probing, 4)).collect();
@@ -114,7 +114,8 @@ fn build_cut(scene: &mut Scene, monitor_count: u8) {
     }
 }
 
-/// Simulates incomplete logs, in which some monitors are known only by name. One link drops large messages.
+/// Builds a scene in which every second monitor's state is unknown, as with incomplete logs. Also adds a link that
+/// drops large messages.
 fn build_unknown(scene: &mut Scene, monitor_count: u8) {
     form_quorum(&mut scene.monitors, 0, RankSet::below(monitor_count.into()), 4);
     for monitor in scene.monitors.iter_mut().skip(1).step_by(2) {

@@ -1,4 +1,4 @@
-//! A run as JSON lines: events, expectations, the diagnosis of an imported cluster, and the final snapshot.
+//! Writes a run as JSON lines: its events, expectation results, diagnosis (for an imported cluster) and final state.
 
 use std::io::{self, Write};
 
@@ -17,6 +17,7 @@ use super::simulation::{self, Outcome, Status};
 use crate::output::escape_lines;
 use crate::progress::Progress;
 
+/// Simulates up to `until`, and writes each event as it occurs, followed by the results.
 pub(super) fn write(
     player: &mut Player,
     evidence: &Evidence,

@@ -12,18 +12,20 @@ use monscope_core::text::{Lang, Phrase};
 use crate::output;
 use crate::progress::Progress;
 
+/// The result of checking one `expect` line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Status {
     Met,
     Failed,
-    /// A recorded user action changed the run before the expectation was due.
+    /// The expectation no longer applies, because a recorded user action changed the run before it was due.
     Void,
     /// The expectation is due after the requested end.
     NotDue,
-    /// The expectation is due by the requested end, but a limit stopped the run earlier.
+    /// The simulation hit its event or message limit before the expectation was due.
     NotReached,
 }
 
+/// The expectation results and warnings of a finished simulation.
 pub(super) struct Outcome {
     /// Each expectation in scenario syntax, with its status.
     pub expectations: Vec<(String, Status)>,
@@ -31,7 +33,7 @@ pub(super) struct Outcome {
     pub warnings: Vec<String>,
 }
 
-/// Plays to `until`. Passes each step's events to `observe` immediately, because a long run discards old events.
+/// Simulates up to `until`. Calls `on_events` after every step, because the player discards old events in a long run.
 pub(super) fn play<E>(
     player: &mut Player,
     until: Time,
@@ -45,7 +47,8 @@ pub(super) fn play<E>(
         observe(player, player.known_between(previous_event_id, player.world().last_event()))?;
         progress.set(player.now().0);
     }
-    // Advancing a stopped simulation would judge later expectations against a frozen cluster.
+    // Do not advance the clock if a limit stopped the simulation, because later expectations would be checked against
+    // stale state.
     if !player.is_full() {
         player.advance_to(until);
     }
@@ -70,8 +73,8 @@ fn expectation_status(player: &Player, expect: &Expect, met: Met, until: Time) -
         Met::No => Status::Failed,
         Met::Void => Status::Void,
         Met::Open if player.is_full() => Status::NotReached,
-        // The player evaluates expectations only when time advances, which it does not if the last event is exactly at
-        // `until`.
+        // Evaluate the expectation here. The player does so only when its clock advances, which does not happen if the
+        // last event is exactly at `until`.
         Met::Open => {
             let conditions_hold =
                 expect.what.iter().all(|condition| holds(condition, until, player.world(), &Trace::off()));

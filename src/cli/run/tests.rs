@@ -69,7 +69,7 @@ fn every_event_is_printed() {
     let trailing_lines: Vec<&str> = lines.collect();
     assert_eq!(trailing_lines.len(), 2, "what was expected, and the snapshot");
     assert_eq!(trailing_lines[0], r#"{"expect":"expect at 9s leader 1","met":false}"#);
-    // The page's export produces the same lines.
+    // `Player::lines`, which the web UI uses for its export, must format events in the same way.
     let last_chunk = player.lines().last().expect("the last piece");
     let last_line = last_chunk.lines().last().expect("the last event");
     assert!(text.contains(last_line), "{last_line}");

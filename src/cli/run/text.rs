@@ -97,8 +97,8 @@ pub(super) fn summarize(player: &mut Player, until: Time, lang: Lang, progress: 
     (outcome, report)
 }
 
-/// Appends the outcomes of both runs of a comparison, at the last time that both reached. Returns the comparison's
-/// warnings.
+/// If the scenario has a `compare` line, appends the outcomes of its two runs, as of the end of the shorter one.
+/// Returns any warnings.
 fn write_comparison(report: &mut Report, first_run: &Player, lang: Lang) -> Vec<String> {
     let Some(comparison) = Comparison::of(first_run) else { return Vec::new() };
     let end = if comparison.includes(first_run.now()) { first_run.now() } else { comparison.end() };
