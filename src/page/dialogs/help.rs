@@ -50,7 +50,7 @@ pub fn view(page: &PageHandle) -> Html {
     let keys = SHORTCUTS.into_iter().chain(panels);
     let children = html! {
         <div class="help" tabindex="0">
-            // A site that was built with a bundler has no manual.
+            // Link to the manual only if it is deployed. Bundlers leave it out.
             if let Some(folder) = site_folder() {
                 <p>
                     <a class="button line" href={folder + "manual/index.html"} target="_blank" rel="noopener">

@@ -30,7 +30,7 @@ pub fn view(page: &PageHandle) -> Html {
     }
 }
 
-/// The progress of a background seek.
+/// Renders the progress indicator while a seek is running in the background.
 fn seek_progress(page: &PageHandle) -> Html {
     let Some((to, percent)) = page.run.seek_progress() else {
         return Html::default();
@@ -47,7 +47,7 @@ fn seek_progress(page: &PageHandle) -> Html {
     html! { <Progress {key} {text} {percent} cancel_label={page.lang.say(Phrase::WayStop)} {on_cancel} /> }
 }
 
-/// The progress of an export.
+/// Renders the progress indicator while an export is running.
 fn export_progress(page: &PageHandle) -> Html {
     let Some(percent) = page.run.export_progress() else {
         return Html::default();
@@ -77,7 +77,7 @@ struct ProgressProps {
     on_cancel: Callback<()>,
 }
 
-/// A progress indicator. Its button or Escape cancels the operation.
+/// A progress indicator with a cancel button. Pressing Escape also cancels the operation.
 #[component]
 fn Progress(props: &ProgressProps) -> Html {
     let node = use_node_ref();

@@ -1,4 +1,4 @@
-//! Checks the draft's expectations in the background.
+//! Checks the `expect` lines of the scenario being edited, in the background.
 
 use std::cell::RefCell;
 
@@ -10,12 +10,15 @@ use yew::prelude::*;
 use crate::page::browser::now_ms;
 use crate::page::state::PageHandle;
 
+/// How long each render may spend checking expectations.
 const SLICE_MS: f64 = 15.0;
+/// The number of simulation steps to run between deadline checks.
 const STEPS_PER_CHECK: usize = 100;
 
+/// The results so far of checking the draft's `expect` lines.
 #[derive(Default)]
 pub(super) struct Checks {
-    /// The line and the result of each expectation.
+    /// The zero-based line index and the result of each `expect` line.
     pub results: Vec<(usize, Met)>,
     pub is_running: bool,
 }

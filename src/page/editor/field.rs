@@ -11,13 +11,15 @@ use yew::NodeRef;
 use crate::page::browser::has_coarse_pointer;
 use crate::page::state::PageHandle;
 
-/// The size of the largest edit that is inserted as typed input, which browsers process slowly.
+/// The maximum size of an edit that is inserted as typed input. Larger edits replace the whole value instead, because
+/// browsers process typed input slowly.
 const MAX_TYPED_BYTES: usize = 2_000;
 
+/// A handle to the editor's `textarea`.
 #[derive(Default, PartialEq)]
 pub(super) struct Field {
     pub node: NodeRef,
-    /// Set while the page itself causes `input` and `blur` events.
+    /// Whether a programmatic edit is in progress. Handlers ignore the `input` and `blur` events that it causes.
     pub is_writing: Cell<bool>,
 }
 
@@ -54,12 +56,12 @@ impl Field {
         page.finish_typing();
     }
 
-    /// Shows a text that was changed elsewhere. The focus stays where it is.
+    /// Replaces the contents with `text` after a change made outside the text box, without moving the focus.
     pub fn sync_text(&self, text: &str, is_undoable: bool) {
         let Some(area) = self.text_area().filter(|area| area.value() != text || !is_undoable) else { return };
         let focused = area.get_root_node().dyn_into::<ShadowRoot>().ok().and_then(|root| root.active_element());
-        // An undoable edit must focus the text box. Skip it if that could open the on-screen keyboard or take the focus
-        // from the host page.
+        // An undoable edit must focus the text box. Set the value directly instead if focusing could open the on-screen
+        // keyboard or take the focus from the host page.
         match focused.filter(|_| is_undoable && !has_coarse_pointer()) {
             Some(focused) => {
                 self.write_edit(&TextEdit::between(&area.value(), text));

@@ -1,4 +1,4 @@
-//! The highlighted lines behind the text box. They wrap exactly as its text does.
+//! The syntax-highlighted copy of the text, drawn behind the transparent text box. Both must wrap identically.
 
 use std::ops::Range;
 
@@ -10,20 +10,20 @@ use yew::prelude::*;
 
 use super::checks::Checks;
 
-/// The maximum number of lines in a text that is highlighted.
+/// Highlighting is turned off for text with more lines than this.
 const MAX_LINES: usize = 500;
-/// The maximum size of a text that is highlighted.
+/// Highlighting is turned off for text with more bytes than this.
 const MAX_BYTES: usize = 64_000;
 
 #[derive(Clone, Default, PartialEq, Properties)]
 pub(super) struct LineProps {
     pub text: AttrValue,
-    /// The bytes to underline.
+    /// The byte range of `text` to underline as an error. Empty if the line has no error.
     pub error: Range<usize>,
-    /// The class and the label of the mark beside the line.
+    /// The CSS class and label of the line's status marker: expectation met, expectation failed, or line skipped.
     pub mark: Option<(&'static str, &'static str)>,
     pub is_current: bool,
-    /// The suggestions below the line.
+    /// The autocomplete list to show below the line, if one is open.
     pub list: Option<Html>,
 }
 

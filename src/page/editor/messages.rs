@@ -72,7 +72,7 @@ fn item(page: &PageHandle, field: &Rc<Field>, EditorProblem { line, range, messa
             }
             <span>{ with_code(&message.text(lang)) }</span>
             if let Some(fix) = fix {
-                // The fix's offsets are stale until the latest edits have been parsed.
+                // Disable the fix until the latest edits have been parsed, because its offsets are stale.
                 <button type="button" class="line" disabled={page.editor.pending_text().is_some()}
                     aria-label={number.map(|number| Strings::EditorFixLine.with("line", number).text(lang))}
                     title={fix.text.trim().lines().next().map(str::to_owned)}

@@ -1,4 +1,4 @@
-//! The Scenario panel. The logic is in `state/editor` and in the core's `editor`.
+//! The Scenario panel, a text editor for scenarios. Its logic is in `state/editor` and the core's `editor` module.
 
 mod checks;
 mod field;

@@ -20,24 +20,29 @@ pub(super) struct TextBoxProps {
     pub text: Rc<str>,
     /// The highlighted lines, or `None` if the text is too long to highlight.
     pub lines: Option<Vec<LineProps>>,
+    /// The index of the line that playback reached most recently.
     pub current: Option<usize>,
+    /// Called with the caret's byte offset when the caret moves.
     pub on_caret: Callback<usize>,
 }
 
+/// The state of the open autocomplete list.
 #[derive(Clone, PartialEq)]
 struct Suggestions {
     completion: Completion,
-    /// The word that was chosen with the arrow keys.
+    /// The index of the suggestion chosen with the arrow keys, if any.
     chosen_index: Option<usize>,
 }
 
 impl Suggestions {
-    /// The word that Tab accepts. Until something is typed or chosen, Tab moves the focus as usual.
+    /// Returns the index of the suggestion that Tab accepts. Returns `None` until the user types a prefix or chooses a
+    /// suggestion, so that Tab still moves the focus.
     fn selected(&self) -> Option<usize> {
         self.chosen_index.or((!self.completion.range.is_empty()).then_some(0))
     }
 }
 
+/// The state shared by the text box's event handlers.
 #[derive(Clone)]
 struct Controller {
     page: PageHandle,
@@ -61,7 +66,7 @@ impl Controller {
         self.report_caret();
         let is_typing = match event.input_type().as_str() {
             "insertText" => event.data().is_some_and(|data| data.len() == 1 && data != "\n"),
-            // Android keyboards compose every word.
+            // Treat IME composition as typing on touch screens, because Android keyboards use it for every word.
             "insertCompositionText" => has_coarse_pointer(),
             "deleteContentBackward" => self.suggestions.is_some(),
             _ => false,
@@ -145,7 +150,7 @@ pub(super) fn TextBox(props: &TextBoxProps) -> Html {
     let popup = (*controller.suggestions).clone();
     let (shown_draft, shown_field) = (use_mut_ref(|| None), field.clone());
     use_effect_with((text.clone(), page.editor.draft_id()), move |(text, id)| {
-        // Undo must not bring back the text of another draft.
+        // Make the change undoable only within the same draft, so that Undo cannot restore another draft's text.
         shown_field.sync_text(text, shown_draft.replace(Some(*id)) == Some(*id));
     });
     let current_line = *current;
@@ -159,8 +164,8 @@ pub(super) fn TextBox(props: &TextBoxProps) -> Html {
         (area.matches(":focus") == Ok(true)).then(|| reveal_line(&area, line))
     });
     use_element(&field.node, popup.clone(), |area: Element| {
-        // Scroll to the suggestion list first, so that the edited line and the selected suggestion take priority if
-        // space is short.
+        // Scroll to the suggestion list, the edited line and the selected suggestion, in that order. If they do not all
+        // fit, the later ones stay visible.
         ["[role=listbox]", ".completing", "[aria-selected=true]"].map(|selector| reveal(&area, selector))
     });
     let line = |(index, line): (usize, &LineProps)| {

@@ -11,14 +11,14 @@ use crate::page::browser::scripts;
 use crate::page::navigation::{Mode, Params, sandbox_scenario};
 use crate::page::state::View;
 
-/// Marks the element of the standalone page, which is configured by the URL.
+/// The attribute that marks the standalone page's element, which reads its options from the URL.
 const STANDALONE_ATTRIBUTE: &str = "from-address";
 
 /// The supported attributes, which have the same names as the URL parameters.
 const ATTRIBUTES: [&str; 11] =
     ["scenario", "seed", "t", "autoplay", "speed", "show", "theme", "lang", "embed", "notes", "present"];
 
-/// How a story starts.
+/// The initial playback state of a story (a run that pauses at each of its notes).
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum StoryStart {
     /// Paused at the first note.
@@ -35,7 +35,7 @@ pub struct ElementConfig {
     pub errors: Vec<DocError>,
     /// Whether this is the standalone page rather than an embedded element.
     pub standalone: bool,
-    /// The mode that the URL of the standalone page names.
+    /// The mode requested in the URL, if any. Always `None` for an embedded element.
     pub mode: Option<Mode>,
 }
 
@@ -64,7 +64,8 @@ impl ElementConfig {
         self.options.autoplay.unwrap_or(default)
     }
 
-    /// Returns how the story starts, or `None` if the run does not pause at its notes. A bare URL opens a story.
+    /// Returns how the story starts, or `None` if the run does not pause at its notes. A URL without parameters opens
+    /// the default story.
     pub fn story_start(&self) -> Option<StoryStart> {
         let options = &self.options;
         match options.waits_at_notes {
@@ -78,7 +79,7 @@ impl ElementConfig {
         }
     }
 
-    /// Whether an imported cluster should open as a run rather than as a report.
+    /// Whether an imported cluster should open in the simulator rather than as a diagnosis report.
     pub fn wants_run(&self) -> bool {
         let PageOptions { at, panel, autoplay, presents, .. } = self.options;
         at.is_some() || panel.is_some() || autoplay == Some(true) || presents
@@ -93,8 +94,10 @@ impl ElementConfig {
         self.mode == Some(Mode::Sandbox) && !self.specifies_run()
     }
 
-    /// Whether a built-in story may skip the cluster's startup. Embedded pages start at 0 s. So do links with
-    /// `autoplay=0`, because a run shared at 0 s has no `t` parameter.
+    /// Whether a built-in story may skip the cluster's startup instead of starting at 0 s.
+    ///
+    /// False for embedded pages. Also false with `autoplay=0`, because a link shared at 0 s has no `t` parameter and
+    /// must still open at 0 s.
     pub fn skips_startup(&self) -> bool {
         self.standalone && !self.options.embed && self.options.autoplay != Some(false)
     }
@@ -132,8 +135,8 @@ impl ElementConfig {
     }
 }
 
-/// The language of the nearest `lang` attribute, or English if that language is not supported or its catalog could
-/// not be fetched.
+/// Returns the language of the nearest `lang` attribute, and loads its translations. Falls back to English if the
+/// language is unsupported or its translations could not be fetched.
 pub fn language(host: &HtmlElement) -> Lang {
     let nearest = host.closest("[lang]").ok().flatten();
     let lang = nearest.and_then(|element| Lang::from_tag(&element.get_attribute("lang")?));

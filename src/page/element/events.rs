@@ -13,7 +13,8 @@ use web_sys::{CustomEvent, CustomEventInit, HtmlElement};
 use crate::page::browser::to_js;
 use crate::page::state::{Pace, RunHandle, Subscription};
 
-/// The maximum number of simulation events reported per frame. A single API call can simulate days of events.
+/// The maximum number of simulation events reported per frame. Keeps the page responsive when a single API call
+/// simulates days of events.
 const MAX_EVENTS_PER_FRAME: u32 = 10_000;
 
 fn dispatch(host: &HtmlElement, name: &str, detail: &impl Serialize) {
@@ -22,7 +23,7 @@ fn dispatch(host: &HtmlElement, name: &str, detail: &impl Serialize) {
     init.set_composed(true);
     init.set_detail(&to_js(detail));
     if let Ok(event) = CustomEvent::new_with_event_init_dict(name, &init) {
-        // Fails only for an event that is already being dispatched.
+        // Ignore the result: dispatching a newly created event cannot fail.
         let _ = host.dispatch_event(&event);
     }
 }
@@ -33,15 +34,17 @@ pub struct ElementEvents {
     _subscription: Subscription,
 }
 
+/// Simulation events and errors that are waiting to be dispatched to the host page.
 struct EventQueue {
     host: HtmlElement,
     run: RunHandle,
     lang: Lang,
-    /// The last simulation event that was queued or skipped.
+    /// The ID of the last simulation event that was queued or skipped.
     last_event: Cell<u32>,
     /// The run's seek count at the last check. Events skipped by a seek are not reported.
     seek_count: Cell<u32>,
-    /// The run's load and fork counts at the last check.
+    /// How many times the run had been loaded and forked at the last check. A change means that its history was
+    /// replaced.
     history_version: Cell<(u32, u32)>,
     /// The ranges of events to report in the next frames.
     pending_ranges: RefCell<Vec<Stretch>>,
@@ -88,7 +91,7 @@ impl EventQueue {
         let (latest_event, forks) = run.with_player(|player| (player.world().last_event(), player.forks()));
         let history_version = (revision.loads, forks);
         if self.history_version.replace(history_version) != history_version {
-            // The history was replaced, so queued events may no longer exist.
+            // The history was replaced, so drop queued ranges that extend past its new end.
             self.pending_ranges.borrow_mut().retain(|(_, end)| *end <= latest_event);
         }
         let from = self.last_event.replace(latest_event);
@@ -122,7 +125,7 @@ impl EventQueue {
         for problem in self.problems.take() {
             dispatch(&self.host, "monscope-error", &problem);
         }
-        // The frame handle owns the running callback, so it is kept alive until here.
+        // Drop the frame request only now, because it owns the callback that is currently running.
         drop(frame);
         if !self.pending_ranges.borrow().is_empty() {
             self.schedule_flush();

@@ -18,13 +18,15 @@ use crate::page::state::RunHandle;
 pub struct Mounted {
     container: HtmlElement,
     page: Page,
-    /// A pointer to [`Page::update`]. Calling it directly from an exported method would link the whole application into
-    /// the figure's wasm module.
+    /// A function pointer to [`Page::update`]. The indirection keeps the full application out of the figure's wasm
+    /// module: a direct call from an exported method would link it in.
     update: fn(&Page, &str),
 }
 
-/// Starts the page in `root`, the shadow root of `host`. `document` is the scenario's text, or empty. `kit` provides
-/// the script's services. `preview_ms` is the time that the preview animation has reached, where the run continues.
+/// Starts the page in `root`, the shadow root of `host`.
+///
+/// `document` is the scenario's text, or empty. `kit` holds the helper functions provided by the JavaScript loader. If
+/// a preview animation played during loading, `preview_ms` is the time it reached, and the run continues from there.
 pub fn mount(
     host: HtmlElement,
     root: &ShadowRoot,

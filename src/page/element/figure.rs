@@ -1,4 +1,4 @@
-//! Starts and stops the content of a `<mon-figure>`.
+//! Mounts and unmounts the content of a `<mon-figure>` element.
 
 use std::rc::Rc;
 
@@ -19,7 +19,7 @@ use crate::page::browser::{prefers_reduced_motion, scripts, to_js};
 use crate::page::figure::{Controller, Figure, ProseLinks};
 use crate::page::stage::ring::{Highlights, Ring};
 
-/// A running figure.
+/// A figure that is rendered in a `<mon-figure>` element, with the state that it needs until it is unmounted.
 pub struct MountedFigure {
     controller: Rc<Controller>,
     links: Rc<ProseLinks>,
@@ -29,7 +29,8 @@ pub struct MountedFigure {
 }
 
 impl MountedFigure {
-    /// Renders into `container`. `text` is the scenario, and `find_links` returns the figure's links in the prose.
+    /// Renders the figure into `container`. `text` is the scenario's source. `find_links` returns the links in the host
+    /// page's text that control this figure.
     pub fn new(
         host: HtmlElement,
         container: &HtmlElement,
@@ -55,7 +56,7 @@ impl MountedFigure {
         let root = Root::acquire(container, content).ok_or_else(failure)?;
         let figure = Self { events: ElementEvents::new(host, &controller.run, lang), controller, links, ring, root };
         if figure.controller.spec.autoplay && !prefers_reduced_motion() {
-            // Wait until the component reports that the figure is on screen.
+            // Mark the run as hidden, so that playback waits until the figure is reported to be on screen.
             figure.controller.run.set_visible(false);
             figure.controller.play();
         }
@@ -67,12 +68,12 @@ impl MountedFigure {
         Run::from_handle(&self.controller.run, self.controller.lang)
     }
 
-    /// Runs the command of a link in the surrounding text.
+    /// Applies the actions and playback requested by `link`, a link in the host page's text.
     pub fn follow(&self, link: &HtmlElement) {
         self.report_errors(self.links.follow(link).err().as_slice());
     }
 
-    /// Highlights the monitor that a link names, or none.
+    /// Highlights the monitor that `link` refers to. `None` clears the highlight.
     pub fn highlight(&self, link: Option<&HtmlElement>) {
         let mentioned = link.and_then(|link| self.links.parse(link).ok()?.monitor);
         if let Some(ring) = &self.ring {

@@ -14,6 +14,7 @@ thread_local! {
     static NEXT_KEY: Cell<u32> = const { Cell::new(0) };
 }
 
+/// A reusable yew application root and the DOM element that it renders into.
 pub struct Root {
     element: HtmlElement,
     tree: AppHandle<Tree>,
@@ -21,6 +22,7 @@ pub struct Root {
 
 #[derive(Clone, Default, PartialEq, Properties)]
 struct TreeProps {
+    /// The content and a unique key that makes yew discard earlier component state. `None` while the root is pooled.
     page: Option<(u32, Html)>,
 }
 
@@ -55,7 +57,7 @@ impl Root {
 
     pub fn release(mut self) {
         self.element.remove();
-        // Deferred so that any pending yew render runs before the content is removed.
+        // Defer the cleanup, so that any pending yew render runs before the content is removed.
         spawn_local(async move {
             self.tree.update(TreeProps::default());
             POOL.with_borrow_mut(|pool| pool.push(self));

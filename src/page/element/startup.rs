@@ -26,6 +26,7 @@ use crate::page::state::case::CaseChange;
 use crate::page::state::{Change, EditorHandle, Notice, RunHandle, UiState, View, VisibleParts};
 use crate::page::troubleshoot::{opens_report, prepare_document};
 
+/// The application running in one `<mon-scope>` element.
 pub struct Page {
     initial: Rc<InitialState>,
     root: Root,
@@ -68,7 +69,8 @@ impl Page {
         let text = config.options.text.as_deref().filter(|_| parsed.is_ok()).map(Rc::from);
         let mut scenario = match parsed {
             Ok(scenario) => scenario,
-            // Show the valid part of a damaged link. An embedded document fails instead, so that its author notices.
+            // If the scenario in a URL is damaged, load its valid part. Embedded elements report the error instead, so
+            // that the page's author notices it.
             Err(_) if config.standalone => {
                 let (valid_part, errors) = config.options.text.as_deref().map(read_in_part).unwrap_or_default();
                 config.errors.extend(errors);
@@ -79,7 +81,7 @@ impl Page {
         let at;
         (at, ui.notice) = prepare_document(&mut scenario, ui.lang);
         if is_restored {
-            // The notice was already shown before the reload.
+            // Drop the notice, because it was already shown before the reload.
             ui.notice = None;
         } else {
             let keeps_run = config.wants_run();
@@ -99,7 +101,8 @@ impl Page {
         }
         run.set_src(host.get_attribute("src").map(Into::into));
         run.set_real_time_speed(config.options.speed_milli);
-        // Without playback, a story would stay before its first note.
+        // Tell `skip_startup` whether playback is allowed, so that a story that cannot play is not left before its
+        // first note.
         let may_play = view == View::Run && (story_start.is_none() || !prefers_reduced_motion());
         if let Some(at) = config.options.at {
             if config.standalone && story_start.is_some() {
@@ -119,7 +122,7 @@ impl Page {
         run.story().set_pauses_at_notes(story_start.map(|_| Time::ZERO));
         share::apply_selection(&config.options, &run, &mut ui);
         if run.seek_progress().is_some() {
-            // The event will exist once the background seek has finished.
+            // Select the linked event even though it does not exist yet: the background seek will produce it.
             ui.event = config.options.event.and_then(NonZeroU32::new).map(EventId);
         }
         let ring = Ring::new(container, &run, lang).ok_or_else(|| render_error(lang))?;
@@ -132,7 +135,8 @@ impl Page {
         let events = ElementEvents::new(host.clone(), &run, lang);
         events.report_errors(&config.errors);
         if let Some(at) = preview_ms {
-            // Run rather than seek, so that listeners receive every event. A time in the past is ignored.
+            // Catch up with the preview animation by simulating rather than seeking, so that listeners receive every
+            // event. Ignore the error for a time that has already passed.
             let _ = run.handle_call(Call::RunUntil(Time::from_ms(at as u64)));
         }
         // Do not autoplay a lesson unless `autoplay` was set explicitly.
@@ -147,8 +151,8 @@ impl Page {
             Rc::new(InitialState { run, ring, ui, autoplay, standalone, restored: is_restored, last_run, dispatch });
         let root = Root::acquire(container, html! { <App initial={&initial} /> }).ok_or_else(|| render_error(lang))?;
         let ring = initial.ring.clone();
-        // Measure the ring right after yew's first render, because the resize observer does not fire until the next
-        // frame.
+        // Measure the cluster view right after yew's first render, because the resize observer does not fire until the
+        // next frame.
         spawn_local(async move { ring.measure() });
         Ok(Self {
             initial,

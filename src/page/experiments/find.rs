@@ -1,4 +1,4 @@
-//! The Find tab, which searches for faults that lead to a goal.
+//! The Find tab, which searches for a sequence of faults that produces a chosen outcome, such as two leaders.
 
 use monscope_core::experiment::{FaultKind, GoalPreset, SearchSpec};
 use monscope_core::internal::Strings;
@@ -118,7 +118,8 @@ fn start_search(handle: &Handle) -> Result<(), Said> {
     let scenario = handle.page.run.with_player(Player::as_made);
     let is_comparison = !scenario.compare.is_empty();
     let results = FindResults { goal, preset, finished_runs: 0, max_runs: spec.runs, is_comparison, report: None };
-    // The worker validates the condition and limits, which keeps the search code out of the page's wasm module.
+    // Leave validation of the condition and limits to the worker, to keep the search code out of the page's wasm
+    // module.
     handle.start(&scenario, Job::Find { scenario: scenario.to_text(), spec }, results);
     Ok(())
 }

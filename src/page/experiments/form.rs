@@ -1,4 +1,4 @@
-//! The parts of the Sweep and Find forms, and the frame around their results.
+//! Input fields, number parsing and layout shared by the Sweep and Find tabs.
 
 use std::num::{IntErrorKind, ParseIntError};
 use std::str::FromStr;
@@ -128,7 +128,7 @@ fn progress_bar((done, total): (u32, u32), lang: Lang) -> Html {
     html! {
         <div>
             <span aria-hidden="true">{ &label }</span>
-            // Without a value the bar is indeterminate.
+            // Omit `value` until the first run finishes, so that the bar is shown as indeterminate.
             <progress aria-label={label.clone()} max={total.to_string()} value={(done > 0).then(|| done.to_string())} />
         </div>
     }
@@ -175,7 +175,7 @@ fn ResultsView(props: &ResultsProps) -> Html {
     use_element(&node, (), |results: Element| {
         let panel = results.parent_element()?;
         let actions: HtmlElement = panel.query_selector(".actions").ok()??.unchecked_into();
-        // `scrollIntoView` would also scroll a page that embeds the element.
+        // Set the scroll position directly, because `scrollIntoView` would also scroll the host page.
         panel.set_scroll_top(actions.offset_top() - 8);
         Some(())
     });

@@ -1,4 +1,4 @@
-//! The state that Sweep and Find have in common: a form, and the job that it started last.
+//! State shared by the Sweep and Find tabs: the form's values, and the most recent background job.
 
 use std::cell::{Ref, RefCell};
 use std::rc::Rc;
@@ -24,6 +24,7 @@ pub trait Results: 'static {
     /// Describes a job that was canceled after `{done}` of `{total}` runs.
     const CANCELED_MESSAGE: Phrase;
 
+    /// Merges a response from the worker into the results.
     fn receive(&mut self, response: Response);
 
     /// Returns the number of finished runs and the total number of runs.
@@ -45,7 +46,8 @@ pub struct StartedJob<R> {
     pub status: Status,
     /// The title of the job's scenario, which may no longer be loaded.
     pub title: String,
-    /// The run's load count when a result was last opened. While the count is unchanged, that result is still loaded.
+    /// The value of the run's `loads` counter when the user last opened a result. If the counter still has this value,
+    /// that result is still the loaded scenario.
     result_load_count: Option<u32>,
     abort_controller: AbortController,
 }
@@ -56,6 +58,7 @@ impl<R> Drop for StartedJob<R> {
     }
 }
 
+/// The state of the Sweep or Find tab, with form values `F` and job results `R`.
 pub struct State<F, R> {
     pub form: F,
     pub error: Option<String>,
@@ -101,6 +104,7 @@ impl FormUi {
     }
 }
 
+/// A handle for updating a tab's form, and for starting and canceling its job.
 pub struct JobHandle<F, R> {
     pub page: PageHandle,
     pub ui: FormUi,
@@ -139,7 +143,7 @@ impl<F: 'static, R: Results> JobHandle<F, R> {
         self.callback(move |handle, value| handle.update(|state| change(&mut state.form, value)))
     }
 
-    /// Replaces the current job with one for this scenario.
+    /// Starts `job` in the worker, and aborts the previous job.
     pub fn start(&self, scenario: &Scenario, job: Job, results: R) {
         let Ok(abort_controller) = AbortController::new() else { return };
         let (lang, signal) = (self.page.lang, abort_controller.signal());
@@ -152,7 +156,7 @@ impl<F: 'static, R: Results> JobHandle<F, R> {
             abort_controller: abort_controller.clone(),
         };
         self.update(|state| (state.job, state.error) = (Some(started_job), None));
-        // A weak reference lets the job end when the element is removed.
+        // Hold the state weakly, so that removing the element drops the state and aborts the job.
         let (state, ui) = (Rc::downgrade(&self.state), self.ui.clone());
         let receive = move |response: Option<Response>, status: Status| {
             let Some(state) = state.upgrade().filter(|_| !signal.aborted()) else { return };

@@ -1,4 +1,4 @@
-//! The Experiments sheet: Compare, Sweep and Find.
+//! The Experiments sheet, a side panel with the Compare, Sweep and Find tabs.
 
 mod compare;
 mod find;
@@ -26,15 +26,16 @@ pub fn Experiments() -> Html {
     let page = use_page();
     let (sweep, find) = (use_job(), use_job());
     let revision = use_run(&page.run, |run| (run.revision().loads, run.revision().history));
-    // Memoize the subject by scenario: building one runs a simulation, and every seek changes the revision.
+    // Rebuild the `Subject` only when the scenario changes, because building it runs a simulation. The revision alone
+    // would be a poor cache key, because every seek changes it.
     let scenario = use_memo(page.experiment.map(|_| revision), |it| it.map(|_| page.run.with_player(Player::as_made)));
     let subject = use_memo(scenario, |scenario| scenario.is_some().then(|| Rc::new(Subject::from_page(&page))));
     let Some((open, subject)) = page.experiment.zip((*subject).clone()) else {
         return Html::default();
     };
     let content = match open {
-        // Reset the form when the run gains a scripted fault: the draft may refer to a fault that the form added
-        // instead.
+        // Change the key to reset the form when the scenario gains a fault of its own. The form's values may refer to a
+        // suggested fault that is no longer added.
         Experiment::Compare => {
             let key = u8::from(subject.scripted_fault().is_some());
             html! { <CompareForm {key} {subject} /> }
@@ -49,7 +50,7 @@ pub fn Experiments() -> Html {
 #[derive(PartialEq, Properties)]
 struct SheetProps {
     open: Experiment,
-    /// Whether the sheet replaces the cluster and the timeline.
+    /// Whether the sheet is widened to cover the cluster view and the timeline.
     is_wide: bool,
     children: Html,
 }

@@ -1,4 +1,4 @@
-//! The run that Compare and Sweep examine, and the choice of a fault if it has none.
+//! The scenario that Compare and Sweep run, and the form field for adding a fault if the scenario has none.
 
 use monscope_core::internal::{FaultQuestion, FaultQuestionKind, Strings, first_scripted_fault};
 use monscope_core::mon::{MonId, Span};
@@ -17,6 +17,7 @@ use crate::page::state::PageHandle;
 pub struct Subject {
     scenario: Scenario,
     scripted_fault: Option<Scripted>,
+    /// The faults that can be added, each phrased as a question for the user to choose.
     questions: Vec<FaultQuestion>,
     /// Whether to keep the scenario's title, which identifies a run that was derived from logs.
     keeps_title: bool,
@@ -39,14 +40,15 @@ impl Subject {
         self.scripted_fault.as_ref()
     }
 
-    /// Returns the question for `topic`, or the first question if the cluster is too small for that topic.
+    /// Returns the offered question about `fault_kind`. Falls back to the first question if the cluster is too small
+    /// for that kind of fault.
     pub fn question(&self, topic: Option<FaultQuestionKind>) -> Option<&FaultQuestion> {
         let topic = topic?;
         self.questions.iter().find(|it| it.topic == topic).or(self.questions.first())
     }
 
-    /// Returns the scenario with the fault for `topic` added. The question becomes its title unless `keeps_title` is
-    /// set.
+    /// Returns the scenario with a fault of `fault_kind` added. Uses the fault's question as the title, unless
+    /// `keeps_title` is set.
     pub fn scenario(&self, topic: Option<FaultQuestionKind>) -> Scenario {
         let mut scenario = self.scenario.clone();
         if let Some(question) = self.question(topic) {

@@ -1,4 +1,4 @@
-//! The caption of a figure: the author's note, or the sentence for the current phase.
+//! The caption of a figure: the scenario's current note, or a description of the current election phase.
 
 use monscope_core::internal::Claim;
 use monscope_core::view::note;
@@ -23,7 +23,8 @@ fn caption_line(controller: &Controller) -> Line {
 #[component]
 pub(super) fn Caption(ControllerProps { controller }: &ControllerProps) -> Html {
     let (text, error, hold_ms, should_announce) = use_controller(controller, |controller| {
-        // Announce only the result of the reader's command, not each intermediate step.
+        // Announce the caption to screen readers only after the user has acted and playback has stopped, not at every
+        // step.
         let should_announce = controller.command_count() > 0 && !controller.run.is_playing();
         (caption_line(controller), controller.error(), controller.hold_ms(), should_announce)
     });
@@ -31,7 +32,8 @@ pub(super) fn Caption(ControllerProps { controller }: &ControllerProps) -> Html 
     use_element(&progress, hold_ms, move |progress: HtmlElement| {
         let _ = progress.style().set_property("animation-duration", &format!("{}ms", hold_ms.unwrap_or(0)));
     });
-    // The style sheet reserves room for the longest note, so that the cluster does not move when the caption changes.
+    // Pass the longest note to the style sheet, which reserves room for it so that the layout does not shift when the
+    // caption changes.
     let scenario = &controller.spec.scenario;
     let notes = (0..scenario.notes.len()).map(|index| scenario.note_in(index, controller.lang));
     let longest_note = notes.max_by_key(|text| text.len()).map(str::to_owned);

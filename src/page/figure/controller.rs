@@ -1,4 +1,4 @@
-//! The playback of a figure: what its buttons and links do to the run.
+//! Controls a figure's playback in response to its buttons and to links in the host page.
 
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
@@ -24,6 +24,7 @@ enum StopTarget {
     Time(Time),
 }
 
+/// Plays, pauses and seeks the run that a figure shows.
 pub struct Controller {
     pub run: RunHandle,
     pub spec: FigureSpec,
@@ -32,12 +33,12 @@ pub struct Controller {
     /// The cached clip (the range that the figure plays), and the [`script_version`] that it was built for.
     cached_clip: RefCell<((u32, u32, usize), Rc<Clip>)>,
     stop_target: Cell<Option<StopTarget>>,
-    /// The duration in ms and the timer of the current automatic pause, which lets the reader see a note or the last
+    /// The automatic pause in progress, as (duration in ms, timer). It gives the reader time to see a note or the last
     /// frame.
     hold: RefCell<Option<(u32, Timeout)>>,
     /// The phase that a link in the host page requested, if that link was the latest command.
     linked_phase: Cell<Option<ClipSegment>>,
-    /// The number of commands so far, which lets a link detect that its command was superseded.
+    /// The number of user commands that have interrupted playback. A link compares counts to detect a later command.
     command_count: Cell<u32>,
     error: RefCell<Option<String>>,
     _subscription: Subscription,
@@ -88,7 +89,8 @@ impl Controller {
         cached.1.clone()
     }
 
-    /// Returns the index of the segment to highlight. A phase played by a link stays highlighted at its end time.
+    /// Returns the index of the scrubber segment to highlight. When a link has played a phase to its end, that phase
+    /// stays highlighted instead of the next one.
     pub fn current_segment_index(&self) -> usize {
         let (clip, now) = (self.clip(), self.run.now());
         let linked_segment = self.linked_phase.get().filter(|segment| segment.end == now);
@@ -147,14 +149,14 @@ impl Controller {
         self.seek(at);
     }
 
-    /// Discards the reader's actions, and plays the author's run.
+    /// Discards the reader's actions, and plays the original scenario from the figure's start time.
     pub fn replay(&self) {
         self.pause();
         self.load(self.spec.scenario.clone(), self.spec.from);
         self.play();
     }
 
-    /// Applies actions, and plays their consequences.
+    /// Applies `actions` and resumes playback. Shows an error if an action is rejected.
     pub fn apply_actions(&self, actions: &[Action]) {
         self.pause();
         match actions.iter().try_for_each(|action| self.run.apply(action.clone())) {
@@ -205,7 +207,8 @@ impl Controller {
         self.seek(at);
     }
 
-    /// Seeks synchronously, unlike `RunHandle::go_to`, so that an action can follow.
+    /// Seeks synchronously, unlike `RunHandle::go_to`, so that the caller can apply an action at the new time
+    /// immediately.
     fn seek(&self, at: Time) {
         let _never_fails = self.run.handle_call(Call::Seek(at));
     }
@@ -231,8 +234,10 @@ impl Controller {
         self.run.set_playing(true);
     }
 
-    /// While playing, schedules a stop at the next note or the target. Once stopped, waits and resumes, loops, or
-    /// finishes.
+    /// Drives playback whenever the run changes.
+    ///
+    /// If the run is playing, schedules a stop at the next note or the stop target. If it has stopped at a note,
+    /// resumes after a reading delay. If it has reached the end, loops or finishes.
     fn on_run_change(&self) {
         let Some(stop_target) = self.stop_target.get().filter(|_| self.hold_ms().is_none()) else { return };
         let (now, end) = (self.run.now(), self.stop_time(stop_target));

@@ -16,6 +16,7 @@ use web_sys::HtmlElement;
 use super::Controller;
 use crate::page::state::{Pace, Subscription};
 
+/// The links in the host page's text that control a figure or show a monitor's state as a badge.
 pub struct ProseLinks {
     controller: Rc<Controller>,
     /// A JavaScript function that returns the figure's links in document order.
@@ -23,7 +24,7 @@ pub struct ProseLinks {
     palette_colors: RefCell<Vec<String>>,
     /// The state and rank that each monitor's badges currently show.
     badge_states: RefCell<Vec<(Option<State>, Option<Rank>)>>,
-    /// The link that is being played, and the controller's command count when it started.
+    /// The link that started the current playback, and the controller's `command_count` at that time.
     active_link: RefCell<Option<(HtmlElement, u32)>>,
     _subscription: Subscription,
 }

@@ -31,7 +31,7 @@ pub struct FigureProps {
     pub links: Rc<ProseLinks>,
     /// The cluster view, or `None` if the figure shows the sequence diagram.
     pub ring: Option<Ring>,
-    /// The element around the figure. It has the text color of the host page.
+    /// The figure's parent element. Its inherited text color determines whether the light or dark theme is used.
     pub container: Element,
     /// The URL of the full page, if there is one.
     pub page_url: Option<String>,
@@ -50,7 +50,8 @@ pub fn Figure(FigureProps { controller, links, ring, container, page_url }: &Fig
         move |root: Element| VisibilityObserver::new(&root, move |is_visible| run.set_visible(is_visible))
     });
 
-    // Scripts can detect a color change only through a transition, which the style sheet adds for that purpose.
+    // Render again when the host page's theme changes. There is no DOM event for a color change, so the style sheet
+    // adds a color transition, which fires `transitionend`.
     let rerender = use_force_update();
     let ontransitionend = move |event: TransitionEvent| {
         if event.target_dyn_into::<Element>().is_some_and(|target| target.matches(".scheme, figure") == Ok(true)) {
@@ -108,7 +109,7 @@ fn color_scheme(container: &Element) -> Option<&'static str> {
     Some(if lightness > 0.58 { "dark" } else { "light" })
 }
 
-/// Like `use_run`, for a value that depends on the controller.
+/// Returns `select(controller)`, and renders the component again when a change to the run alters that value.
 #[hook]
 fn use_controller<T>(controller: &Rc<Controller>, select: fn(&Controller) -> T) -> T
 where

@@ -1,4 +1,4 @@
-//! The print layout: a handout of the current moment.
+//! The print layout: a handout that shows the run at the current playback position.
 
 use gloo_events::EventListener;
 use monscope_core::view::draw::svg;
@@ -12,7 +12,8 @@ use crate::page::stage::canvas::{measure_text_scale, read_palette};
 use crate::page::stage::prose;
 use crate::page::state::{PageHandle, use_page};
 
-/// The CSS class, image width and stage height in pixels, for portrait and landscape. The style sheet shows one.
+/// Each paper orientation as (CSS class, image width, cluster view height), in pixels. Both are rendered, and the style
+/// sheet shows the one that matches the paper.
 const ORIENTATIONS: [(&str, f32, f32); 2] = [("upright", 720.0, 440.0), ("sideways", 1_000.0, 330.0)];
 
 #[derive(PartialEq, Properties)]

@@ -26,6 +26,7 @@ pub(super) enum ExportOutcome {
     Failed,
 }
 
+/// Downloads the run's trace as a JSON Lines file.
 pub(super) async fn save(run: &RunHandle, name: &str) -> ExportOutcome {
     let options = BlobPropertyBag::new();
     options.set_type("application/jsonl");
@@ -46,6 +47,7 @@ pub(super) async fn save(run: &RunHandle, name: &str) -> ExportOutcome {
     }
 }
 
+/// Copies the run's trace to the clipboard.
 pub(super) async fn copy(run: &RunHandle) -> ExportOutcome {
     let mut trace = String::new();
     let write_chunk = |text: String| {
@@ -77,6 +79,7 @@ async fn stream_trace(run: &RunHandle, deadline_ms: f64, mut write_chunk: impl F
         }
         run.set_export_progress(Some(lines.percent()));
         sleep(0).await;
+        // The Cancel button clears the progress while this task sleeps.
         if run.export_progress().is_none() {
             return ExportOutcome::Canceled;
         }

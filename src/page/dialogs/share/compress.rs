@@ -7,12 +7,12 @@ use web_sys::{Blob, Response};
 
 /// Compresses `text` in zlib format. Returns `None` if the browser does not support that.
 pub(super) async fn deflate(text: &str) -> Option<Vec<u8>> {
-    // `web-sys` offers `CompressionStream` only as an unstable API.
+    // Look up `CompressionStream` by reflection, because its `web-sys` binding is unstable.
     let constructor = Reflect::get(&global(), &"CompressionStream".into()).ok()?;
     let constructor: Function = constructor.dyn_into().ok()?;
     let compression = Reflect::construct(&constructor, &Array::of1(&"deflate".into())).ok()?;
     let blob = Blob::new_with_str_sequence(&Array::of1(&text.into())).ok()?;
-    // A `CompressionStream` has both properties of a `ReadableWritablePair`.
+    // The cast to `ReadableWritablePair` is valid: a `CompressionStream` has `readable` and `writable` properties.
     let compressed = blob.stream().pipe_through(compression.unchecked_ref());
     let response = Response::new_with_opt_readable_stream(Some(&compressed)).ok()?;
     let bytes = JsFuture::from(response.array_buffer().ok()?).await.ok()?;

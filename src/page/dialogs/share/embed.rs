@@ -13,6 +13,7 @@ use crate::page::browser::{listen, use_element};
 use crate::page::state::{PageHandle, View, use_page};
 use crate::page::widgets::{Modal, toggle_group};
 
+/// The kinds of page that a snippet can be generated for, each with its label and usage hint.
 const HOSTS: [(Host, Phrase, Phrase); 4] = [
     (Host::Html, Phrase::EmbedHtml, Phrase::EmbedHtmlHint),
     (Host::Sphinx, Phrase::EmbedSphinx, Phrase::EmbedSphinxHint),
@@ -24,7 +25,7 @@ const HOSTS: [(Host, Phrase, Phrase); 4] = [
 pub(super) fn element_options(page: &PageHandle) -> PageOptions {
     let options = share_options(page);
     PageOptions {
-        // Elements are paused by default.
+        // Embedded elements start paused by default, so set `autoplay` only to turn it on.
         autoplay: page.run.is_playing().then_some(true),
         // The host page has its own text, so default to a minimal layout.
         show: options.show.or_else(|| Some(vec![Panel::Stage, Panel::Transport])),
@@ -38,8 +39,8 @@ pub(super) fn element_options(page: &PageHandle) -> PageOptions {
     }
 }
 
-/// Returns the options for a figure. Once the election is over, the start time is omitted, because a figure cannot
-/// rewind past its start.
+/// Returns the options for a `<mon-figure>`. Omits the start time if the election is already over, because a figure
+/// cannot rewind past its start and would never show the election.
 fn figure_options(page: &PageHandle) -> PageOptions {
     let is_election_over = page
         .run
@@ -48,7 +49,7 @@ fn figure_options(page: &PageHandle) -> PageOptions {
     PageOptions { at: options.at.filter(|_| !is_election_over), ..options }
 }
 
-/// The events that an element dispatches to its host page.
+/// The DOM events that `<mon-scope>` dispatches to the page that embeds it.
 const ELEMENT_EVENTS: [&str; 5] =
     ["monscope-ready", "monscope-events", "monscope-victory", "monscope-violation", "monscope-error"];
 

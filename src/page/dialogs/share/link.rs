@@ -17,12 +17,12 @@ use crate::page::navigation::Params;
 use crate::page::panels;
 use crate::page::state::{PageHandle, RunHandle, UiState, View};
 
-/// The fragment of a link to this moment.
+/// Returns the URL fragment that opens the run at the current playback position.
 pub fn fragment(page: &PageHandle) -> String {
     share_options(page).to_fragment(None)
 }
 
-/// The URL of the standalone page with this fragment. `None` if a bundler has left that page out.
+/// Returns the URL of the standalone page with `fragment` appended, or `None` if that page is not deployed.
 pub fn page_url(standalone: bool, fragment: &str) -> Option<String> {
     let separator = if fragment.is_empty() { "" } else { "#" };
     (standalone || has_standalone_page()).then(|| [&base_url(standalone), separator, fragment].concat())
@@ -40,14 +40,14 @@ pub(super) fn share_options(page: &PageHandle) -> PageOptions {
         PageOptions {
             at: options.at.or(is_story.then(|| player.now())),
             waits_at_notes: is_story.then_some(true),
-            // The link opens paused. A story pauses at its notes anyway.
+            // Open the link paused, unless the run is a story, which pauses by itself at each note.
             autoplay: (!is_story).then_some(false),
             speed_milli: page.run.real_time_speed(),
             show: page.parts.requested.clone(),
-            // The first panel is the default.
+            // Omit the first panel from the link, because it opens by default.
             panel: panels::url_panel_for_id(page.tab).filter(|_| page.tab != panels::PANELS[0].id),
             mon: page.selected_monitor().filter(|_| page.view == View::Run).map(mon),
-            // A link selects events of the first run only.
+            // When two runs are compared, omit an event of the second: links can refer only to the first run.
             event: page.event.filter(|_| !page.inspected().run.is_second()).map(EventId::get),
             theme: page.theme,
             ..options
@@ -104,14 +104,15 @@ pub fn short_link(page: &PageHandle, standalone: bool) -> Option<String> {
         Some(src) => Params::parse(&format!("#{}", PageOptions { text: None, ..options }.to_fragment(None)))
             .with("src", &src)
             .text(),
-        // A link that contains the document would reveal the answers.
+        // Print no link for a quiz, because the scenario text in the URL would reveal the answers.
         None if has_questions(page) => return None,
         None => format!("#{}", options.to_fragment(None)),
     };
     (standalone || has_standalone_page()).then(|| base_url(standalone) + &fragment)
 }
 
-/// Returns a link with these options, which gets shorter once the browser has compressed the document.
+/// Returns a link with these options. The scenario text in the link is uncompressed at first. The component renders
+/// again with a shorter link when compression finishes.
 #[hook]
 pub(super) fn use_link(options: &PageOptions, standalone: bool) -> String {
     let compressed = use_state(|| None::<(Option<String>, Vec<u8>)>);

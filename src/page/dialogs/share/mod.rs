@@ -61,7 +61,7 @@ pub fn menu(page: &PageHandle) -> Html {
     }
 }
 
-/// A link to this moment on the standalone page, for elements that have no bar.
+/// Renders a link that opens the current moment on the standalone page. Shown only if the top bar is hidden.
 pub fn standalone_link(page: &PageHandle) -> Html {
     if page.parts.has_bar() || !has_standalone_page() {
         return Html::default();
@@ -73,6 +73,7 @@ pub fn standalone_link(page: &PageHandle) -> Html {
     })
 }
 
+/// Whether the scenario contains quiz questions.
 fn has_questions(page: &PageHandle) -> bool {
     let draft_asks = page.with_draft(|draft| draft.analysis().scenario.iter().any(|parsed| !parsed.asks.is_empty()));
     draft_asks.unwrap_or_else(|| page.run.story().has_questions())
@@ -103,9 +104,10 @@ fn use_copy_button(page: &PageHandle, text: &str) -> Html {
     }
 }
 
+/// Selects all the text in an `input` or `textarea`. Selects backward, so that the start stays visible.
 fn select_all(field: &Element) {
     let (selection_end, backward) = (u32::MAX, "backward");
-    // Fails only for input types that do not support selection.
+    // Ignore errors, which occur only for input types that do not support selection.
     let _ = if let Some(input) = field.dyn_ref::<HtmlInputElement>() {
         input.set_selection_range_with_direction(0, selection_end, backward)
     } else if let Some(area) = field.dyn_ref::<HtmlTextAreaElement>() {
@@ -128,7 +130,8 @@ pub struct ShareProps {
     pub standalone: bool,
 }
 
-/// Replaces the cluster's names with neutral ones and stays at the same moment, so that nothing shared reveals them.
+/// Replaces the cluster's real names with neutral ones, so that links and exports do not reveal them. Keeps the
+/// playback position.
 fn anonymize(page: &PageHandle, next_dialog: Option<Dialog>) {
     page.dispatch(Change::Case(CaseChange::Anonymize(true)));
     if page.view == View::Troubleshoot {

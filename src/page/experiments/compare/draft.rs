@@ -7,6 +7,7 @@ use monscope_core::text::{Phrase, Said};
 
 use crate::page::experiments::subject::Subject;
 
+/// The aspect of the scenario that differs between the two compared runs.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum ChangeKind {
     Strategy,
@@ -37,7 +38,7 @@ impl ChangeKind {
         }
     }
 
-    /// The fault that best shows the effect of this change.
+    /// Returns the kind of fault that best demonstrates this kind of change.
     const fn topic(self) -> FaultQuestionKind {
         match self {
             Self::Strategy => FaultQuestionKind::BrokenLink,
@@ -46,7 +47,7 @@ impl ChangeKind {
         }
     }
 
-    /// The values to choose from. Empty if the value is typed.
+    /// Returns the values for the drop-down menu, or an empty slice if the user enters the value as text.
     pub const fn choices(self) -> &'static [&'static str] {
         match self {
             Self::Strategy => &Strategy::NAMES,
@@ -56,13 +57,14 @@ impl ChangeKind {
     }
 }
 
+/// The values entered in the Compare form.
 #[derive(Clone, PartialEq)]
 pub struct Draft {
     pub kind: ChangeKind,
-    /// The fault to add if the run has none. It follows `kind` until the user chooses one.
+    /// The kind of fault to add if the scenario has none. Derived from `kind` until the user chooses one.
     pub topic: Option<FaultQuestionKind>,
     pub is_topic_chosen: bool,
-    /// An index into the table of Ceph options.
+    /// The index in `OPTIONS` of the Ceph option to change.
     pub option_index: usize,
     /// The action to replace, or `None` to add an action at `time`.
     pub replaced: Option<Scripted>,
@@ -88,7 +90,7 @@ impl Draft {
         Self { topic, is_topic_chosen: true, ..draft }
     }
 
-    /// Creates a draft whose value differs from the scenario's.
+    /// Creates a draft with a suggested value for the second run.
     fn suggest(kind: ChangeKind, topic: Option<FaultQuestionKind>, subject: &Subject) -> Self {
         let scenario = &subject.scenario(topic).plain();
         let option_index = OPTIONS.iter().position(|option| option.name == "mon_lease").unwrap_or_default();
@@ -125,7 +127,7 @@ impl Draft {
         Self { value: draft.first_run_value(scenario).unwrap_or_default(), ..draft }
     }
 
-    /// The first run's value of the setting.
+    /// Returns the first run's value of the compared setting, or `None` if the comparison changes an action.
     pub fn first_run_value(&self, scenario: &Scenario) -> Option<String> {
         let current = match self.kind {
             ChangeKind::Strategy => Change::Strategy(scenario.strategy),
@@ -137,7 +139,8 @@ impl Draft {
         scenario.change_words(&current).rsplit(' ').next().map(str::to_owned)
     }
 
-    /// Turns a [`Scenario::plain`] scenario into the comparison.
+    /// Returns `scenario` with the second run's changes attached. `scenario` must come from [`Scenario::plain`]. Fails
+    /// if the input is invalid or the two runs would be identical.
     pub fn comparison(&self, scenario: &Scenario) -> Result<Scenario, Said> {
         let compare = self.changes(scenario)?;
         let prepared = scenario.prepared_for(&compare)?;

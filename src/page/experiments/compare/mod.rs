@@ -17,7 +17,7 @@ use crate::page::state::{PageHandle, use_page};
 use crate::page::widgets::{select, with_code};
 use draft::{ChangeKind, Draft, replaceable_actions};
 
-/// Simulated time from an added fault to the moment at which the comparison opens, so that the runs can diverge.
+/// How long after an added fault the comparison opens, in simulated time. The delay lets the two runs diverge.
 const RESULT_DELAY: Span = Span::from_secs(30);
 
 #[derive(PartialEq, Properties)]
@@ -92,6 +92,7 @@ fn open_run_buttons(page: &PageHandle) -> Html {
     }
 }
 
+/// The state needed to render the fields of the Compare form.
 struct Form<'a> {
     page: &'a PageHandle,
     subject: &'a Rc<Subject>,

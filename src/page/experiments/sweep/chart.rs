@@ -15,6 +15,7 @@ const MAX_TICKS: u64 = 8;
 /// The minimum height of a bar, which keeps rare outcomes visible.
 const MIN_BAR_PERCENT: u64 = 7;
 
+/// The per-run quantity that a histogram shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Measure {
     BlockedTime,
@@ -115,7 +116,7 @@ pub fn view(measure: Measure, series: &[(String, &Tally)], open_run: &Callback<(
     };
     let ticks: Vec<u64> = axis.ticks(MAX_TICKS).collect();
     let render_tick = |from: u64| html! { <span>if ticks.contains(&from) { <i>{ measure.format(from) }</i> }</span> };
-    // A label is centered below a bar that represents one value, and otherwise sits at the bar's left edge.
+    // Center the axis labels if each bar represents a single value. Otherwise, align them with the bars' left edges.
     let is_discrete = measure == Measure::ElectionCount && axis.bin_width == 1;
     html! {
         <div class="histograms">

@@ -24,6 +24,7 @@ type Handle = JobHandle<SweepForm, SweepResults>;
 const AXIS_LABELS: [(Phrase, Phrase); 2] =
     [(Phrase::SweepVary, Phrase::SweepValues), (Phrase::SweepVarySecond, Phrase::SweepValuesSecond)];
 
+/// A setting that the sweep varies, and its comma-separated values.
 #[derive(Default)]
 struct Axis {
     /// The name of the varied setting, or empty if the axis is unused.

@@ -17,13 +17,13 @@ use crate::page::experiments::form::{format_count, format_seconds};
 use crate::page::experiments::job::{Results, StartedJob};
 use crate::page::widgets::with_code;
 
-/// Maximum length of each part of a generated run title. Without it, sweeping an opened result repeatedly would exceed
-/// the length limit for titles.
+/// The maximum length of each part of a generated run title. Each title includes the previous one, so repeated sweeps
+/// would otherwise exceed the length limit for titles.
 const MAX_TITLE_PART_CHARS: usize = 80;
 
 pub struct SweepResults {
     sweep: Sweep,
-    /// One tally per variant.
+    /// The accumulated statistics for each variant (combination of settings), in the order of `sweep.variants()`.
     tallies: Vec<Tally>,
     notes: Vec<Said>,
 }

@@ -29,7 +29,7 @@ fn monitor_counts(scenario: &Scenario) -> Vec<String> {
     counts.take(3).map(|count| count.to_string()).collect()
 }
 
-/// Returns half, once and twice the scenario's value of `option`, as a comma-separated list.
+/// Returns the scenario's value of `option` multiplied by 0.5, 1 and 2, as a comma-separated list.
 fn example_option_values(option: &OptionInfo, scenario: &Scenario) -> String {
     let value = option.get(&scenario.options);
     let mut values = vec![value.div_ceil(2), value, value.saturating_mul(2)];
