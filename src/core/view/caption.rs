@@ -1,4 +1,4 @@
-//! The title and facts in a run's caption, and the file names of its exports.
+//! Builds a run's caption (its title and main settings), and the file names of its exports.
 
 use super::wording::template::push_fixed;
 use super::wording::{Lang, Phrase};
@@ -44,6 +44,7 @@ fn slugify(title: &str) -> String {
     String::from(if slug.is_empty() { "monscope" } else { slug })
 }
 
+/// Returns the settings shown in the caption: the monitor count, edition, election strategy and seed.
 pub fn facts(scenario: &Scenario, lang: Lang) -> [String; 4] {
     let monitors = match scenario.seats() {
         1 => lang.owned(Phrase::PageFactMonitor),

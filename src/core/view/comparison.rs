@@ -10,10 +10,11 @@ use crate::player::Player;
 use crate::scenario::{Change, Scenario};
 use crate::text::Strings;
 
-/// The smallest difference in blocked time that is reported. Random latencies alone can cause smaller ones.
+/// The smallest reported difference in how long two runs blocked map updates. Random latencies alone can cause smaller
+/// differences.
 pub(super) const MIN_BLOCKED_DIFFERENCE: Span = Span::from_ms(500);
 
-/// The names of the two runs of a comparison: `classic` and `connectivity`.
+/// Returns labels for the two runs of a comparison, such as `classic` and `connectivity`.
 pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
     let (mut first_parts, mut second_parts) = (Vec::new(), Vec::new());
     for change in &scenario.compare {
@@ -26,8 +27,8 @@ pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
             second_parts.push(change_label(scenario, change, lang));
         }
     }
-    // Label the runs by their actions only if no setting differs. Otherwise the actions just adapt the script to the
-    // setting.
+    // Label the runs by their added or removed actions only if no setting differs. If one does, it is the point of the
+    // comparison, and the action changes only accommodate it.
     if first_parts.is_empty() {
         for change in &scenario.compare {
             match change {
@@ -44,7 +45,8 @@ pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
     if first != second {
         return [first, second];
     }
-    // Number identical labels, which occur when the same action runs at two different times, for example.
+    // Add a number to tell identical labels apart. They occur when, for example, the runs apply the same action at
+    // different times.
     let numbered_label = |number: u64| Phrase::CompareNumbered.with("label", &first).with("n", number).text(lang);
     [numbered_label(1), numbered_label(2)]
 }

@@ -1,4 +1,4 @@
-//! The axis that the histograms of a sweep share, on the page and in the CLI's plot.
+//! Computes a common axis for the histograms of a parameter sweep. Used by both the page and the CLI.
 
 use crate::experiment::Distribution;
 
@@ -10,7 +10,7 @@ pub struct HistogramAxis {
 }
 
 impl HistogramAxis {
-    /// The finest axis with at most `max_bins` bins that holds all the distributions.
+    /// Returns the axis with the narrowest bins that covers all `distributions` in at most `max_bins` bins.
     pub fn fitting<'a>(distributions: impl IntoIterator<Item = &'a Distribution>, max_bins: u64) -> Self {
         const MIN_BINS: u64 = 5;
         let largest = distributions.into_iter().filter_map(Distribution::quantiles).map(|it| it.max).max();

@@ -22,11 +22,11 @@ use crate::view::diagnosis::applicable_guides;
 /// The maximum number of files that the summary lists by name. Above this limit, it gives only their count.
 const MAX_NAMED_FILES: usize = 4;
 
-/// Reads the files of one case.
+/// Reads the status output and logs of one cluster, and diagnoses them.
 pub struct Session {
     reader: Reader,
     lang: Lang,
-    /// The index of the first file that is new to the case.
+    /// The index of the first newly added file. Earlier files were already part of the previous diagnosis.
     first_new_file: usize,
     warnings: Vec<String>,
 }
@@ -49,7 +49,7 @@ impl Session {
         self.first_new_file = self.reader.file_count();
     }
 
-    /// Records that some input is missing.
+    /// Adds a warning that some input was skipped or could not be read.
     pub fn warn(&mut self, warning: impl Into<Said>) {
         self.warnings.push(warning.into().text(self.lang));
     }
@@ -85,10 +85,11 @@ impl Session {
     }
 }
 
-/// Describes the problems with the files from index `first_file` on.
+/// Describes the errors in the files at index `first_file_index` and later.
 fn describe_problems(input: &Reading, first_file: usize, lang: Lang) -> Vec<String> {
     let files = &input.evidence.files[first_file..];
-    // If no evidence remains, report problems with earlier files too: files from two clusters are all refused.
+    // If no evidence remains, include errors in earlier files too. This happens when a new file is from another
+    // cluster, which causes all files to be refused.
     let should_report = |(file, _): &&(String, crate::DocError)| input.evidence.is_empty() || files.contains(file);
     let problems: Vec<_> = input.problems.iter().filter(should_report).cloned().collect();
     match files {
@@ -117,7 +118,7 @@ fn build_case(
     // If there is status output, show a timeline only for logs that contain an election. Otherwise the status is more
     // informative.
     let has_timeline = !run.is_empty() && !run.members().is_empty() && (!has_status || !run.elections.is_empty());
-    // Skip the imported scenario if the evidence conflicts, because a scenario could represent only one side.
+    // Don't offer a simulation if the inputs disagree about the quorum, because it could match only one of them.
     let imported = input.cluster.as_ref().ok().map(|opened| &opened.scenario).filter(|_| !report.quorum.has_conflict);
     let imported = imported.filter(|it| it.origin != Origin::Written && (has_status || run.is_empty()));
     let parts = CaseParts {
@@ -148,19 +149,21 @@ fn build_case(
 struct CaseParts {
     evidence: Evidence,
     timeline: Option<Recording>,
+    /// The scenario imported from status output.
     imported: Option<Scenario>,
     log_scenario: Option<Scenario>,
     is_anonymous: bool,
 }
 
 impl CaseParts {
-    /// Returns an anonymized copy, given the already anonymized `evidence`. Appends monitors that are missing from
-    /// `names`, the list of real names.
+    /// Returns an anonymized copy that uses `evidence`, which must already be anonymized.
+    ///
+    /// A monitor's placeholder depends on its index in `real_names`. Monitors that are not listed there are appended.
     fn anonymized(&self, evidence: Evidence, names: &mut Vec<String>) -> Self {
         let scenarios = self.imported.iter().chain(&self.log_scenario);
         let simulated_names = scenarios.flat_map(|scenario| &scenario.monitors).map(|monitor| &monitor.name);
         for name in self.timeline.iter().flat_map(|timeline| timeline.names()).chain(simulated_names) {
-            // Logs identify some monitors only by rank.
+            // Skip numeric names: they are ranks, which logs use for unnamed monitors, and need no anonymizing.
             if !names.contains(name) && name.parse::<u8>().is_err() {
                 names.push(name.clone());
             }
@@ -181,7 +184,8 @@ impl CaseParts {
         Self { evidence, timeline, imported, log_scenario, is_anonymous: true }
     }
 
-    /// Builds a variant from one report per deployment method. The reports differ only in their suggested next steps.
+    /// Builds the named or anonymized version of the case. `reports` has one report per deployment method, and these
+    /// differ only in their suggested steps.
     fn into_variant(self, run: &Run, reports: &[Report; Method::ALL.len()], lang: Lang) -> Variant {
         let first_report = &reports[0];
         let Self { evidence, timeline, imported, log_scenario, is_anonymous } = self;

@@ -22,7 +22,7 @@ pub use symptom::Symptom;
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Outcome {
     Case(Box<Case>),
-    /// A written scenario, in the text format.
+    /// The input was a scenario document rather than Ceph output. `text` is the scenario in the text format.
     Scenario {
         text: String,
         remarks: Vec<String>,
@@ -31,6 +31,7 @@ pub enum Outcome {
     Refused(Vec<String>),
 }
 
+/// The diagnosis of one real cluster, with real and with anonymized names.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Case {
     /// The deployment method that the evidence shows.
@@ -50,11 +51,11 @@ pub struct Variant {
     pub warnings: Vec<String>,
     /// One report per deployment method, in the order of [`Method::ALL`].
     reports: [CaseReport; Method::ALL.len()],
-    /// The observed run, for the cluster view.
+    /// The cluster's history as reconstructed from the input, which the cluster view plays back.
     pub recording: Option<Recording>,
     /// The cluster as a scenario, in the text format.
     pub scenario: Option<String>,
-    /// The [`cluster_key`] of the scenario and of the simulations.
+    /// The [`cluster_key`] of each scenario built from this case, used to recognize simulations of this cluster.
     pub keys: Vec<String>,
     pub simulations: Vec<Simulation>,
     /// The assumptions that the simulations make.

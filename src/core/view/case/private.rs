@@ -1,4 +1,4 @@
-//! The parts of a case that the page must keep out of its report.
+//! Sensitive data that is stored with a diagnosis but kept out of its report, such as copies of the input files.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,8 +7,9 @@ use crate::input::masked_copy::Files;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct PrivateData {
-    /// The input files with secret keys masked. Like `real_names`, this is unset in the anonymized variant.
+    /// The input files with secret keys masked. Always `None` in the anonymized variant.
     pub masked_files: Option<Files>,
+    /// The mapping from placeholders to real monitor names. Empty in the anonymized variant.
     pub real_names: String,
     pub namespace: Option<String>,
 }

@@ -9,13 +9,14 @@ use crate::mon::Time;
 use crate::text::{Lang, Phrase, Strings};
 use crate::view::Recording;
 
+/// A diagnosis report as translated text, ready for display.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct CaseReport {
     /// For logs without status output: the date, the number of elections and the main cause.
     pub headline: Option<String>,
     /// The sentence that states whether there is a quorum.
     pub verdict: String,
-    /// The consequences of the verdict.
+    /// Further sentences that explain what the quorum's state means for the cluster.
     pub detail: Option<String>,
     pub has_no_fault: bool,
     pub findings: Vec<Entry>,
@@ -32,7 +33,7 @@ pub struct CaseReport {
     pub markdown: String,
 }
 
-/// A finding or an event.
+/// An item in the report: a diagnosed problem (a finding), or an incident in the logs (an event).
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Entry {
     /// The severity of a finding, or `None` for an event.
@@ -43,8 +44,8 @@ pub struct Entry {
     pub when: Option<String>,
     /// The start time in the recording, in microseconds.
     at_us: Option<u64>,
-    /// Whether the findings are shown before the verdict. Stored here because a private field in [`CaseReport`] would
-    /// break struct literals in released programs.
+    /// Whether the report shows its findings before the verdict. This belongs in [`CaseReport`], but a new field there
+    /// would break the public API's struct literals.
     precedes_verdict: bool,
     pub evidence: Vec<Quote>,
     /// The total number of evidence lines, including those that `evidence` omits.
@@ -120,8 +121,8 @@ fn format_date_range(from: logs::Instant, to: Option<logs::Instant>, lang: Lang)
 impl ReportContext<'_> {
     fn finding_entry(&self, report: &Report, index: usize, lang: Lang) -> Entry {
         let finding = &report.findings[index];
-        // Prefer the start of the earliest event that the finding explains, because the finding's own evidence can be
-        // an election that followed the fault.
+        // Use the start of the earliest incident that the finding explains. The finding's own time can be too late,
+        // because its evidence may be the election that followed the fault.
         let events = report.events.iter().filter(|it| it.explained_by.contains(&index) && it.episode.occurrences == 1);
         let start = events.map(Event::start).min().or(finding.when.as_ref().map(|when| when.span.from));
         Entry {

@@ -1,4 +1,4 @@
-//! The simulated runs that a case offers.
+//! Builds the simulations that the Troubleshoot page offers for a diagnosed cluster.
 
 use serde::{Deserialize, Serialize};
 
@@ -30,7 +30,7 @@ pub enum SimulationKind {
     Monitor,
     /// The imported cluster, left as it is.
     Cluster,
-    /// Follows the timing of the logs.
+    /// Replays faults at the times that the logs show.
     Logs,
 }
 
@@ -46,8 +46,8 @@ impl Simulation {
     }
 }
 
-/// Returns the simulations for status output, in this order: fixes, monitors that are out of quorum, the loss of each
-/// member, and the unchanged cluster.
+/// Returns the simulations for a cluster imported from status output. In order, they restore the quorum, start or watch
+/// each monitor that is out of quorum, stop each quorum member, and leave the cluster unchanged.
 pub(super) fn from_status(scenario: &Scenario, report: &Report, lang: Lang) -> Vec<Simulation> {
     let Some(runs) = SuggestedRuns::new(scenario, report, lang) else { return Vec::new() };
     let fixes = runs.fixes.into_iter().map(|fix| Simulation::new(SimulationKind::Fix, fix.show, Some(fix.text)));
@@ -58,8 +58,8 @@ pub(super) fn from_status(scenario: &Scenario, report: &Report, lang: Lang) -> V
         else {
             continue;
         };
-        // Note the assumption that the fault is fixed: the simulator has no disk or key faults, so a start always
-        // succeeds.
+        // Tell the user that starting the monitor assumes its fault is fixed. The simulator has no disk or key faults,
+        // so a simulated start always succeeds.
         let needs_start = scenario.monitors.iter().any(|it| it.name == absent_mon.mon && it.starts == Starts::Down);
         let result = needs_start.then(|| lang.owned(Phrase::CaseAssumesFixed));
         simulations.push(Simulation::new(SimulationKind::Monitor, replay, result));

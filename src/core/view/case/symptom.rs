@@ -1,4 +1,4 @@
-//! The symptoms from which troubleshooting starts.
+//! The symptoms that a user can choose from on the Troubleshoot page.
 
 use serde::{Deserialize, Serialize};
 

@@ -6,8 +6,10 @@ use crate::diagnosis::{Finding, Method, NextStep, QuorumState, Report};
 use crate::scenario::Scenario;
 use crate::text::Lang;
 
-/// Builds the `diagnosis` line, or returns `None` if the scenario was not imported. `per_method` holds the same report
-/// for packages, cephadm and Rook.
+/// Builds the `diagnosis` JSON line that `monscope run` prints. Returns `None` if the scenario was not imported from
+/// Ceph output.
+///
+/// `reports_by_method` holds the report with commands for packages, cephadm and Rook, in that order.
 pub fn diagnosis_line(scenario: &Scenario, report: &Report, per_method: [&Report; 3], lang: Lang) -> Option<Diagnosis> {
     let SuggestedRuns { leader, alive, needed, fixes, outside, losses } = SuggestedRuns::new(scenario, report, lang)?;
     let summary = &report.quorum;

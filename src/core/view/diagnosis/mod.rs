@@ -1,4 +1,4 @@
-//! A report in the form of the `diagnosis` line of `monscope run`.
+//! The data in the `diagnosis` JSON line that `monscope run` prints for a cluster imported from Ceph output.
 //!
 //! The findings come from [`crate::diagnosis`]. This module adds simulated runs that the page can replay.
 
@@ -27,10 +27,11 @@ pub struct Diagnosis {
     pub alive: usize,
     /// The number of monitors that a quorum needs.
     pub needed: usize,
-    /// The sentences of the verdict, followed by the findings that are not listed in `outside`.
+    /// Sentences that state whether there is a quorum, followed by the findings that `outside` does not already cover.
     pub says: Vec<String>,
     /// Simulated ways to restore the quorum.
     pub cures: Vec<Cure>,
+    /// The monitors that are out of quorum.
     pub outside: Vec<Outside>,
     /// The simulated effect of losing each member. The leader is last.
     pub losses: Vec<Loss>,

@@ -9,6 +9,7 @@ use crate::mon::MonId;
 use crate::scenario::Starts;
 use crate::text::{Lang, Phrase};
 
+/// A monitor that is out of quorum, with the reason and a suggested simulation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Outside {
     pub mon: String,
@@ -36,7 +37,7 @@ pub enum Reason {
 }
 
 impl Reason {
-    /// Whether starting the monitor can help. A monitor that answered is already running.
+    /// Returns whether starting the monitor could help, which is the case only if it may not be running.
     pub const fn is_startable(self) -> bool {
         matches!(self, Self::NotRunning)
     }

@@ -13,10 +13,10 @@ use crate::text::{Lang, Phrase};
 
 const MAX_FIXES: usize = 3;
 const MAX_LOSSES: usize = 9;
-/// The time by which the start of a replay precedes its first action.
+/// How long a replay plays before its first action.
 const LEAD_IN: Span = Span::from_secs(1);
 
-/// A run to replay.
+/// A suggested simulation that the page can replay.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Show {
     /// The simulated action, such as "Start mon.c".
@@ -38,6 +38,7 @@ pub struct Cure {
     pub takes_range_ms: Option<[u64; 2]>,
 }
 
+/// The simulated effect of restarting or stopping one quorum member.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Loss {
     pub mon: String,
@@ -55,7 +56,7 @@ pub struct Loss {
     pub stop_range_ms: Option<[u64; 2]>,
 }
 
-/// The runs that a report suggests, and what they assume about the quorum.
+/// The simulations to offer for a diagnosed cluster, and the leader and monitor counts that they assume.
 pub(in crate::view) struct SuggestedRuns {
     pub leader: Option<String>,
     pub alive: usize,

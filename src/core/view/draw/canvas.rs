@@ -7,7 +7,7 @@ use super::{Form, HUES, Shape, run_style};
 #[derive(Clone, Debug, PartialEq)]
 pub struct Commands {
     pub numbers: Vec<f32>,
-    /// Paths and texts, each ended by a line break.
+    /// The SVG path data and text strings of the shapes, each followed by a newline.
     pub words: String,
 }
 
@@ -16,8 +16,12 @@ impl Commands {
         Self { numbers: vec![width, height, pixel_ratio, from, to], words: String::new() }
     }
 
-    /// Appends shapes. Each is encoded as a tag for its [`Form`], the form's parameter, the pen, the instance count and
-    /// the instances. A text shape also has its number of styled runs, and then each run's color and weight.
+    /// Appends the commands that draw `shapes`. Each shape is encoded as:
+    ///
+    /// 1. A tag for its [`Form`], and one parameter, such as a corner radius.
+    /// 2. Its colors and stroke style.
+    /// 3. The number of copies to draw, and the coordinates of each.
+    /// 4. For text only, the number of styled segments, and the color and font weight of each.
     pub fn add(&mut self, shapes: &[Shape]) {
         let color_index = |color: &str| HUES.iter().position(|name| *name == color);
         let encode_color = |color: &str| color_index(color).map_or(-1.0, |index| index as f32);

@@ -1,6 +1,6 @@
 //! Writes an animation as SVG that plays without a script.
 //!
-//! Most SVG animation elements have a short duration, because the cost of a frame grows with the number of active ones.
+//! Most animation elements are kept short, because the browser's work per frame grows with the number that are active.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -15,7 +15,7 @@ pub struct Track(pub Vec<(u32, [f32; 2])>);
 impl Track {
     /// Creates a track, dropping the keyframes that interpolation reproduces to within `tolerance`.
     pub fn new(mut keyframes: Vec<(u32, [f32; 2])>, tolerance: f32) -> Self {
-        // Of several keyframes at the same time, only the first and the last are visible.
+        // Of several keyframes at the same time, keep only the first and the last, because the rest are never visible.
         let mut index = 1;
         while index + 1 < keyframes.len() {
             if keyframes[index - 1].0 == keyframes[index + 1].0 {
@@ -24,8 +24,8 @@ impl Track {
                 index += 1;
             }
         }
-        // For each axis, `slopes` holds the range of slopes for which a line from the last kept keyframe passes within
-        // tolerance of every keyframe skipped since.
+        // Skip keyframes while one straight line from the last kept keyframe stays within `tolerance` of all of them.
+        // `slope_bounds` holds the minimum and maximum slope of such a line, for each axis.
         const UNBOUNDED_SLOPES: [(f32, f32); 2] = [(f32::MIN, f32::MAX); 2];
         let mut slopes = UNBOUNDED_SLOPES;
         let mut kept_keyframes: Vec<(u32, [f32; 2])> = keyframes.first().copied().into_iter().collect();
@@ -226,8 +226,10 @@ fn fallback_items<'a>(mut shapes: &'a [Shape], groups: &[&[Act]]) -> Vec<Fallbac
     items
 }
 
-/// Returns the value of a named color. A duplicate value is uppercased, so that the dark theme's selectors can
-/// distinguish two colors that are equal only in the light theme.
+/// Returns the CSS value of a named color, in uppercase if an earlier color has the same value.
+///
+/// Dark mode selects elements by this text, so the case lets it tell apart two colors that are equal only in the light
+/// theme.
 fn color_value(palette: &Palette, color_name: &str) -> String {
     let index = HUES.iter().position(|name| *name == color_name).unwrap_or_default();
     let color = palette.colours.get(index).cloned().unwrap_or_default();
@@ -257,7 +259,7 @@ fn dark_rules(palette: &Palette, dark: &Palette, markup: &str) -> String {
 struct AnimationWriter<'a> {
     svg: SvgWriter<'a>,
     duration_ms: u32,
-    /// The prefix of `begin` attributes that ties them to the loop. Empty if the animation plays once.
+    /// The prefix that makes each `begin` time relative to the start of the loop. Empty if the animation plays once.
     begin_prefix: &'static str,
     /// The distinct moving shapes, each defined once in `<defs>`.
     sprites: Vec<&'a [Shape]>,
@@ -283,15 +285,15 @@ impl<'a> AnimationWriter<'a> {
         self.svg.out.push_str("</defs>");
     }
 
-    /// Writes one element, or stationary elements that are visible together. The fallback image refers to the group by
-    /// `id`, if there is one.
+    /// Writes one animated element, or a group of stationary elements that are visible together. If `group_id` is set,
+    /// gives the group an id so that the static fallback image can reuse it.
     fn acts(&mut self, acts: &[Act], id: Option<usize>) {
         match acts {
             [Act::Moves(shapes, track)] => {
                 let (sprite, labels) = split_labels(shapes);
                 let sprite_def = self.sprites.iter().position(|sprite_def| *sprite_def == sprite).unwrap_or_default();
                 let markup_offset = self.svg.out.len();
-                // The sprite is off screen before and after its animation.
+                // Place the sprite off screen, which hides it before and after its animation.
                 self.svg.out.push_str("<g transform=\"translate(-9999)\">");
                 write_use(&mut self.svg, SPRITE_ID_PREFIX, sprite_def);
                 labels.iter().for_each(|shape| self.svg.write_shape(shape));
@@ -326,7 +328,7 @@ impl<'a> AnimationWriter<'a> {
         }
         for span in spans {
             let [begin, end] = round_span(span);
-            // SVG treats a duration of zero as indefinite.
+            // Skip a range that rounds to zero length, because SVG would treat that duration as indefinite.
             if is_always_visible || begin == end {
                 continue;
             }
@@ -356,7 +358,7 @@ impl<'a> AnimationWriter<'a> {
     /// Writes the timing attributes of an animation element, and closes the element.
     fn write_timing(&mut self, span: &Range<u32>) {
         let [begin, end] = round_span(span);
-        // SVG reads times without a unit as seconds.
+        // Write times in seconds, which need no unit suffix in SVG.
         let format_seconds = |ms: u32| number(ms as f32 / 1_000.0);
         self.svg.write_attr("begin", &[self.begin_prefix, &format_seconds(begin)].concat());
         self.svg.write_attr("dur", &format_seconds(end - begin));
@@ -388,11 +390,11 @@ impl<'a> AnimationWriter<'a> {
             values.extend([(last_ms, 0.0), (self.duration_ms, 0.0)]);
         }
         let span = 0..self.duration_ms;
-        // The single dash is as long as the circle, so the dash offset is the hidden fraction.
+        // Animate the dash offset, which equals the hidden fraction of the arc because one dash spans the whole circle.
         let keys = values.iter().map(|(at, fraction)| (key_time(*at, &span, 120), format_fraction(1.0 - fraction, 2)));
         let mut kept_keys: Vec<(String, String)> = Vec::new();
         for key in keys {
-            // A keyframe is redundant between two others with the same time or the same value.
+            // Drop the middle of three keyframes with the same time or the same value, because it has no effect.
             if let [.., a, b] = &kept_keys[..]
                 && ((a.0 == b.0 && b.0 == key.0) || (a.1 == b.1 && b.1 == key.1))
             {
@@ -424,7 +426,7 @@ fn round_span(span: &Range<u32>) -> [u32; 2] {
     [span.start, span.end].map(|ms| (ms + 50) / 100 * 100)
 }
 
-/// Formats a time as a fraction of `span`, with enough digits (up to four) for `precision_ms`.
+/// Formats `at_ms` as a fraction of `time_range`, using two to four decimals as `precision_ms` requires.
 fn key_time(at_ms: u32, span: &Range<u32>, precision_ms: u32) -> String {
     let duration_ms = span.end - span.start;
     let digits = (2..4).find(|digits| duration_ms / 10_u32.pow(*digits) <= precision_ms).unwrap_or(4);

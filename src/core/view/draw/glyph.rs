@@ -3,6 +3,7 @@
 use super::Pen;
 use crate::mon::Kind;
 
+/// How an icon's path is painted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Paint {
     /// Filled, for replies and announcements.
@@ -13,11 +14,12 @@ pub enum Paint {
     Bold,
 }
 
+/// The icon for a kind of message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Glyph {
     pub path: &'static str,
     pub paint: Paint,
-    /// The color's custom property without the leading dashes, such as `electing`.
+    /// The color, as the name of a CSS custom property without the leading dashes, such as `electing`.
     pub hue: &'static str,
 }
 

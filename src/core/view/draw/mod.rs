@@ -135,11 +135,12 @@ pub enum Form {
     Text(Line, u16, Anchor),
 }
 
-/// Any number of instances of one form, all painted with the same pen.
+/// One or more copies of a rectangle, circle, path or other [`Form`], all with the same fill and stroke.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shape {
     pub form: Form,
     pub pen: Pen,
+    /// The position and size of each copy. See [`Form`] for the meaning of the four numbers.
     pub at: Vec<[f32; 4]>,
 }
 
@@ -230,7 +231,8 @@ pub(super) fn unit_vector(turn: f32) -> Point {
     (sine(turn), -sine(turn + 0.25))
 }
 
-/// Returns the sine of a fraction of a turn, accurate to 1e-5. `f32::sin` would add kilobytes to the page's wasm.
+/// Returns the sine of an angle in full turns (1.0 is 360°), accurate to 1e-5. Used instead of `f32::sin`, which would
+/// add kilobytes to the page's wasm.
 fn sine(turn: f32) -> f32 {
     let fraction = turn - turn.floor();
     let fraction = match fraction {

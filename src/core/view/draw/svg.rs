@@ -133,6 +133,7 @@ impl SvgWriter<'_> {
         }
     }
 
+    /// Writes one copy of a shape. The meaning of `z` and `w` depends on its [`Form`].
     fn write_instance(&mut self, shape: &Shape, [x, y, z, w]: [f32; 4], with_pen: bool) {
         let tag = match &shape.form {
             Form::Boxes(_) => "<rect",

@@ -4,13 +4,13 @@
 
 use crate::view::wording::{Line, Role};
 
-/// Returns the width of `text` in CSS pixels at font size `size`, multiplied by `scale`.
+/// Returns the estimated width of `text` in CSS pixels at `font_size`, multiplied by `scale`.
 pub fn text_width(text: &str, font_size: f32, is_bold: bool, scale: f32) -> f32 {
     let width_em: f32 = text.chars().map(char_width_em).sum();
     width_em * font_size * scale * if is_bold { 1.1 } else { 1.0 }
 }
 
-/// Wraps a line at spaces to fit `width`. A longer word is not split.
+/// Wraps a line at spaces to fit `max_width`. A word that is wider than that is not split.
 pub fn wrapped(line: &Line, max_width: f32, font_size: f32, scale: f32) -> Vec<Line> {
     let (mut lines, mut line_width) = (Vec::new(), 0.0);
     for run in &line.0 {

@@ -1,4 +1,4 @@
-//! Merges a sequence of frames into distinct shapes, each with the steps in which it is visible.
+//! Deduplicates the shapes of an animation's frames, and records the steps in which each shape is visible.
 
 use std::ops::Range;
 
@@ -21,7 +21,7 @@ impl Layers {
         }
     }
 
-    /// Like [`Self::show`], for shapes whose stacking order does not matter, so that each is stored only once.
+    /// Like [`Self::show`], but ignores the stacking order. This avoids storing a shape again when the order changes.
     pub fn show_in_any_order(&mut self, step: usize, shapes: &[Shape]) {
         self.close_ranges(step);
         for shape in shapes {

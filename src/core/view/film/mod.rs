@@ -1,4 +1,4 @@
-//! Part of a run as an animation: what the page would show, phase by phase, with a pause to read each note.
+//! Records part of a run as an animation of the cluster view, with a pause at each of the scenario's notes.
 
 mod layers;
 mod moment;
@@ -25,13 +25,13 @@ pub struct Shot {
     pub to: Time,
     /// Whether to show the scenario's notes below the cluster view and pause at each one.
     pub notes: bool,
-    /// Whether to keep the page's playback speed, so that the page can take over from the animation. Otherwise, long
-    /// waits are shortened.
+    /// Whether to play at the interactive page's speed, so that the live simulation can replace the animation
+    /// seamlessly. If false, long waits are shortened.
     pub as_on_page: bool,
     pub width: f32,
     /// The total height, or `None` to fit the cluster view and the notes.
     pub height: Option<f32>,
-    /// The font's width relative to the table in [`super::draw::text_width`].
+    /// The factor by which to multiply the estimates of [`super::draw::text_width`] to match the actual font.
     pub text: f32,
     /// The time shown by the static image for viewers that do not play the animation.
     pub still: Time,

@@ -8,8 +8,10 @@ use crate::view::gather;
 /// How long to keep searching after the script's last action.
 const SEARCH_WINDOW: Span = Span::from_secs(30);
 
-/// Returns the time with the most messages in flight during the first election after an action, or during startup if
-/// there is no action. The time is halfway between two events, so that the messages are spread out.
+/// Returns the time with the most election messages in flight. Searches the first election after an action, or the
+/// startup if there is no action.
+///
+/// The time is halfway between two events, so that the messages are drawn apart from the monitors.
 pub fn busiest(scenario: &Scenario) -> Time {
     let actions = || {
         let is_boot = |action: &Action| matches!(action, Action::Boot(_));

@@ -1,4 +1,4 @@
-//! Assigns screen time to each step of an animation. Phases last as long as they do on the page.
+//! Computes how long each step of an animation is shown, based on the page's duration for each election phase.
 
 use crate::mon::Span;
 use crate::player::Player;
@@ -7,7 +7,7 @@ use crate::player::phases::Phases;
 /// The maximum screen time of a period without elections. Does not apply if the animation keeps the page's speed.
 const MAX_STEADY_US: u64 = 1_600_000;
 
-/// The speedup for the repeated rounds of an election storm, whose messages would make the file much larger.
+/// The factor by which an election storm is sped up. At normal speed, its messages would make the file much larger.
 const STORM_SPEEDUP: u64 = 8;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -15,7 +15,7 @@ enum IntervalKind {
     Election,
     Storm,
     Steady,
-    /// A pause to read a note.
+    /// A pause that gives the viewer time to read a note.
     Hold,
 }
 
@@ -26,11 +26,12 @@ struct Interval {
     kind: IntervalKind,
 }
 
+/// The playback duration of each recorded step.
 #[derive(Default)]
 pub(super) struct Pace(Vec<Interval>);
 
 impl Pace {
-    /// Adds `span` of simulated time, which starts at the player's position.
+    /// Appends a step that covers `sim_duration` of simulated time from the player's current time.
     pub fn advance(&mut self, span: Span, player: &Player, phases: &Phases) {
         let index = phases.current(player);
         let phase = phases.all()[index];

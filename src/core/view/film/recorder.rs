@@ -20,13 +20,13 @@ use crate::view::still::{HEADLINE_STYLE, text_bounds, title};
 use crate::view::wording::Line;
 use crate::view::{Layout, Room, Scene, StagePicture, gather, note};
 
-/// The minimum screen time for a message to be included. Briefer messages would not be noticed.
+/// The minimum time that a message must be on screen to be included. Viewers would not notice a briefer one.
 const MIN_FLIGHT_MS: u32 = 300;
 /// The minimum screen time for a dimmed message. Dimmed messages take longer to notice, and account for much of the
 /// file size.
 const MIN_DIMMED_FLIGHT_MS: u32 = 900;
 
-/// The interval to which changes of monitors, labels and links are rounded.
+/// The time resolution for stationary shapes: changes to monitors, labels and links are rounded to this interval.
 const TICK_MS: u32 = 200;
 
 /// How long the last frame is shown before the animation repeats.
@@ -37,10 +37,12 @@ const NOTE_LINE_HEIGHT: f32 = 23.0;
 const MARGIN: f32 = 20.0;
 const PROGRESS_BAR_HEIGHT: f32 = 3.0;
 
+/// Recorded values, each with the index of its step.
 type StepSamples<T> = Vec<(usize, T)>;
 /// The ranges of steps in which a shape is visible.
 type StepRanges = Vec<Range<usize>>;
 
+/// The recorded positions and appearance of one message in flight.
 struct RecordedFlight {
     scale: f32,
     /// The message's appearance at each step. The animation uses the middle entry for the whole flight.
@@ -78,7 +80,8 @@ pub(super) struct Recorder<'a> {
     foreground: Layers,
     /// The paths of messages, ordered by kind as the page draws them, and then by send order.
     flights: BTreeMap<(Kind, u32), RecordedFlight>,
-    /// The shapes of held messages and the steps in which they are visible, keyed by position rather than by message.
+    /// The icons of messages that are waiting on a cut link, with the steps in which they are visible. Messages with
+    /// the same `HeldIconKey` share one entry.
     held_messages: BTreeMap<HeldKey, (Vec<Shape>, StepRanges)>,
     /// The timer arcs, keyed by their monitor's position and their color.
     timers: BTreeMap<(u32, u32, &'static str), (f32, StepSamples<f32>)>,
@@ -214,7 +217,7 @@ impl<'a> Recorder<'a> {
         }
     }
 
-    /// Records the messages that are held at this step.
+    /// Records the messages that are waiting on a cut link at this step.
     fn record_held(&mut self, step: usize) {
         for message in self.moving.marks.iter().filter(|message| message.is_held) {
             let key = (message.x.to_bits(), message.y.to_bits(), message.kind, message.queue);
@@ -236,12 +239,12 @@ impl<'a> Recorder<'a> {
         &self.phases
     }
 
-    /// Builds the animation. `times` gives each step's start in milliseconds.
+    /// Builds the animation. `step_times_ms` gives the playback time at which each step starts.
     pub fn finish(self, step_times_ms: &[u32]) -> Film {
         let last_step_ms = step_times_ms.last().copied().unwrap_or_default();
         let length = last_step_ms + FINAL_PAUSE_MS;
         let step_ms = |step: usize| step_times_ms.get(step).copied().unwrap_or(length);
-        // Rounding drops states that are too brief to read, which keeps the file small.
+        // Round times to `TICK_MS`. This drops states that are too brief to read, which keeps the file small.
         let rounded_step_ms = |step: usize| {
             if step_ms(step) < length { (step_ms(step) + TICK_MS / 2) / TICK_MS * TICK_MS } else { length }
         };
@@ -265,7 +268,8 @@ impl<'a> Recorder<'a> {
                 let (from, to) = (step_ms(period[0].0), step_ms(period[period.len() - 1].0));
                 if to > from + 150 {
                     keyframes.push((from, [0.0; 2]));
-                    // A timer that restarts in quick succession would flicker, so it is shown as full.
+                    // Freeze the arc during any countdown that restarts quickly, because animating it would cause
+                    // flicker.
                     for cycle in period.chunk_by(|previous, next| next.1 <= previous.1) {
                         let is_brief = step_ms(cycle[cycle.len() - 1].0) < step_ms(cycle[0].0) + 2 * TICK_MS;
                         let shown_fraction = |fraction: f32| if is_brief { cycle[0].1 } else { fraction };
@@ -289,7 +293,7 @@ impl<'a> Recorder<'a> {
         for ((kind, _), flight) in self.flights {
             let Some(&(emphasis, label)) = flight.styles.get(flight.styles.len() / 2) else { continue };
             let min_ms = if emphasis == Emphasis::Dimmed { MIN_DIMMED_FLIGHT_MS } else { MIN_FLIGHT_MS };
-            // A gap in the steps means that the message was held.
+            // Split the path at gaps in the steps, during which the message was waiting on a cut link.
             for path in flight.path.chunk_by(|previous, next| next.0 <= previous.0 + 1) {
                 let path: Vec<_> = path.iter().map(|(step, (x, y))| (step_ms(*step), [*x, *y])).collect();
                 if path[path.len() - 1].0 >= path[0].0 + min_ms {

@@ -1,4 +1,4 @@
-//! Exports a run as slides, one for each step.
+//! Exports a run as a series of static slides.
 
 use super::Shot;
 use super::recorder::Recorder;
@@ -13,8 +13,8 @@ const SLIDE_SIZE: (f32, f32) = (800.0, 450.0);
 /// The maximum number of slides for a run without notes.
 const MAX_SLIDES: usize = 100;
 
-/// Returns a slide for each note in the shot's range. A run without notes gets one for each action and each elected
-/// leader.
+/// Returns a slide for each note between `options.from` and `options.to`. If the scenario has no notes, returns a slide
+/// for each action and each newly elected leader.
 pub fn slides(scenario: &Scenario, shot: &Shot) -> Vec<Picture> {
     let mut player = Player::new(scenario.clone());
     let mut slide_times: Vec<Time> = player.steps().collect();

@@ -17,6 +17,7 @@ use crate::scenario::syntax::value::{Field, Number, Value};
 use crate::sim::world::Skew;
 use crate::view::wording::template::push_fixed;
 
+/// A Ceph status command whose output can be simulated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command {
     MonStatus,
@@ -28,7 +29,7 @@ pub enum Command {
 impl Command {
     pub const ALL: [Self; 3] = [Self::MonStatus, Self::QuorumStatus, Self::HealthDetail];
 
-    /// The words that precede [`Self::name`] on the command line, for a monitor such as `mon.a`.
+    /// Returns the part of the command line before [`Self::name`], such as `ceph daemon mon.a`.
     pub fn prefix(self, mon: &str) -> String {
         if self == Self::HealthDetail { String::from("ceph") } else { ["ceph daemon ", mon].concat() }
     }
@@ -42,6 +43,7 @@ impl Command {
     }
 }
 
+/// One line of a command's output.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Printed {
     pub text: String,
@@ -124,7 +126,7 @@ impl<'a> Printer<'a> {
         }
     }
 
-    /// Returns the single address that older clients read.
+    /// Formats the legacy `addr` field, which holds a single address: the v1 address if there is one.
     fn addr(&self, addr: Addr, protocols: Protocols) -> String {
         let addrs = self.addrs(addr, protocols);
         let host_port = addrs.last().map_or(":", |(_, addr)| addr.as_str());
@@ -265,7 +267,7 @@ impl<'a> Printer<'a> {
                 details.push(format!("mon.{name} (rank {rank}) addr {addr} is down (out of quorum)"));
             }
         }
-        // The count includes monitors that are still in their grace period.
+        // Count all monitors that are out of quorum, including those that `details` omits during their grace period.
         let size = self.monitor.monmap.members.len();
         let summary = format!("{}/{size} mons down, quorum {}", size - quorum.len(), quorum.join(","));
         (!details.is_empty()).then_some(HealthCheck { code: "MON_DOWN", summary, details })
@@ -284,8 +286,8 @@ impl<'a> Printer<'a> {
         is_printed.then(|| Field::new("quorum_age", age_secs))
     }
 
-    /// Returns the `features` object. The required features are empty until the cluster's first quorum, and the quorum
-    /// features until this process first joins one.
+    /// Returns the `features` object. The required features are empty until the cluster forms its first quorum. The
+    /// quorum features are empty until this process first joins a quorum.
     fn features_field(&self, include_required: bool) -> Field {
         let monitor = self.monitor;
         let mut features = Vec::new();
@@ -329,7 +331,7 @@ impl<'a> Printer<'a> {
             let is_set = features.and(feature.bit) == feature.bit;
             if is_set && first_release(feature.name) <= self.release {
                 names.push(feature.name);
-                // `osdmap-prune` was introduced in Mimic, so the two features always appear together.
+                // List `osdmap-prune` along with `mimic`, because Mimic introduced both features.
                 names.extend((feature.name == "mimic").then_some("osdmap-prune"));
             }
         }
@@ -342,8 +344,8 @@ impl<'a> Printer<'a> {
         names
     }
 
-    /// Returns the synchronization fields: a flat list describing the peers that sync from this monitor, and the peer
-    /// that this monitor syncs from.
+    /// Returns `sync_provider`, a flat list that describes the peers syncing from this monitor. If this monitor is
+    /// itself syncing, also returns `sync`, which names its source.
     fn sync_status_fields(&self) -> Vec<Field> {
         let mut clients: Vec<Value> = Vec::new();
         for client in &self.monitor.sync_clients {
@@ -358,7 +360,8 @@ impl<'a> Printer<'a> {
                 },
                 expires.into(),
                 client.position.into(),
-                // The last key of a full sync. Simulated stores have no keys.
+                // Ceph prints the last key of a full sync here. Print an empty one, because simulated stores have no
+                // keys.
                 ",".into(),
             ]);
         }
@@ -401,7 +404,7 @@ impl<'a> Printer<'a> {
     /// Returns the monmap's election settings.
     fn election_rule_fields(&self, map: &MonMap) -> [Field; 5] {
         let rules = &map.rules;
-        // Before Reef, these two keys end in a colon and a space.
+        // Reproduce a Ceph quirk: before Reef, these two JSON keys end in a colon and a space.
         let is_before_reef = self.release < Release::REEF;
         let select_key = |plain, with_colon| if is_before_reef { with_colon } else { plain };
         let disallowed_key = select_key("disallowed_leaders", "disallowed_leaders: ");

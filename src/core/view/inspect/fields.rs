@@ -7,6 +7,7 @@ use crate::mon::{ClockOffset, LeaseState, MonId, Monitor, Rank, RankSet, Span, S
 use crate::view::wording::template::decimal;
 use crate::view::wording::{Lang, Line, Phrase, Role, hundredths, thousandths};
 
+/// Where a monitor keeps a piece of its state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Home {
     Disk,
@@ -19,10 +20,12 @@ pub struct Field {
     pub home: Home,
     pub name: &'static str,
     pub value: String,
+    /// If the value is a rank, the name of the monitor that has it.
     pub who: String,
     pub note: String,
 }
 
+/// A description of how one field or timer changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Story {
     pub name: &'static str,
@@ -48,7 +51,7 @@ pub fn changes(names: Names<'_>, before: &Monitor, after: &Monitor, at: Time) ->
         let Some(new) = find_new(old.name, old.home).filter(|new| new.value != old.value) else {
             continue;
         };
-        // The stored epoch follows the one in memory, so both changes are reported in one line.
+        // Skip the stored epoch if the in-memory epoch also changed, because that field's line reports both.
         if old.home == Home::Disk && old.name == STORED_EPOCH_FIELD && before.elector.epoch() != after.elector.epoch() {
             continue;
         }

@@ -10,17 +10,19 @@ use crate::view::draw::glyph::Glyph;
 use crate::view::log;
 use crate::view::wording::{Lang, Line, Phrase};
 
+/// The details shown for a selected message in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Told {
     pub icon: Glyph,
     /// The message's description: `propose 9 from mon.c to mon.d`.
     pub what: Line,
-    /// The arrival time and effect, which are known because the run is deterministic, or the reason why the message is
-    /// held.
+    /// When the message will arrive and what it will cause, or why it is delayed. The future is known because the
+    /// simulation is deterministic.
     pub lands: String,
     pub branches: String,
 }
 
+/// A row in the list of messages in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Coming {
     /// The ID of the send event, which identifies the message.
@@ -55,7 +57,7 @@ pub fn coming(player: &Player, limit: usize, lang: Lang) -> (Vec<Coming>, usize)
     let mut flights: Vec<&Flight> = player.world().wire().flights().collect();
     flights.sort_by_cached_key(|flight| u64::from(flight.sent_by.get()));
     flights.sort_by_cached_key(|flight| flight.due.map_or(u64::MAX, |due| due.0));
-    // Duplicates share an ID, so only the first can be selected.
+    // List only the first copy of a duplicated message, because copies share an id and cannot be selected separately.
     let mut seen_ids = std::collections::BTreeSet::new();
     flights.retain(|flight| seen_ids.insert(flight.sent_by));
     let to_row = |flight: &&Flight| {
@@ -116,7 +118,7 @@ fn describe_arrival(player: &Player, flight: &Flight, lang: Lang) -> (String, St
         is_final && event.cause == Some(flight.sent_by)
     };
     let Some(final_event) = future_events.iter().find(ends_flight) else {
-        // Before the message arrives, it will be held or its receiver will be paused.
+        // No delivery or loss is foreseen, so a cut link or a paused receiver will delay the message.
         return without_branches(Phrase::FlightWillWait);
     };
     let remaining = lang.span_fine(final_event.at.since(player.now()));

@@ -18,6 +18,7 @@ use crate::scenario::{StateName, Strategy};
 use crate::sim::{Event, EventId, EventKind};
 use fields::{Field, Home, Names, timer_name};
 
+/// The contents of the Inspect panel for one monitor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Inspect {
     /// The monitor's name, including the `mon.` prefix.
@@ -36,6 +37,7 @@ pub struct Inspect {
     pub scores: Option<Scores>,
 }
 
+/// A row that compares the monitor's view of a value, such as the leader, with the actual value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Belief {
     pub what: &'static str,
@@ -44,6 +46,7 @@ pub struct Belief {
     pub truth: Line,
 }
 
+/// A row that shows one field of the monitor's state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Known {
     pub name: &'static str,
@@ -62,6 +65,7 @@ pub struct Countdown {
     pub words: String,
 }
 
+/// A row for a message in flight to or from the monitor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Coming {
     pub icon: Glyph,
@@ -72,6 +76,7 @@ pub struct Coming {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scores {
+    /// Whether scores decide elections, as they do under the connectivity strategy.
     pub decide: bool,
     pub ranks: Vec<Rank>,
     /// The score that each rank reports for each peer, or `None` if there is no report.
@@ -96,7 +101,8 @@ pub struct Before {
 }
 
 impl Before {
-    /// Takes the snapshot before an event that a monitor handled. This replays part of the run, so cache the result.
+    /// Captures the monitor's fields as they were before it handled event `id`. This replays part of the run, so cache
+    /// the result.
     pub fn of(player: &Player, id: EventId, lang: Lang) -> Option<Self> {
         let at = player.known_event(id)?.at;
         let transition = player.look(id)?;
@@ -159,7 +165,7 @@ impl Inspector<'_> {
     }
 
     fn rank_label(&self) -> String {
-        // A monitor that is down keeps its rank in the monmap.
+        // A stopped daemon has no rank of its own, so look it up in the newest monmap.
         let rank = if self.is_up() { self.monitor.rank } else { self.player().world().seat_of(self.monitor.id) };
         rank.map_or_else(String::new, |rank| decimal(rank.0.into()))
     }
