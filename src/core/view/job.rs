@@ -1,4 +1,4 @@
-//! The messages between the page and its worker. The worker keeps no state: a request has all that its job needs.
+//! The messages between the page and its web worker. The worker is stateless, so each request is self-contained.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,7 +9,7 @@ use crate::mon::Time;
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Request {
-    /// A language tag.
+    /// The tag of the language to respond in, such as `en`.
     pub lang: String,
     pub job: Job,
 }
@@ -18,16 +18,16 @@ pub struct Request {
 pub enum Job {
     /// Diagnoses the files that accompany the request. A canceled job diagnoses the input read so far.
     Diagnose {
-        /// How many of the files are already part of the case.
+        /// The number of files that an earlier request has already diagnosed.
         known_files: usize,
     },
     /// Diagnoses a recorded example.
     Example(Symptom),
-    /// Returns a section of the manual's page on the election.
+    /// Returns a section of `docs/election.md`.
     Manual(Topic),
-    /// Draws an animated SVG, for light and dark pages.
+    /// Renders an animated SVG. `light` and `dark` are the color palettes of the two themes.
     Animation { run: Drawing, light: Vec<String>, dark: Vec<String> },
-    /// Draws a ZIP file with a PNG for each step. The file names begin with `name`.
+    /// Renders one PNG per step and returns them in a ZIP file. The file names begin with `name`.
     Slides { run: Drawing, colours: Vec<String>, name: String },
     /// Runs a sweep, and sends [`Response::Swept`] both as progress and as the result.
     Sweep { scenario: String, spec: SweepSpec },
@@ -35,7 +35,7 @@ pub enum Job {
     Find { scenario: String, spec: SearchSpec },
 }
 
-/// A run to export.
+/// A scenario to export as images, and the font to draw it with.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Drawing {
     pub scenario: String,
@@ -60,6 +60,7 @@ pub enum Response {
     Searched(SearchReport),
 }
 
+/// The final result of a [`Job::Find`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SearchReport {
     pub runs: u32,
@@ -76,6 +77,7 @@ pub struct FoundRun {
     pub at: Time,
 }
 
+/// The progress of reading the input files of a diagnosis.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Progress {
     pub file: String,

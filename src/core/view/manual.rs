@@ -24,7 +24,7 @@ pub enum Topic {
     Strategies,
 }
 
-/// A section in one language, with the scenario that its figure shows.
+/// The localized content of a section of the manual, and the scenario that illustrates it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Section {
     pub title: String,
@@ -33,6 +33,7 @@ pub struct Section {
 }
 
 impl Topic {
+    /// Returns the topic that explains `procedure`.
     pub const fn of(procedure: Procedure) -> Self {
         use Procedure::*;
         match procedure {

@@ -18,11 +18,11 @@ pub fn conceal_answer(scene: &mut Scene) {
     // Hide messages sent at this instant, because they show the reaction that the question asks about.
     let now = scene.now;
     scene.flights.retain(|flight| flight.sent < now);
-    // Phases are computed ahead of time, so the focus would reveal the winner.
+    // Clear the highlights, because they are computed from future events and would reveal the winner.
     scene.focus = Focus { side: std::mem::take(&mut scene.focus.side), ..Focus::default() };
 }
 
-/// The monitor to highlight: the first one that the current step's note names.
+/// Returns the monitor to highlight: the first one mentioned in the note of the current lesson step.
 pub fn highlighted_monitor(lesson: &Lesson, player: &Player, scene: &Scene) -> Option<MonId> {
     let note_index = lesson.steps().get(lesson.step_index(player)?)?.note?;
     let names: Vec<&str> = scene.monitors.iter().map(|mon| mon.name.as_str()).collect();
@@ -55,8 +55,8 @@ pub fn task_summary(lesson: &Lesson, scene: &Scene, lang: Lang) -> Option<String
     Some(phrase.with("action", action).with("span", span).with("blocked", blocked).text(lang))
 }
 
-/// Returns the number of monitors with a lane in the timeline, excluding those that only an unchosen answer would
-/// start.
+/// Returns the number of monitors that get a lane in the timeline. A monitor gets none if it would only be started by a
+/// lesson answer that the user has not chosen.
 pub fn lane_count(player: &Player) -> usize {
     let scenario = player.scenario();
     if scenario.asks.is_empty() {

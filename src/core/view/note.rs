@@ -31,6 +31,7 @@ pub fn pieces<'a>(text: &'a str, names: &[&str]) -> Vec<Piece<'a>> {
     tokens
 }
 
+/// Splits text that contains no inline code into plain text, monitor names and terms, and appends them to `tokens`.
 fn split_words<'a>(text: &'a str, names: &[&str], tokens: &mut Vec<Piece<'a>>) {
     let is_word_char = |c: char| c.is_alphanumeric() || "-_.+".contains(c);
     let (mut text_start, mut offset) = (0, 0);
@@ -82,7 +83,7 @@ fn recognize_word<'a>(word: &'a str, names: &[&str], tokens: &[Piece<'_>]) -> Op
 pub fn reading_ms(text: &str) -> u32 {
     let byte_ms = |byte| match byte {
         b' ' => 300,
-        // The UTF-8 lead bytes of Chinese characters.
+        // Count each Chinese character once, by matching the first byte of its UTF-8 encoding.
         0xe3..=0xef => 150,
         _ => 0,
     };
@@ -105,6 +106,7 @@ pub fn line(text: &str) -> Line {
 mod tests {
     use super::*;
 
+    /// Parses a note and tags each token: a space for text, a backtick for code, `?` for a term, or a monitor's ID.
     fn tagged_pieces(text: &str) -> Vec<(char, &str)> {
         let tag = |piece| match piece {
             Piece::Text(text) => (' ', text),

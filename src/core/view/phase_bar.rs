@@ -9,11 +9,11 @@ use crate::player::lead_in::SETTLE_TIME;
 use crate::player::phases::{PhaseKind, Phases};
 use crate::text::Strings;
 
-/// The nominal screen time of a steady phase, which determines its width in the bar.
+/// The playback time assumed for a steady phase (Quorum or Blocked). Segment widths are proportional to playback time.
 const STEADY_WEIGHT_US: u64 = 800_000;
 
-/// The initial length assumed for a phase without a known end. It doubles as needed, so that the timeline is rarely
-/// repainted.
+/// The duration first assumed for a phase whose end is unknown. The duration doubles whenever the phase outlasts it, so
+/// that the timeline rarely needs rescaling.
 const INITIAL_OPEN_PHASE_LENGTH: Span = Span::from_secs(8);
 
 /// The maximum number of election rounds for which the bar is shown without an overview of the whole run.
@@ -38,23 +38,23 @@ pub struct PhaseBar {
     pub current: usize,
     /// The monitor whose proposals and acks the timeline draws.
     pub candidate: Option<MonId>,
-    /// The side of a partition that the bar describes. Empty without a partition.
+    /// The monitors on the side of the partition that the bar describes. Empty if there is no partition.
     pub side: Vec<MonId>,
     /// Whether the run so far has so many rounds that it needs an overview.
     pub is_long_run: bool,
 }
 
 impl PhaseBar {
-    /// Builds the bar for the current round and the steady phases around it. A steady phase shows the preceding round.
-    ///
-    /// Phases after the next unanswered question are left out.
+    /// Builds the bar for the current election round and the steady phases (Quorum or Blocked) around it. During a
+    /// steady phase, the bar shows the preceding round.
     pub fn new(player: &Player, phases: &Phases) -> Self {
         let (all_phases, current) = (phases.all(), phases.current(player));
         let question_time = player.question_time();
         let is_hidden = |index: usize| index > current && question_time.is_some_and(|at| all_phases[index].start >= at);
         let visible_indices = shown_range(player, phases).filter(|index| !is_hidden(*index));
         let is_question_open = question_time == Some(player.now());
-        // The names Detect and Wait imply a timeout, which could reveal the answer to an open question.
+        // While a question is open, show Detect and Wait as Quorum or Blocked, because their names reveal an upcoming
+        // timeout.
         let shown_kind = |index: usize| match all_phases[index].kind {
             PhaseKind::Detect | PhaseKind::Wait if is_question_open && index == current => {
                 if player.world().serving().is_some() { PhaseKind::Quorum } else { PhaseKind::Blocked }
@@ -84,7 +84,7 @@ impl PhaseBar {
         let mut rounds: Vec<u32> =
             known_phases.filter(|phase| !phase.kind.is_steady()).map(|phase| phase.round).collect();
         rounds.dedup();
-        // Before the first ack, naming the leading candidate would reveal the answer.
+        // Hide the candidate during a question asked before the first ack, because it would reveal the answer.
         let is_undecided = is_question_open && all_phases[current].kind == PhaseKind::Propose;
         Self {
             candidate: visible_indices.clone().find_map(|index| all_phases[index].candidate).filter(|_| !is_undecided),
@@ -101,6 +101,7 @@ impl PhaseBar {
     }
 }
 
+/// Returns the indices of the phases to show: one election round and the steady phases on either side of it.
 fn shown_range(player: &Player, phases: &Phases) -> Range<usize> {
     let (all_phases, current) = (phases.all(), phases.current(player));
     let is_steady = |index: usize| all_phases.get(index).is_some_and(|phase| phase.kind.is_steady());
@@ -113,7 +114,7 @@ fn shown_range(player: &Player, phases: &Phases) -> Range<usize> {
             _ => return round,
         }
     }
-    // The steady phase before the first boot has no length.
+    // Include the preceding steady phase, unless the round starts at time 0, which leaves that phase empty.
     let has_lead_in = round.start > 0 && is_steady(round.start - 1) && all_phases[round.start].start > Time::ZERO;
     round.start - usize::from(has_lead_in)..round.end + usize::from(is_steady(round.end))
 }

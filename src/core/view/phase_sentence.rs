@@ -14,25 +14,30 @@ use crate::text::Strings;
 /// The maximum number of missing voters to list by name. Above this limit, only their count is shown.
 const MAX_NAMED_VOTERS: usize = 3;
 
-/// The statement that a phase's sentence makes about the cluster.
+/// A fact about the cluster's current state, which is displayed as the sentence for the current phase.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Claim {
+    /// `mon` leads a quorum of `size` monitors, out of `total` in the monmap.
     Leading {
         mon: MonId,
         size: usize,
         total: usize,
     },
+    /// No monitor is running in the cluster or, if `is_one_side`, on the displayed side of a partition.
     NoneRunning {
         is_one_side: bool,
     },
+    /// Monitors are running, but no leader can commit map updates.
     Blocked {
         is_one_side: bool,
     },
+    /// A fault has occurred, but `mon` will not detect it until `timer` fires.
     Undetected {
         mon: MonId,
         timer: Timer,
         remaining: Span,
     },
+    /// `count` monitors are probing, including `mon`.
     Probing {
         mon: MonId,
         count: usize,
@@ -44,6 +49,7 @@ pub enum Claim {
     Synchronizing {
         mon: MonId,
     },
+    /// `mon` has rejected a proposal from `peer`, and the nak message is in flight.
     Nak {
         mon: MonId,
         peer: MonId,
@@ -60,6 +66,7 @@ pub enum Claim {
         total: usize,
         strategy: Option<Strategy>,
     },
+    /// `mon` has a majority, and is waiting for the `missing` monitors to vote or for its election timer to fire.
     AwaitingVotes {
         mon: MonId,
         missing: Vec<MonId>,
@@ -71,6 +78,7 @@ pub enum Claim {
         needed: usize,
         remaining: Span,
     },
+    /// `mon` has voted, and is waiting for the candidate to declare victory.
     AwaitingVictory {
         mon: MonId,
         remaining: Span,
@@ -84,6 +92,7 @@ pub enum Claim {
         peer: MonId,
         epoch: u32,
     },
+    /// The new leader `mon` is running Paxos recovery.
     Recovering {
         mon: MonId,
     },
@@ -118,7 +127,7 @@ impl Claim {
             Phrase::Mon.with("mon", name).text(lang)
         };
         let with_mon = |phrase: Phrase, mon| phrase.with("mon", name(mon));
-        // A timer that is still running never shows as zero.
+        // Show at least 0.1 s, so that a running timer is never rounded to zero.
         let with_timer = |phrase, mon, remaining: &Span| {
             with_mon(phrase, mon).with("left", lang.span_left(Span(remaining.0.max(100_000))))
         };
@@ -203,6 +212,7 @@ impl Claim {
 struct ClaimBuilder<'a> {
     player: &'a Player,
     phase: Phase,
+    /// The monitors on the displayed side of a partition. Empty if there is no partition.
     side: &'a [MonId],
 }
 
@@ -226,8 +236,8 @@ impl ClaimBuilder<'_> {
         monitor.armed(timer).map(|armed| armed.at.since(self.player.now()))
     }
 
-    /// Returns the phase's candidate if it is still a candidate, and otherwise the one with the most votes in the
-    /// newest epoch.
+    /// Returns the candidate to describe. Prefers the one recorded in the phase, then the newest epoch, the most votes
+    /// and the lowest rank.
     fn candidate(&self) -> Option<&Monitor> {
         self.monitors_in_state(State::Electing).filter(|monitor| monitor.elector.electing_me()).max_by_key(|monitor| {
             let is_phase_candidate = self.phase.candidate == Some(monitor.id);
@@ -247,6 +257,7 @@ impl ClaimBuilder<'_> {
         self.monitors_in_state(State::Leader).find(is_winner)
     }
 
+    /// Returns the fallback claim, which only says whether the cluster has a working leader.
     fn steady_claim(&self) -> Claim {
         let (world, is_one_side) = (self.player.world(), !self.side.is_empty());
         match world.serving().filter(|leader| self.contains(*leader)).map(|leader| world.monitor(leader)) {
@@ -343,7 +354,7 @@ impl ClaimBuilder<'_> {
     }
 
     fn victory_claim(&self) -> Option<Claim> {
-        // The only monitor of a monmap wins without an election, and its epoch can be odd.
+        // Skip a single-monitor cluster, whose monitor becomes leader without an election and can have an odd epoch.
         let winner = self.winner().filter(|monitor| monitor.monmap.len() > 1)?;
         self.two_leaders_claim().or(Some(Claim::Won { mon: winner.id, epoch: self.phase.epoch }))
     }

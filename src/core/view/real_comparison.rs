@@ -1,4 +1,4 @@
-//! How the outcome of a simulation differs from that of a real run.
+//! Compares the outcome of a simulation with a recorded run of real Ceph monitors.
 
 use super::comparison::{Difference, MIN_BLOCKED_DIFFERENCE, Row, build_row, labels, leader_name};
 use crate::experiment::Outcome;
@@ -40,7 +40,8 @@ pub fn has_real_run(scenario: &Scenario) -> bool {
     scenario.compare.iter().any(|change| matches!(change, Change::Real(_)))
 }
 
-/// Returns a caption prefix that marks an exported image as simulated, if its title and notes also describe a real run.
+/// Returns a caption prefix that labels an exported image as simulated. Returns `None` unless the scenario is compared
+/// with a real run, for which the image could be mistaken.
 pub(super) fn image_label(scenario: &Scenario, lang: Lang) -> Option<String> {
     has_real_run(scenario).then(|| [lang.say(Strings::RealSimulated), " · "].concat())
 }

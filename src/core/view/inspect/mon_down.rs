@@ -4,14 +4,14 @@ use crate::mon::{Edition, MonId, Monitor, Release, Span, Time};
 use crate::player::Player;
 use crate::scenario::Action;
 
-/// The default of `mon_down_mkfs_grace`.
+/// How long `MON_DOWN` is suppressed after the cluster is created (the default `mon_down_mkfs_grace`).
 const MKFS_GRACE: Span = Span::from_secs(60);
-/// The default of `mon_down_uptime_grace`.
+/// How long `MON_DOWN` is suppressed after the leader starts (the default `mon_down_uptime_grace`).
 const UPTIME_GRACE: Span = Span::from_secs(60);
-/// The default of `mon_down_added_grace`.
+/// How long `MON_DOWN` is suppressed for a newly added monitor (the default `mon_down_added_grace`).
 const ADDED_GRACE: Span = Span::from_secs(180);
 
-/// Returns whether a grace period keeps the leader of `member`'s quorum from reporting `absent` as down.
+/// Returns whether a grace period keeps the leader of `member`'s quorum from reporting `absent_mon` as down.
 pub(super) fn is_in_grace_period(player: &Player, member: &Monitor, absent: MonId) -> bool {
     let world = player.world();
     let leader = member.leader.and_then(|rank| world.owner(member.monmap.addr(rank)?));

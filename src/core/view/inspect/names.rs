@@ -8,12 +8,13 @@ use crate::sim::Event;
 use crate::view::verdict::{Telling, action};
 use crate::view::wording::{Lang, Phrase};
 
-/// A monitor's name, without `mon.`.
+/// Returns a monitor's name without the `mon.` prefix, or `?` if the scenario has no such monitor.
 pub fn name(player: &Player, mon: MonId) -> &str {
     let spec = player.scenario().monitors.get(mon.index());
     spec.map_or("?", |spec| spec.name.as_str())
 }
 
+/// Formats the monitors and actions of one run for display.
 #[derive(Clone, Copy, Debug)]
 pub struct Names<'a> {
     pub player: &'a Player,
@@ -26,6 +27,7 @@ impl Names<'_> {
         Phrase::Mon.with("mon", name).text(self.lang)
     }
 
+    /// Returns the full name of the monitor that has `rank` in `map`.
     pub fn rank(&self, map: &MonMap, rank: Rank) -> Option<String> {
         let owner = self.player.world().owner(map.addr(rank)?)?;
         Some(self.mon(owner))
@@ -57,6 +59,7 @@ impl Names<'_> {
         mons.map(|mon| mon.map_or("?", |mon| name(self.player, mon))).collect::<Vec<_>>().join(" ")
     }
 
+    /// Returns the full name of the monitor with this index, such as `mon.a` for 0.
     pub fn name(&self, name: i64) -> String {
         u8::try_from(name).map_or_else(|_| String::new(), |name| self.mon(MonId(name)))
     }
@@ -67,6 +70,7 @@ impl Names<'_> {
         scripted.map_or_else(String::new, |scripted| self.did(scripted))
     }
 
+    /// Describes a script entry in the past tense: `you killed mon.a`.
     pub fn did(&self, scripted: &Scripted) -> String {
         let actor = self.lang.say(match scripted.by {
             By::User => Phrase::WhoYou,

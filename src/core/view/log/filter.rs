@@ -4,6 +4,7 @@ use crate::mon::{Branch, Kind, MonId, Timer};
 use crate::sim::{Event, EventKind};
 use crate::view::wording::Phrase;
 
+/// A category of events that the log can be limited to.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Kinds {
     /// All events except leases, lease renewals, pings and probes. Probe replies are included.
@@ -18,7 +19,9 @@ pub enum Kinds {
     Timers,
     /// Messages that were lost or discarded by the receiver.
     Dropped,
+    /// Events that changed a monitor's election epoch.
     Epochs,
+    /// Actions by the user or the script, and commands sent to monitors.
     Deeds,
 }
 
@@ -92,7 +95,8 @@ pub struct Filter {
     pub kinds: Kinds,
     /// The monitor to show, or `None` for all monitors.
     pub mon: Option<MonId>,
-    /// A case-insensitive prefix of the ID of a branch that the event took. An empty prefix matches all events.
+    /// Limits the log to events that took a branch whose ID starts with this text, such as `PROPOSE-5`. Case is
+    /// ignored, and an empty string matches all events.
     pub branch: String,
 }
 
@@ -112,7 +116,7 @@ impl Filter {
     }
 }
 
-/// Whether an event is more than routine traffic, such as leases, pings and probes.
+/// Returns `false` for routine traffic (leases, pings and probes), and `true` for all other events.
 pub fn is_essential(event: &Event) -> bool {
     match event.kind {
         EventKind::Deliver | EventKind::Drop => {

@@ -12,6 +12,7 @@ use crate::view::inspect::fields::{Names, name};
 use crate::view::verdict::{Telling, action};
 use crate::view::wording::{Lang, Line, Phrase, Role, thousandths};
 
+/// One event, formatted for the Log panel.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogLine {
     /// The time in seconds, with three decimals.
@@ -20,12 +21,15 @@ pub struct LogLine {
     /// The monitor's name without `mon.`, and its state after the event.
     pub mon: Option<(String, Option<State>)>,
     pub icon: Option<Glyph>,
+    /// The description of the event and its outcome.
     pub words: Line,
-    /// The branches taken: `PROPOSE-4 7a`.
+    /// The IDs of the code branches that the monitor took, such as `PROPOSE-4 7a`.
     pub branches: String,
+    /// Whether the event is an action by the user or the script.
     pub by_hand: bool,
 }
 
+/// Formats an event as a line of the Log panel.
 pub fn line(player: &Player, event: &Event, lang: Lang) -> LogLine {
     let writer = LineWriter { player, event, future_events: &[], lang };
     let mut description = writer.description();
@@ -109,7 +113,8 @@ pub fn icon(event: &Event) -> Option<Glyph> {
     }
 }
 
-/// Lists the IDs of the branches taken, without repeating a procedure's name: `PROPOSE-4 7a`.
+/// Lists the IDs of the branches taken. A repeated prefix is omitted: `PROPOSE-4` and `PROPOSE-7a` become
+/// `PROPOSE-4 7a`.
 pub fn branches(event: &Event) -> String {
     let (mut out, mut previous_procedure) = (String::new(), "");
     for branch in event.branches() {
@@ -125,6 +130,7 @@ pub fn branches(event: &Event) -> String {
     out
 }
 
+/// Builds the description and outcome text of one event.
 struct LineWriter<'a> {
     player: &'a Player,
     event: &'a Event,

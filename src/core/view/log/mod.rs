@@ -18,9 +18,10 @@ const MIN_QUIET_GAP: Span = Span::from_secs(1);
 pub enum LogRow {
     /// An event, by its zero-based index in the run.
     Event(u32),
+    /// A gap of this duration between two listed events.
     Quiet(Span),
-    /// A placeholder for the evicted events of a long run. Holds the index of the last event retained from that period
-    /// (see [`Event::is_kept`]). Seeking to that event restores the lines around it.
+    /// A placeholder for the old events that a long run has discarded. Holds the index of the last event retained from
+    /// that period (see [`Event::is_kept`]). Seeking to that event restores the lines around it.
     Earlier(u32),
 }
 
@@ -34,6 +35,7 @@ impl LogRow {
     }
 }
 
+/// The rows of the Log panel, built incrementally as a run produces events.
 #[derive(Clone, Debug, Default)]
 pub struct Log {
     rows: Vec<LogRow>,
@@ -41,6 +43,7 @@ pub struct Log {
     unfiltered_count: u32,
     /// The ID of the first available event. The log is rebuilt when this changes.
     first_event_id: u32,
+    /// The ID of the last event that `read` has processed.
     last_read_id: u32,
     last_line_time: Option<Time>,
     filter: Filter,
@@ -62,6 +65,7 @@ impl Log {
         &self.rows
     }
 
+    /// Returns the number of lines that match the filter.
     pub const fn lines(&self) -> u32 {
         self.line_count
     }
@@ -73,8 +77,8 @@ impl Log {
 
     /// Appends rows for the events added since the last call.
     ///
-    /// `events` must be consecutive, but its oldest entries may have been discarded. `marks` covers the whole run. If
-    /// any other events were discarded, create a new log instead.
+    /// `events` must be consecutive, but its oldest entries may have been discarded. If any other events were
+    /// discarded, create a new log instead. `kept_events` lists the events that are retained for the whole run.
     pub fn read(&mut self, events: &[Event], marks: &[Event]) {
         let Some(first_id) = events.first().map(|first_id| first_id.id.get()) else {
             return;
@@ -110,7 +114,7 @@ impl Log {
     /// Returns the number of rows that belong to the run's first `event_count` events.
     pub fn rows_upto(&self, event_count: u32) -> usize {
         let is_later = |row: &LogRow| matches!(row, LogRow::Event(index) if *index >= event_count);
-        // A gap row belongs to the event that ends the gap.
+        // Binary search. A gap row has no event index, so use the event row that follows it.
         let (mut low, mut high) = (0, self.rows.len());
         while low < high {
             let middle = (low + high) / 2;

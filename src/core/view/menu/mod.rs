@@ -27,9 +27,10 @@ const LATENCIES: [(Span, Span); 4] = [
     (Span::from_secs(1), Span::from_secs(2)),
 ];
 
+/// Message loss presets: 0%, 1%, 10% and 50%.
 const LOSS_RATES: [Share; 4] = [Share::NONE, Share(10_000), Share(100_000), Share(500_000)];
 
-/// Clock offset presets. 8 s is longer than a lease, and a jump of that size triggers the lease timeout.
+/// Clock offset presets. 8 s exceeds the lease duration, so a clock jump of that size triggers the lease timeout.
 const CLOCK_OFFSETS: [ClockOffset; 3] = [ClockOffset::from_ms(-8_000), ClockOffset::ZERO, ClockOffset::from_ms(8_000)];
 
 const COMMIT_COUNTS: [u32; 3] = [1, 100, 1_000];
@@ -39,6 +40,7 @@ pub struct Menu {
     pub name: String,
     pub icon: Option<Glyph>,
     pub title: Line,
+    /// In a message's menu, the description of the message's arrival.
     pub about: String,
     pub branches: String,
     pub groups: Vec<Group>,
@@ -48,6 +50,7 @@ pub struct Menu {
 pub struct Group {
     /// The group's heading, such as `Delay by`. Empty if the items need none.
     pub title: &'static str,
+    /// Whether the items are mutually exclusive, like radio buttons.
     pub choice: bool,
     pub items: Vec<Item>,
 }
@@ -56,11 +59,13 @@ pub struct Group {
 pub struct Item {
     pub words: String,
     pub does: Does,
+    /// Whether this item is the current value of its radio group.
     pub in_force: bool,
     /// The reason why the item is disabled. Empty if it is enabled.
     pub refused: String,
 }
 
+/// The effect of selecting a menu item.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Does {
     Act(Action),
@@ -93,6 +98,7 @@ struct MenuBuilder<'a> {
     lang: Lang,
 }
 
+/// Returns a monitor's context menu, or `None` if the monitor does not exist.
 pub fn monitor(player: &Player, id: MonId, lang: Lang) -> Option<Menu> {
     let builder = MenuBuilder { player, lang };
     let monitor = player.world().monitors().get(id.index())?;
@@ -114,6 +120,7 @@ pub fn monitor(player: &Player, id: MonId, lang: Lang) -> Option<Menu> {
     })
 }
 
+/// Returns the context menu for the link between two monitors.
 pub fn link(player: &Player, a: MonId, b: MonId, lang: Lang) -> Menu {
     let builder = MenuBuilder { player, lang };
     let (a, b) = (a.min(b), a.max(b));
@@ -142,6 +149,7 @@ pub fn message(player: &Player, id: u32, lang: Lang) -> Option<Menu> {
     })
 }
 
+/// Returns the context menu for a selection of several monitors.
 pub fn several(player: &Player, mons: &[MonId], lang: Lang) -> Menu {
     let builder = MenuBuilder { player, lang };
     let full_name = |id: &MonId| Phrase::Mon.with("mon", name(player, *id)).text(lang);
@@ -193,14 +201,15 @@ pub fn cut_off(player: &Player, side: &[MonId]) -> Option<Action> {
 }
 
 impl MenuBuilder<'_> {
-    /// Returns the What if item for the failure of one or two monitors.
+    /// Returns a group with the "What if" item, which explores the failure of `mons`. Only one or two monitors are
+    /// supported.
     fn what_if_group(&self, mons: &[MonId]) -> Option<Group> {
         let scenario = self.player.scenario();
         let is_live_member = |id: &MonId| {
             let spec = scenario.monitors.get(id.index());
             spec.is_some_and(|spec| spec.seat && spec.starts == Starts::Up)
         };
-        // A monitor that is down from the start cannot fail.
+        // Offer the item only for members that start out running, because no others can fail.
         let are_all_live = mons.iter().all(is_live_member);
         let phrase = match mons.len() {
             1 if are_all_live => Phrase::MenuWhatIf,
@@ -239,6 +248,7 @@ impl MenuBuilder<'_> {
         }
     }
 
+    /// Creates a radio group of `presets` with `current_value` selected, adding that value if it is not a preset.
     fn radio_group<T: Copy + PartialEq>(
         &self,
         current: T,
@@ -290,7 +300,7 @@ impl MenuBuilder<'_> {
         let map = self.player.world().newest_map();
         let is_disallowed = map.is_some_and(|map| map.rules.disallowed.contains(monitor.name));
         let eligibility_action = if is_disallowed { Action::Allow(monitor.id) } else { Action::Disallow(monitor.id) };
-        // Mirrors the checks in `Monitor::prepare_map`.
+        // Disable the item whenever `Monitor::prepare_map` would reject the command.
         let is_last_eligible = map.is_some_and(|map| map.rules.disallowed.len() + 1 >= map.len());
         let disabled_reason = if !self.player.scenario().edition.has_rules() {
             self.translate(Phrase::RefusedNoRules)
@@ -332,6 +342,7 @@ impl MenuBuilder<'_> {
         Group { title: self.translate(Phrase::MenuLinkTo), choice: false, items: others.map(link_item).collect() }
     }
 
+    /// Returns the items that cut or heal the link between two monitors.
     fn cut_group(&self, a: MonId, b: MonId) -> Group {
         let wire = self.player.world().wire();
         let is_cut = |from, to| wire.link(from, to).cut_by.is_some();

@@ -12,11 +12,13 @@ const MARGIN_PX: f32 = 4.0;
 
 type Point = (f32, f32);
 
-/// Returns the top left corner for a menu of `size` within `bounds`, near `anchor` on the link between `ends`.
+/// Returns the top left corner for a menu of `size`. The menu is placed within `bounds` and near `anchor`, where it
+/// covers the least of the link between `link_ends`.
 pub fn beside_link(bounds: Rect, size: Point, anchor: Point, gap: f32, ends: (Point, Point)) -> Point {
     let (width, height) = size;
     let x_candidates = [anchor.0 + gap, anchor.0 - gap - width, anchor.0 - width / 2.0];
     let y_candidates = [anchor.1 - height / 2.0, anchor.1 + gap, anchor.1 - gap - height];
+    // The smallest overlap so far, and the menu's top left corner for that overlap.
     let mut best = (f32::MAX, (0.0, 0.0));
     for x in x_candidates {
         for y in y_candidates {

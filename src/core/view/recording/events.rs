@@ -1,4 +1,4 @@
-//! The events in the logs, in order of time, each with its cause.
+//! Extracts a chronological list of elections and incidents from parsed logs, and links each event to its cause.
 
 use crate::diagnosis::events::describe;
 use crate::input::logs::{Election, Instant, Kind, Line, Reason, Run, Sure, When};
@@ -15,6 +15,7 @@ impl From<Sure> for Known {
     }
 }
 
+/// An event found in the logs, before its description is generated.
 #[derive(Clone, Copy, Debug)]
 struct Entry {
     at: Instant,
@@ -23,7 +24,7 @@ struct Entry {
     cause: Option<usize>,
 }
 
-/// The type of an entry, with its index into the run's elections or incidents.
+/// The kind of an event. Each variant holds an index into the elections or incidents of the parsed logs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum EntryKind {
     Call(usize),
@@ -43,6 +44,7 @@ const MAX_COMMAND_US: i64 = 5 * SECOND_US;
 /// The maximum number of log lines quoted for one event.
 const MAX_PROOF_LINES: usize = 20;
 
+/// Lists the election calls, victories and incidents in time order, and determines the cause of each.
 fn collect_entries(run: &Run) -> Vec<Entry> {
     let mut entries: Vec<Entry> = Vec::new();
     let mut push = |at, kind| entries.push(Entry { at, kind, cause: None });
@@ -143,6 +145,7 @@ const fn reason(reason: Reason) -> Phrase {
 pub(super) struct DescribedEvent {
     pub at: Instant,
     pub text: String,
+    /// Whether the event was logged or inferred.
     pub known: Known,
     /// The kind of incident, or `None` if the event is the start or result of an election.
     pub incident: Option<Kind>,
@@ -171,12 +174,14 @@ pub(super) fn describe_events(run: &Run, lang: Lang) -> Vec<DescribedEvent> {
     collect_entries(run).into_iter().map(describe_event).collect()
 }
 
+/// Returns a log line with its file name and line number, for display as evidence.
 pub(crate) fn quote_line(run: &Run, line_index: u32) -> Proof {
     let Line { file, number, text } = run.line(line_index);
     let file = run.files.get(file).map(|file| file.name.clone()).unwrap_or_default();
     Proof { file, number, text }
 }
 
+/// Returns an event's description, its certainty, and the indices of the log lines that support it.
 fn describe_entry(run: &Run, kind: EntryKind, lang: Lang) -> (String, Known, Vec<u32>) {
     let certainty = |is_logged: bool| if is_logged { Known::InLog } else { Known::Concluded };
     match kind {
@@ -185,7 +190,7 @@ fn describe_entry(run: &Run, kind: EntryKind, lang: Lang) -> (String, Known, Vec
             let text = Phrase::RecordedCalled.with("mons", run.names(&election.called_by));
             let text = text.with("reason", reason(election.reason)).text(lang);
             let line = election.lines.first().copied();
-            // The reason may be inferred even if the call itself is logged.
+            // Mark the event as inferred if its reason is inferred, even though the election call itself was logged.
             let known = if election.reason_is == Sure::Concluded { Known::Concluded } else { Known::InLog };
             (text, known, line.into_iter().collect())
         }

@@ -9,17 +9,19 @@ use crate::mon::rank::MONITORS_MAX;
 use crate::text::Lang;
 use crate::view::Known;
 
-/// The duration of the appended state. Status output has no timestamp, so that state directly follows the logs.
+/// How long the report's final state lasts in the recording. It directly follows the logs, because status output has no
+/// timestamp.
 const LATEST_STATE_DURATION_US: u64 = 1_000;
 
-/// Converts a name from the report for the cluster view. An unnamed monitor, such as `rank 2`, becomes `2`, which is
-/// displayed as `mon.2`, as in Ceph.
+/// Converts a monitor's name in the report to its name in the cluster view. A placeholder such as `rank 2` becomes `2`,
+/// which is displayed as `mon.2`, as in Ceph.
 pub(super) fn display_name(name: &str) -> String {
     parse_placeholder(name).map_or_else(|| name.to_owned(), |rank| rank.to_string())
 }
 
 impl Recording {
-    /// Combines the `timeline` of the logs with the report's final state, and marks the report's findings.
+    /// Builds the recording for a diagnosis: `log_recording`, followed by the report's final state, with a mark for
+    /// each finding.
     pub(crate) fn from_case(timeline: Option<Self>, report: &Report, evidence: &Evidence, lang: Lang) -> Option<Self> {
         let mut recording = match (timeline, Self::of_report(report, evidence)) {
             (Some(mut timeline), Some(latest)) if timeline.has_duration() => {
@@ -34,8 +36,8 @@ impl Recording {
         Some(recording)
     }
 
-    /// Changes the final state from down to unknown for monitors that the report finds absent or hung. The timeline
-    /// infers a stop from the end of a log, but a hung monitor stops logging too.
+    /// Changes the final state from down to unknown for monitors that the report finds absent or hung. The log analysis
+    /// assumes that a monitor stopped when its log ends, but a hung monitor stops logging too.
     fn retract_unconfirmed_stops(&mut self, report: &Report) {
         let uncertain_findings =
             report.findings.iter().filter(|finding| matches!(finding.kind, Cause::Absent | Cause::Hung));
@@ -65,12 +67,13 @@ impl Recording {
         self.latest = Some(Box::new(latest));
     }
 
-    /// The appended state, if `now` is after the logs.
+    /// Returns the final state from the diagnosis report, if `now` is past the end of the logs.
     pub(super) fn latest_at(&self, now: Time) -> Option<&Self> {
         self.latest.as_deref().filter(|_| self.latest_start_us() <= Some(now.0))
     }
 
-    /// The first instant after the logs, if a state was appended.
+    /// Returns the time at which the report's final state takes over from the logs, or `None` if there is no such
+    /// state.
     pub(super) fn latest_start_us(&self) -> Option<u64> {
         self.latest.as_ref().map(|_| self.end_us.saturating_sub(LATEST_STATE_DURATION_US) + 1)
     }
@@ -84,7 +87,7 @@ impl Recording {
     /// is no room to add it.
     fn find_or_add(&mut self, latest: &Self, id: usize) -> Option<u8> {
         let name = &latest.names[id];
-        // Logs identify some monitors only by rank.
+        // Fall back to matching by rank, because the logs identify some monitors only by their rank.
         let rank = latest.monitors[id].rank.filter(|_| self.has_status || latest.monitors[id].is_rank_known);
         let rank = rank.map(|rank| rank.to_string()).filter(|it| latest.id_of(it).is_none());
         if let Some(existing_id) = self.id_of(name).or_else(|| self.id_of(&rank?)) {
@@ -101,7 +104,7 @@ impl Recording {
         })
     }
 
-    /// Renumbers the monitors of a single-instant recording: monitor `i` becomes `ids[i]`, an index into `names`.
+    /// Renumbers the monitors of a single-instant recording: monitor `i` becomes `new_ids[i]`, an index into `names`.
     fn renumber(&mut self, ids: &[u8], names: &[String]) {
         let monitors = std::mem::replace(&mut self.monitors, vec![Monitor::default(); names.len()]);
         for (monitor, id) in monitors.into_iter().zip(ids) {

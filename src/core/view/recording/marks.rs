@@ -14,6 +14,7 @@ use crate::text::{Lang, Phrase, Strings};
 /// still active.
 const MAX_WARNING_INTERVAL_US: u64 = 10_000_000;
 
+/// A badge that shows a finding on a monitor, and the time ranges in which the badge is active.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct TimedMark {
     mark: FindingMark,
@@ -26,13 +27,14 @@ impl TimedMark {
     }
 }
 
+/// How long a finding's badge stays active on a monitor.
 #[derive(Clone, Copy)]
 enum MarkLifetime {
-    /// From the finding's first evidence on.
+    /// Active from the finding's first evidence to the end of the recording.
     Ongoing,
-    /// From the finding's evidence until the monitor is in quorum again.
+    /// Active from the finding's evidence until the monitor rejoins the quorum.
     UntilRejoined,
-    /// From the finding's first evidence to its last.
+    /// Active from the first to the last log line that supports the finding.
     WhileLogged,
 }
 
@@ -118,6 +120,7 @@ fn mark_symbol(finding: &Finding, peers: &[u8]) -> MarkSymbol {
 }
 
 impl Recording {
+    /// Adds a mark to each monitor that `finding` concerns.
     pub(super) fn add_marks(&mut self, finding: &Finding, lang: Lang) {
         let ids: Vec<u8> = finding.monitors.iter().filter_map(|name| self.id_of(name)).map(|id| id as u8).collect();
         for &monitor in &ids {
@@ -144,6 +147,7 @@ impl Recording {
         marks.any(|timed| matches!(timed.mark.symbol, MarkSymbol::Link(_)) && !timed.mark.is_possible)
     }
 
+    /// Returns the time ranges, in microseconds, during which `mark` is active.
     fn active_spans(&self, finding: &Finding, mark: &FindingMark) -> Vec<Range<u64>> {
         let logs_end_us = self.latest_start_us().unwrap_or(self.end_us);
         let evidence_range =
@@ -174,8 +178,8 @@ impl Recording {
         vec![span]
     }
 
-    /// Returns the time after which the timeline no longer contradicts a finding. The finding's evidence may include
-    /// earlier occurrences from which the monitor recovered.
+    /// Returns the end of the monitor's or link's last healthy period, or 0 if none applies. The mark must not start
+    /// earlier, even if the finding's evidence includes older occurrences.
     fn last_recovery_us(&self, finding: &Finding, mark: &FindingMark) -> u64 {
         if let MarkSymbol::Link(peer) = mark.symbol {
             let last_shared_quorum = self

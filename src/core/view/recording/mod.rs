@@ -1,7 +1,7 @@
 //! The observed history of a real cluster, as plain data. The worker builds it from logs or status output, and the page
 //! plays it with a [`Replay`].
 //!
-//! Times are microseconds from the start of the recording. Monitors are indices into its names.
+//! Times are microseconds from the start of the recording. A monitor is identified by its index in `Recording::names`.
 
 pub(crate) mod events;
 mod latest;
@@ -41,16 +41,15 @@ pub struct Recording {
     votes: Vec<(u64, u8, u8)>,
     /// The start and end of each period with map updates blocked. The last outage may have no end.
     outages: Vec<(u64, Option<u64>)>,
-    /// The changes in connectivity: each has a time, and all pairs of monitors that cannot reach each other from then
-    /// on.
+    /// The connectivity changes, as `(time, pairs of monitors that cannot reach each other from then on)`.
     cuts: Vec<(u64, Vec<(u8, u8)>)>,
-    /// Monitors out of quorum that are known to reach each other.
+    /// Groups of out-of-quorum monitors that are known to be able to reach each other.
     groups: Vec<Vec<u8>>,
     events: Vec<Event>,
     /// The final state from the diagnosis report, shown after the logs end. It uses the same monitor ids as this
     /// recording.
     latest: Option<Box<Self>>,
-    /// Whether `latest` takes status output into account.
+    /// Whether the evidence for the final state (`latest`) includes status output, rather than only logs.
     has_status: bool,
     marks: Vec<marks::TimedMark>,
     /// The `monscope lab` run behind this recording, which adds each monitor's own epoch, vote and leader. Not
@@ -59,14 +58,16 @@ pub struct Recording {
     real: Option<RealRun>,
 }
 
+/// The kind of input that a recording was built from.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 enum Origin {
     #[default]
     Logs,
-    /// A report, which describes one instant.
+    /// A diagnosis report, which describes the cluster at a single instant.
     Status(Quorum),
 }
 
+/// Whether the cluster has a quorum, according to a diagnosis report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 enum Quorum {
     Present,
@@ -75,11 +76,13 @@ enum Quorum {
     Unknown,
 }
 
+/// The observed history of one monitor.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 struct Monitor {
     /// The monitor's rank, or `None` if it is not in the monmap.
     rank: Option<u8>,
-    /// Whether `rank` is the real rank. If not, it is only a position on the ring, and must not be shown.
+    /// Whether `rank` is the real rank. If not, the value only positions the monitor in the cluster view, and must not
+    /// be shown.
     is_rank_known: bool,
     /// The epoch from the monitor's own status output.
     epoch: Option<u32>,
@@ -87,14 +90,17 @@ struct Monitor {
     periods: Vec<Period>,
     /// The times at which the monitor left with `quorum exit` (`true`) or took part again (`false`).
     exits: Vec<(u64, bool)>,
+    /// The times at which the monitor's process started.
     starts: Vec<u64>,
     /// The times at which the monitor stopped or went silent.
     stops: Vec<u64>,
 }
 
+/// A period that a monitor spent in one state: `(start in microseconds, state, certainty)`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Period(u64, Status, Known);
 
+/// A monitor's state, as far as the evidence shows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 enum Status {
     Leader,
@@ -141,6 +147,7 @@ struct Election {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Event {
     at: u64,
+    /// Whether the event was logged or inferred.
     known: Known,
     text: String,
     /// The kind of incident. `None` for the call and the result of an election.
@@ -148,10 +155,11 @@ struct Event {
     monitors: Vec<u8>,
     /// The index of the event that caused this one.
     cause: Option<usize>,
+    /// The log lines quoted as evidence.
     lines: Vec<Proof>,
 }
 
-/// The items that start at or before `now`.
+/// Returns the items that start at or before `now`. `items` must be sorted by start time.
 fn started_by<T>(items: &[T], now: Time, start: impl Fn(&T) -> u64) -> &[T] {
     &items[..items.partition_point(|item| start(item) <= now.0)]
 }
@@ -234,12 +242,13 @@ impl Recording {
     }
 }
 
-/// Replaces the name after each `mon.`. Longer names must come first in `pairs`.
+/// Replaces each `mon.NAME` in `text`, using the `(old, new)` pairs in `renames`. Longer names must come first, because
+/// names are matched by prefix.
 fn replace_mon_names(text: &str, pairs: &[(&String, &String)]) -> String {
     let (mut renamed, mut rest) = (String::new(), text);
     while let Some((before, after)) = rest.split_once("mon.") {
         let pair = pairs.iter().find(|(old, _)| after.starts_with(old.as_str()));
-        // A monitor that has left the monmap has no new name.
+        // Replace an unlisted name with `?`. This happens for monitors that have left the monmap.
         let unlisted_name_len = || after.find(|c: char| !c.is_ascii_graphic()).unwrap_or(after.len());
         let (old_name_len, new_name) =
             pair.map_or_else(|| (unlisted_name_len(), "?"), |(old, new_name)| (old.len(), new_name.as_str()));

@@ -65,11 +65,13 @@ impl Recording {
                 .collect(),
             ..Self::default()
         };
-        // By default, date an incident at the end of its possible time range, by which it has certainly happened.
+        // The logs give only a time range for an incident. By default, use the end of that range, when the incident has
+        // certainly happened.
         let incidents = run.incidents().map(|(kind, mons, when)| {
             let at = match kind {
                 Kind::Restart => when.from,
-                // A monitor is reachable again by the start of the election that it joins.
+                // Date a monitor's return at the start of the election that it joins, because it must be reachable by
+                // then.
                 Kind::Back => {
                     let earlier = &run.elections[..run.elections.partition_point(|election| election.at <= when.to)];
                     earlier.last().map(|election| election.at).filter(|at| *at > when.from).unwrap_or(when.to)
@@ -89,6 +91,7 @@ impl Recording {
         recording
     }
 
+    /// Records an incident if it is a start, a stop, a `quorum exit` or a `quorum enter`.
     fn add_process_change(&mut self, at: u64, kind: Kind, ids: &[u8]) {
         for id in ids {
             let monitor = &mut self.monitors[usize::from(*id)];
@@ -110,6 +113,7 @@ impl Recording {
         }
     }
 
+    /// Updates the list of broken links if an incident breaks or restores connectivity.
     fn add_network_change(&mut self, at: u64, kind: Kind, ids: &[u8]) {
         let previous_cuts = self.cuts.last().map_or(&[][..], |(_, cuts)| cuts);
         let mut cuts = previous_cuts.to_vec();
@@ -131,8 +135,8 @@ impl Recording {
 }
 
 impl Monitor {
-    /// Extends a leader or peon role seen before the first election back to the start, because a change of role would
-    /// have been logged.
+    /// If the monitor is seen as leader or peon before the first election, assumes that it had that role from the
+    /// start, because a change of role would have been logged.
     fn extend_first_role(&mut self, first_election_us: u64) {
         if let [Period(start, Status::Unknown, _), Period(from, Status::Leader | Status::Peon, _), ..] =
             self.periods[..]
@@ -157,7 +161,7 @@ fn build_period(start_us: u64, stretch: &Stretch) -> Period {
     Period(start_us, status, stretch.is.into())
 }
 
-/// The indices into [`Run::monitors`] of the displayed monitors, in rank order.
+/// Maps a recording's monitor IDs, which are in rank order, to indices into [`Run::monitors`].
 struct Members(Vec<usize>);
 
 impl Members {

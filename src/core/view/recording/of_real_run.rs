@@ -51,7 +51,7 @@ const fn status_from_state(state: State) -> Status {
     }
 }
 
-/// Adds the logged epochs, votes, leaders and cuts to a scene that has only the monitors' states.
+/// Adds the logged epochs, votes, leaders and broken links to a scene that has only the monitors' states.
 pub(super) fn add_details(scene: &mut Scene, state: &RealState) {
     let ranks = scene.monitors.iter().map(|mon| mon.rank.or(state.ever_in_quorum.get(&mon.id).map(|id| Rank(id.0))));
     let ranks: Vec<Option<Rank>> = ranks.collect();
@@ -63,7 +63,7 @@ pub(super) fn add_details(scene: &mut Scene, state: &RealState) {
         mon.epoch = Some(logged.epoch).filter(|epoch| *epoch > 0);
         mon.leader = leader.and_then(rank_of);
         mon.quorum = leader.iter().flat_map(|leader| state.quorum_of(*leader)).copied().filter_map(rank_of).collect();
-        // An even epoch means that the monitor has not joined the new election yet.
+        // Require an odd epoch, because a monitor with an even epoch has not joined the new election yet.
         let is_voting = logged.state == State::Electing && !logged.has_exited_quorum && !logged.epoch.is_multiple_of(2);
         mon.electing_me = is_voting && logged.leader == Some(mon.id);
         mon.leader_acked = logged.leader.filter(|_| is_voting && !mon.electing_me).and_then(rank_of);

@@ -1,4 +1,4 @@
-//! Builds a recording of one instant from a report.
+//! Builds a recording that shows a single instant: the cluster state in a diagnosis report.
 
 use super::latest::display_name;
 use super::{Election, Monitor, Origin, Period, Quorum, Recording, Status};
@@ -10,7 +10,7 @@ use crate::mon::rank::MONITORS_MAX;
 use crate::view::Known;
 
 impl Recording {
-    /// The state of the cluster that `report` describes. Returns `None` if the evidence names no monitor.
+    /// Builds a recording of the state that `report` describes. Returns `None` if the evidence names no monitor.
     pub fn of_report(report: &Report, evidence: &Evidence) -> Option<Self> {
         let mut observed = observed::monitors(evidence, &report.findings);
         observed.truncate(MONITORS_MAX);
@@ -20,8 +20,8 @@ impl Recording {
         let is_member = |monitor: &ObservedMonitor| report.quorum.members.contains(&monitor.name);
         let winner = ids_where(&|monitor| is_member(monitor) && monitor.state == Some(State::Leader)).first().copied();
         let election = Election { winner, quorum: ids_where(&is_member), ..Election::default() };
-        // Show a reachable group only if exactly one monitor answered. Otherwise the evidence does not say which
-        // monitor reached which.
+        // Show which monitors can reach each other only if the status output comes from exactly one monitor. Otherwise
+        // the evidence does not say which monitor reached which.
         let mut responders = observed.iter().filter(|monitor| monitor.has_answered);
         let sole_responder = responders.next().filter(|_| responders.next().is_none());
         let reached_ids =

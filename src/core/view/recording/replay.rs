@@ -1,4 +1,4 @@
-//! Plays a recording.
+//! Playback of a recording of a real cluster: playing, seeking and stepping.
 
 use std::rc::Rc;
 
@@ -12,18 +12,21 @@ use crate::view::timeline::{Facts, Landmark, Notes, Scale};
 use crate::view::wording::{Lang, Phrase};
 use crate::view::{Direction, Provenance, Scene, Source, Stride, Told, Verdict};
 
-/// The playback rate at speed 1, in pixels of the timeline's compressed scale. A short outage then plays in real time,
-/// and a quiet hour takes four seconds.
+/// How fast the playhead moves at 1× speed. The timeline compresses quiet periods, so a short outage plays in real
+/// time, while a quiet hour takes four seconds.
 const PIXELS_PER_SECOND: f64 = 40.0;
 
 /// A recording and its playback position.
 #[derive(Clone, Debug)]
 pub struct Replay {
     recording: Rc<Recording>,
+    /// The data from which the timeline is drawn.
     facts: Facts,
+    /// The sorted times at which the scene or the log changes.
     change_times_us: Vec<u64>,
     now: Time,
-    /// `now` on the compressed scale. A float preserves the fractions that a slow speed adds each frame.
+    /// The x coordinate of `now` on the timeline, in subpixels. Stored as a float so that slow playback is not rounded
+    /// down to no movement.
     position: f64,
 }
 
@@ -54,7 +57,8 @@ impl Recording {
     /// The time of the next or previous event.
     pub(crate) fn adjacent_event_time(&self, now: Time, direction: Direction, only_elections: bool) -> Option<Time> {
         let events = self.events.iter().filter(|event| !only_elections || event.incident.is_none());
-        // Chaining keeps the times sorted, because a recording never has both `events` and a lab run.
+        // The chained times below stay sorted, because a recording has either log events or `monscope lab` events,
+        // never both.
         let lab_events = self.real.iter().flat_map(|lab_events| &lab_events.events);
         let lab_times = lab_events.filter(|(.., event)| !matches!(event, RealEvent::Role { .. })).map(|(at, ..)| at.0);
         adjacent_time(events.map(|event| event.at).chain(lab_times), now, direction)

@@ -1,4 +1,4 @@
-//! The state of a recorded cluster at an instant, and over time.
+//! Converts a recording into scenes for the cluster view and data for the timeline.
 
 use std::num::NonZeroU32;
 
@@ -11,15 +11,17 @@ use crate::view::timeline::facts::Step;
 use crate::view::timeline::{Annotations, Facts, Folding, LaneAnnotations};
 use crate::view::{Known, MonScene, Provenance, Scene};
 
-/// The nominal duration of an election. The compressed timeline gives it the width of one simulated message.
+/// The assumed duration of a real election. The timeline draws this duration as wide as one message's latency in a
+/// simulation.
 const TYPICAL_ELECTION_TIME: Span = Span::from_secs(2);
 
 impl Monitor {
+    /// Returns the monitor's state at `now`, and whether that state was logged or inferred.
     pub(super) fn status(&self, now: Time) -> (Status, Known) {
         let period = started_by(&self.periods, now, |period| period.0).last();
         let (status, known) = period.map_or((Status::Unknown, Known::Unknown), |period| (period.1, period.2));
         match status {
-            // After `quorum exit`, a monitor stays in the electing state.
+            // Infer the electing state, in which a monitor stays after `quorum exit`.
             Status::Outside | Status::Unknown if self.has_exited(now) => (Status::Electing, Known::Concluded),
             _ => (status, known),
         }
@@ -71,6 +73,7 @@ impl Recording {
         }
     }
 
+    /// Returns how certain each monitor's displayed state and rank are at `now`.
     pub fn provenance(&self, now: Time) -> Vec<Provenance> {
         if let Some(latest) = self.latest_at(now) {
             return latest.provenance(now);
@@ -91,7 +94,7 @@ impl Recording {
         started_by(&self.elections, now, |election| election.at).iter().rfind(is_won)
     }
 
-    /// Each monitor's last logged vote in the current election.
+    /// Returns the candidate that each monitor last voted for in the current election, indexed by voter ID.
     fn votes_at(&self, now: Time) -> Vec<Option<usize>> {
         let mut votes = vec![None; self.monitors.len()];
         let election_start_us =
@@ -115,7 +118,7 @@ impl Recording {
         let is_electing = state == Some(State::Electing) && participating;
         let acked_candidate = votes[id].filter(|_| is_electing);
         let voters: Vec<usize> = (0..votes.len()).filter(|voter| *voter == id || votes[*voter] == Some(id)).collect();
-        // Only a logged vote from a peer shows that a monitor is a candidate.
+        // Treat a monitor as a candidate only if a peer's vote for it was logged.
         let is_candidate = is_electing && acked_candidate.is_none() && voters.len() > 1;
         let election = election
             .filter(|election| in_quorum && (election.quorum.is_empty() || election.quorum.contains(&(id as u8))));
@@ -144,6 +147,7 @@ impl Recording {
         }
     }
 
+    /// Builds the data from which the timeline is drawn.
     pub(crate) fn facts(&self) -> Facts {
         let mut facts = Facts::new(self.names.clone(), Folding::new(TYPICAL_ELECTION_TIME, TYPICAL_ELECTION_TIME));
         for (id, monitor) in (0..).zip(&self.monitors) {

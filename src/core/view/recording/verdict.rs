@@ -78,8 +78,8 @@ impl Recording {
     }
 }
 
-/// Returns the headline for an election in progress or a double victory, worded as in a simulation. Requires each
-/// monitor's own epoch, which lab runs provide.
+/// Returns the headline for an election in progress, or for two leaders in the same epoch. Requires each monitor's own
+/// epoch, which only `monscope lab` runs provide.
 fn election_headline(scene: &Scene, lang: Lang) -> Option<Line> {
     let leaders_in_epoch =
         |epoch| scene.monitors.iter().filter(move |mon| mon.state == Some(State::Leader) && mon.epoch == Some(epoch));

@@ -12,6 +12,7 @@ use crate::view::wording::{Line, Role, thousandths};
 /// The maximum number of monitors to list by name. Above this limit, only their count is shown.
 const MAX_NAMES: usize = 5;
 
+/// Formats the text of one sequence diagram in one language.
 #[derive(Clone, Copy)]
 pub(super) struct Labels<'a> {
     pub sequence: &'a Sequence,
@@ -58,6 +59,7 @@ impl<'a> Labels<'a> {
         if message.is_merged() { format!("{} × {text}", message.transfers.len()) } else { text }
     }
 
+    /// Returns the label of an idle period: its duration and the event that ends it.
     pub fn gap_label(self, span: Span, end: &GapEnd) -> Line {
         let text = match end {
             GapEnd::Timer { monitor, timer, missing_voters } => {

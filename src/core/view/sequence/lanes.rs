@@ -1,4 +1,5 @@
-//! Assigns monitors to lifelines. Where there is too little room, monitors with the same role share one.
+//! Assigns monitors to lifelines, the vertical lines of a sequence diagram. In a narrow diagram, monitors with the same
+//! role share a lifeline.
 
 use super::rows::{Content, Monitors, Sequence};
 use crate::mon::{Kind, MonId, State};
@@ -9,6 +10,7 @@ const MAX_SPACING: f32 = 180.0;
 /// The number of shared lifelines: one each for voters, monitors that are down, and the rest.
 const SHARED_LANES: usize = 3;
 
+/// Which monitors a lifeline represents: a single monitor, or all monitors in a category.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum LaneRole {
     Dedicated(MonId),
@@ -17,6 +19,7 @@ pub(super) enum LaneRole {
     Other,
 }
 
+/// One lifeline and the monitors that it represents.
 #[derive(Debug)]
 pub(super) struct Lane {
     pub role: LaneRole,
@@ -29,7 +32,7 @@ impl Lane {
         self.members.first().copied().filter(|_| self.members.len() == 1)
     }
 
-    /// The state of the members, if they all have the same one.
+    /// Returns the state that all members share, or `None` if their states differ. `states` is indexed by monitor ID.
     pub fn state(&self, states: &[State]) -> Option<State> {
         let mut member_states = self.members.iter().map(|member| states.get(member.index()).copied());
         let first = member_states.next()?;
@@ -95,7 +98,7 @@ impl Lanes {
     }
 }
 
-/// The leading candidates, the latest first, and the monitors that acked them.
+/// Returns the leading candidates (most recent first) and the monitors that voted for them.
 fn candidates_and_voters(sequence: &Sequence) -> (Vec<MonId>, Monitors) {
     let (mut candidates, mut voters) = (Vec::new(), Monitors::new());
     for row in sequence.rows.iter().rev() {

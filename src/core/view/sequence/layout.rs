@@ -1,4 +1,4 @@
-//! Arranges a diagram for a width: the heading, the epoch bands, the lifelines, the rows and the legend.
+//! Lays out a sequence diagram at a given width: the header, epoch backgrounds, lifelines, rows and legend.
 
 use std::collections::BTreeSet;
 
@@ -38,11 +38,11 @@ pub struct SequenceOptions {
     pub lang: Lang,
     /// Whether to make every row tall enough to tap.
     pub is_touch: bool,
-    /// The events of the expanded rows. `None` for an image, in which rows cannot be expanded.
+    /// The event IDs that identify the expanded rows. `None` for an exported image, in which rows cannot be expanded.
     pub expanded: Option<BTreeSet<u32>>,
 }
 
-/// The area of a row, or of one message in an expanded row.
+/// The clickable area of a row, or of one message in an expanded row.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SequenceArea {
     /// The index of the row.
@@ -55,11 +55,11 @@ pub struct SequenceArea {
     pub description: String,
 }
 
-/// A diagram as a display list.
+/// A sequence diagram, laid out as shapes that are ready to draw.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SequenceLayout {
     pub size: (f32, f32),
-    /// The names of the monitors, which the page keeps in view.
+    /// The shapes that label the lifelines. They are separate from `body` so that they stay visible while it scrolls.
     pub header: Vec<Shape>,
     pub header_height: f32,
     pub body: Vec<Shape>,
@@ -113,6 +113,7 @@ impl SequenceLayout {
     }
 }
 
+/// Accumulates the shapes of a diagram as its rows are drawn from top to bottom.
 struct Canvas<'a> {
     labels: Labels<'a>,
     lanes: &'a Lanes,
@@ -146,7 +147,8 @@ impl Canvas<'_> {
         }
     }
 
-    /// The left edge and width of a box that covers `extent`, is at least `width` wide, and fits between the margins.
+    /// Returns the left edge and width of a box that covers `x_range`, is at least `width` wide, and fits between the
+    /// margins.
     fn fit_box(&self, extent: (f32, f32), width: f32) -> (f32, f32) {
         let width = width.max(extent.1 - extent.0 + 40.0).min(self.right - self.left);
         (((extent.0 + extent.1 - width) / 2.0).min(self.right - width).max(self.left), width)
@@ -164,7 +166,8 @@ impl Canvas<'_> {
                 _ => self.labels.count(Strings::SequenceOthers, lane.members.len()),
             };
             let max_width = (self.lanes.spacing - 4.0).min(2.0 * (self.width - lane.x));
-            // If the name does not fit, drop the `mon.` prefix or the role first.
+            // If the full name does not fit, fall back to the name without `mon.`, or to the member count for a shared
+            // lifeline.
             let short_name = lane
                 .sole_member()
                 .map_or_else(|| lane.members.len().to_string(), |mon| self.labels.short_name(mon).into());
@@ -346,7 +349,8 @@ impl Canvas<'_> {
         y
     }
 
-    /// Draws centered text in a rounded box over the lifelines of `monitors`, or over all of them.
+    /// Draws text in a rounded box across the lifelines of `monitors` (all lifelines if empty). Returns the y
+    /// coordinate of its center.
     fn draw_pill(&mut self, text: &str, monitors: &Monitors, pens: &[Pen], text_color: &'static str) -> f32 {
         let lane_monitors = || self.lanes.all.iter().map(|lane| lane.members[0]);
         let extent = if monitors.is_empty() {
@@ -355,7 +359,7 @@ impl Canvas<'_> {
             self.lanes.extent(monitors.iter().copied())
         };
         let (left, width) = self.fit_box(extent, self.measure(text, true) + 24.0);
-        // Divide by the width factor of bold text, because `wrap` measures this line at regular weight.
+        // Reduce the available width, because `wrap_text` measures regular text and bold text is about 10% wider.
         let lines = self.wrap(&Line::plain(text), (width - 16.0) / 1.1);
         let (top, height) = (self.y + 5.0, 10.0 + LINE_HEIGHT * lines.len() as f32);
         self.shapes
@@ -381,7 +385,7 @@ impl Canvas<'_> {
         self.draw_pill(&text, members, &[Pen::fill("bg"), Pen::fill("leader").opacity(0.2)], "leader-ink")
     }
 
-    /// Draws a pause as a band with jagged edges that interrupts the lifelines.
+    /// Draws an idle period as a band with jagged edges that interrupts the lifelines.
     fn draw_gap(&mut self, text: &Line) -> f32 {
         let width = self.right - self.left;
         let lines = self.wrap(text, width - 12.0);
@@ -468,7 +472,8 @@ impl Canvas<'_> {
     }
 }
 
-/// The edge, fill and text color of a state. `None` is for monitors in different states.
+/// Returns the outline, fill and text colors for a state. Pass `None` for a lifeline whose monitors are in different
+/// states.
 const fn state_colors(state: Option<State>) -> [&'static str; 3] {
     match state {
         Some(State::Leader) => ["leader", "leader", "on-leader"],
