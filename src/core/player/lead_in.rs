@@ -1,17 +1,17 @@
-//! Chooses a story's starting time so as to skip the election at startup.
+//! Chooses where playback of a story (a scenario with notes) starts, so that it skips the election at startup.
 
 use super::Player;
 use super::phases::{PhaseKind, Phases};
 use crate::mon::{Span, Time};
 use crate::scenario::Scenario;
 
-/// How long the settled cluster plays before the story begins.
+/// How long playback shows the healthy cluster before the story's first note or action.
 const LEAD_IN_DURATION: Span = Span::from_secs(2);
 
-/// How long the cluster must be steady before the page no longer shows the startup election.
+/// How long the page keeps showing the startup election after the first quorum has formed.
 pub(crate) const SETTLE_TIME: Span = Span::from_secs(2);
 
-/// A short period of playback on a settled cluster, which ends at the first step of a story.
+/// A short period that shows the healthy cluster before a story's first note.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LeadIn {
     pub start: Time,

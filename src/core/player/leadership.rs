@@ -6,28 +6,31 @@ use crate::mon::{MonId, Span, Time, Timer};
 use crate::scenario::Scripted;
 use crate::sim::{EventId, EventKind, Trace, World};
 
-/// A period with one serving leader, or with none, that starts at `at`.
+/// A period during which one leader is serving, or none is. It lasts from `at` until the next period starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reign {
     pub at: Time,
     /// The serving leader, or `None` if map updates are blocked.
     pub leader: Option<MonId>,
+    /// The id of the last event of the step that started this period.
     event: u32,
+    /// The total time for which map updates were blocked before this period.
     prior_blocked_time: Span,
     /// The script index of the action that caused this change, if any.
     action_index: Option<u32>,
 }
 
-/// The maximum number of changes kept, enough for days of flapping. At the limit, the oldest quarter is evicted.
+/// The maximum number of periods kept, enough for days of flapping. At the limit, the oldest quarter is discarded.
 const MAX_PERIODS: usize = 1 << 15;
 
-/// The maximum number of causal links to follow. More distant causes are not useful explanations.
+/// The maximum number of steps from an event back to its cause. An action that is further back is not a useful
+/// explanation.
 const MAX_CAUSE_DEPTH: usize = 200;
 
 #[derive(Clone, Debug)]
 pub(super) struct LeaderHistory {
     pub(super) periods: Vec<Reign>,
-    /// The latest event processed. Replayed events up to this one are ignored.
+    /// The id of the latest event processed. Used to skip events that are replayed after a backward seek.
     last_event: u32,
 }
 
@@ -62,6 +65,7 @@ impl LeaderHistory {
         }
     }
 
+    /// Returns the total time for which map updates were blocked before `at`.
     fn unwritable_before(&self, at: Time) -> Span {
         let current_period =
             self.periods.partition_point(|period| period.at <= at).checked_sub(1).map(|last| &self.periods[last]);
@@ -84,9 +88,9 @@ fn find_causing_action(event: EventId, trace: &Trace) -> Option<u32> {
     for _ in 0..MAX_CAUSE_DEPTH {
         let cause = match (event.kind, event.timer) {
             (EventKind::User, _) => return Some(event.index),
-            // Follow the cause of the loss, not the cause of the send.
+            // For a dropped message, follow the event that caused the drop rather than the one that sent the message.
             (EventKind::Drop, _) => event.missing,
-            // Periodic timers fire regardless of earlier actions.
+            // Stop at a periodic timer, because it fires regardless of any action.
             (EventKind::Timer, Some(Timer::LeaseRenew | Timer::Ping)) => None,
             _ => event.missing.or(event.cause),
         };
@@ -97,7 +101,7 @@ fn find_causing_action(event: EventId, trace: &Trace) -> Option<u32> {
 
 #[doc(hidden)]
 impl Player {
-    /// Returns the action that caused the current outage, if any, and the time with map updates blocked since that
+    /// Returns the action that caused the current outage, if any, and how long map updates have been blocked since that
     /// action.
     pub fn unwritable_because(&self) -> Option<(&Scripted, Span)> {
         let started_count =

@@ -10,7 +10,8 @@ use crate::sim::EventId;
 
 #[doc(hidden)]
 impl Player {
-    /// Returns the current time and, if more events are due at that time, the number of events so far.
+    /// Returns the playback position as a time and an event count. The count is `Some` only if the time alone is
+    /// ambiguous, because more events are due at the same instant.
     pub fn moment(&self) -> (Time, Option<u32>) {
         let has_more_due = self.next_at().is_some_and(|next| next <= self.now());
         (self.now(), has_more_due.then(|| self.world.last_event()))
@@ -35,7 +36,8 @@ impl Player {
         }
     }
 
-    /// Returns the matching built-in scenario, ignoring the seed and overlays, or `None` if the user has acted.
+    /// Returns the built-in scenario that this run plays, ignoring differences in the seed and overlays. Returns `None`
+    /// if there is none, or if the user has applied an action.
     pub fn built_in(&self) -> Option<&'static Entry> {
         let is_match = |entry: &&Entry| {
             let Scenario { seed, overlays, .. } = self.scenario;

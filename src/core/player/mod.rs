@@ -56,6 +56,7 @@ const LAST_NOTE_DURATION: crate::mon::Span = crate::mon::Span(30_000_000);
 #[derive(Clone, Debug)]
 pub struct Player {
     scenario: Scenario,
+    /// The run's actions, and how many of them have been applied.
     timeline: Timeline,
     world: World,
     trace: Trace,
@@ -63,10 +64,12 @@ pub struct Player {
     leader_history: LeaderHistory,
     stops: StopConditions,
     abandoned_run: Option<AbandonedRun>,
-    /// The latest time reached before seeking backward.
+    /// The furthest time that playback had reached before any backward seek.
     furthest_time: Time,
     score: Score,
+    /// A change counter; see [`Self::version`].
     version: u64,
+    /// The number of times that already-played events were discarded.
     fork_count: u32,
 }
 
@@ -157,6 +160,7 @@ impl Player {
         self.scenario.overlays = overlays;
     }
 
+    /// Returns the scenario's note for the current time, if any.
     pub fn note(&self) -> Option<&Note> {
         let notes = &self.scenario.notes;
         let note_index = notes.iter().rposition(|note| note.at <= self.now())?;
@@ -179,8 +183,8 @@ impl Player {
         self.timeline.applied_count
     }
 
-    /// Returns the retained events up to the current position, without gaps. A long run keeps only the latest ones,
-    /// which cover at least an hour of repeated elections among five monitors.
+    /// Returns the events in memory up to the current position, without gaps. A long run discards its oldest events,
+    /// but keeps enough for at least an hour of repeated elections among five monitors.
     pub fn events(&self) -> &[Event] {
         self.trace.between(0, self.world.last_event())
     }
@@ -205,6 +209,7 @@ impl Player {
         self.trace.get(id)
     }
 
+    /// Returns the furthest time that has been played.
     pub fn known_until(&self) -> Time {
         self.now().max(self.furthest_time)
     }
@@ -228,7 +233,7 @@ impl Player {
         (event.kind == EventKind::User).then(|| self.timeline.entries.get(event.index as usize))?
     }
 
-    /// Returns the last action other than a boot, and the time with map updates blocked since then.
+    /// Returns the last action other than a boot, and how long map updates have been blocked since that action.
     pub fn last_deed(&self) -> Option<(&Scripted, crate::mon::Span)> {
         let (index, blocked_time) = self.world.last_deed()?;
         Some((self.timeline.entries.get(index as usize)?, blocked_time))
@@ -297,11 +302,12 @@ impl Player {
         if scripted.by == By::User {
             self.score.void_from(at);
         }
-        // Actions are validated before they enter the script, so this cannot fail.
+        // Ignore the error, because every action is validated before it enters the script.
         self.world.act(&scripted.action, index, &mut self.trace).ok()
     }
 
-    /// Advances the time to `until`, or to an earlier open question. No event may be due before then.
+    /// Advances the clock to `until` without running events, so the caller must ensure that none is due. Stops early at
+    /// an unanswered question.
     fn idle_until(&mut self, until: Time) {
         let until = self.stops.question_at.map_or(until, |question_at| until.min(question_at));
         if until > self.world.now() {
@@ -333,7 +339,7 @@ impl Player {
             self.go_on();
         }
         self.idle_until(at);
-        // The action is now pending, so forking removes it.
+        // The run is now just before the action, so discarding everything after this position removes the action.
         self.fork();
         self.finish_seek();
         true
@@ -371,7 +377,7 @@ impl Player {
         lookahead
     }
 
-    /// Returns a player that resumes from the latest keyframe before `event`, with tracing enabled.
+    /// Returns a player that resumes from the latest keyframe before `event_id`, with tracing enabled.
     pub(crate) fn replay_before(&self, event: u32) -> Self {
         self.replay(self.history.latest_matching(|frame| frame.world.last_event() < event), Trace::default())
     }

@@ -1,14 +1,17 @@
-//! Restarts a run with different settings, keeping its story if that is still accurate.
+//! Restarts a run with different settings. The scenario's story (its notes and questions) is kept if it is still
+//! accurate.
 
 use super::{Met, Player};
 use crate::scenario::settings::{Left, Settings};
 use crate::scenario::{Action, By, Scenario, Scripted};
 
-/// The maximum events simulated to validate a story. The longest built-in scenario needs a tenth of this.
+/// The maximum number of events to simulate when checking a story's expectations. The longest built-in scenario needs a
+/// tenth of this.
 const MAX_VALIDATION_EVENTS: u32 = 200_000;
 
 #[doc(hidden)]
 impl Player {
+    /// Returns the number of actions that the user has applied.
     pub fn by_hand(&self) -> usize {
         self.script().iter().filter(is_user_action).count()
     }
@@ -27,7 +30,8 @@ impl Player {
     pub fn begun_anew(&self, keep_user_actions: bool) -> Scenario {
         let is_user_boot = |entry: &&Scripted| is_user_action(entry) && matches!(entry.action, Action::Boot(_));
         if keep_user_actions && self.script().iter().any(|entry| is_user_boot(&entry)) {
-            // A `boot` action disables the implicit boot of all monitors, so write out the full script.
+            // Return the full script, including the initial boot. That boot is implicit only in a script with no `boot`
+            // action, so adding the user's `boot` alone would suppress it.
             return self.document();
         }
         let mut scenario = self.scenario.clone();

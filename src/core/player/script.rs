@@ -36,7 +36,7 @@ impl Timeline {
         self.applied_count - 1
     }
 
-    /// Replaces entries that have not been applied yet.
+    /// Removes `old_entries` from the entries that have not been applied yet, and adds `new_entries` in time order.
     pub(super) fn replace_pending(&mut self, old_entries: &[Scripted], new_entries: Vec<Scripted>) {
         self.revision += 1;
         let mut pending = self.entries.split_off(self.applied_count);

@@ -1,4 +1,4 @@
-//! Story playback: each note is a step at which playback pauses until the reader continues.
+//! Plays a story: a scenario with notes. Playback pauses at each note until the user continues.
 
 use super::Player;
 use crate::mon::Time;
@@ -25,12 +25,13 @@ impl Player {
         self.stops.note_at
     }
 
-    /// Blocks the run at the first question at or after `from`, so that the answer cannot be revealed.
+    /// Prevents the run from advancing past the first question at or after `from`, so that playback cannot reveal the
+    /// answer.
     pub fn ask_from(&mut self, from: Time) {
         self.stops.question_at = self.scenario.asks.iter().map(|ask| ask.at).find(|at| *at >= from);
     }
 
-    /// The current note in `lang`.
+    /// Returns the text of the current note in `lang`.
     pub fn note_in(&self, lang: Lang) -> Option<&str> {
         self.note().and(self.step_told()).map(|note_index| self.scenario.note_in(note_index, lang))
     }

@@ -5,8 +5,8 @@ use crate::sim::Action;
 
 const PLACEHOLDER_PREFIX: &str = "MON_";
 
-/// Returns a monitor's name for an anonymized report. It differs from all `real_names`, so that a command copied from
-/// the report cannot act on another monitor.
+/// Returns a placeholder name, such as `MON_1`, for the monitor at `index`. The name differs from all `real_names`, so
+/// that a command copied from an anonymized report cannot act on the wrong monitor.
 pub(crate) fn placeholder_name(index: usize, real_names: &[String]) -> String {
     let candidates = (1..).map(|number| format!("{PLACEHOLDER_PREFIX}{number}"));
     candidates
@@ -41,8 +41,8 @@ impl Scenario {
             let port = addr.rsplit_once(':').map_or("6789", |(_, port)| port);
             [host(&MonSpec::nth(index).addr), ":", port].concat()
         };
-        // An imported cluster's report contains commands, so placeholders must differ from the real names. If all names
-        // are already placeholders, none is real, and sharing again leaves them unchanged.
+        // Collect the real names, which placeholders must avoid because an imported cluster's report contains commands.
+        // If the scenario is already anonymized, leave the list empty so that its names do not change again.
         let real_names = self.monitors.iter().map(|mon| mon.name.clone());
         let real_names: Vec<String> =
             real_names.filter(|_| !self.monitors.iter().all(|mon| is_placeholder_name(&mon.name))).collect();
@@ -55,7 +55,7 @@ impl Scenario {
             mon.addr = anonymize_addr(&mon.addr);
             mon.public_addr = mon.public_addr.as_deref().map(anonymize_addr);
         }
-        // Monitors that share a foreign fsid get the same placeholder.
+        // Give monitors that have the same fsid of another cluster the same placeholder.
         for mon in &mut anonymized.monitors {
             if let Some(fsid) = &mut mon.fsid {
                 let first_index = self.monitors.iter().position(|other| other.fsid.as_ref() == Some(fsid));

@@ -18,7 +18,8 @@ impl Step {
     }
 }
 
-/// Returns whether this kind of message extends a burst. Leases and pings do not, because they never stop.
+/// Returns whether this kind of message indicates activity, such as an election or an update. Leases and pings do not,
+/// because even an idle cluster sends them periodically.
 pub(crate) const fn is_notable(kind: Kind) -> bool {
     !matches!(kind, Kind::Lease | Kind::LeaseAck | Kind::Ping)
 }
@@ -34,6 +35,7 @@ struct Candidacy {
     first_ack: Option<Step>,
 }
 
+/// The election victory within a burst.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Victory {
     pub step: Step,
@@ -43,7 +45,7 @@ pub(super) struct Victory {
     pub announced_at: Option<Step>,
 }
 
-/// The milestones of a burst, up to and including its victory.
+/// A period of continuous message traffic, with the step at which each stage of the election first occurred.
 #[derive(Clone, Debug)]
 pub(super) struct Burst {
     pub start: Step,
@@ -77,7 +79,7 @@ impl Burst {
         first_occurrence.get_or_insert(step);
     }
 
-    /// Records a proposal by `monitor`, or an ack that `voter` sent to it.
+    /// Records that `candidate` proposed itself or, if `voter` is given, that `voter` acked it.
     pub fn record_candidate(&mut self, monitor: MonId, rank: u8, epoch: u32, voter: Option<MonId>, step: Step) {
         let existing_index =
             self.candidacies.iter().rposition(|candidacy| (candidacy.monitor, candidacy.epoch) == (monitor, epoch));
@@ -92,8 +94,8 @@ impl Burst {
         }
     }
 
-    /// Returns the winner if it was acked in this burst, or else the candidate with the most acks in the highest acked
-    /// epoch.
+    /// Returns the candidacy that the phases describe. Prefers the winner, if it received an ack in this burst.
+    /// Otherwise prefers, in order: having any ack, a higher epoch, more acks, and a lower rank.
     fn top_candidate(&self) -> Option<&Candidacy> {
         self.candidacies.iter().max_by_key(|candidacy| {
             let is_acked = candidacy.first_ack.is_some();

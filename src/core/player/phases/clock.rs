@@ -20,10 +20,10 @@ const STORM_SPEEDUP: u64 = 4;
 /// The maximum time between Commit phases that belong to the same series of updates.
 const MAX_SERIES_GAP: Span = Span::from_secs(1);
 
-/// How much faster steady phases pass while the reader of a story waits for its next note.
+/// The speedup of steady phases (Quorum and Blocked) when fast-forwarding to a story's next note.
 const FAST_FORWARD_FACTOR: u64 = 5;
 
-/// The interval between frames with reduced motion.
+/// The interval between frames when the user prefers reduced motion.
 const FRAME_DURATION_US: u64 = 1_000_000;
 
 impl PhaseKind {
@@ -57,7 +57,8 @@ fn mul_div(value: u64, numerator: u64, denominator: u64) -> u64 {
     (u128::from(value) * u128::from(numerator) / u128::from(denominator.max(1))).try_into().unwrap_or(u64::MAX)
 }
 
-/// Whether a Commit phase closely follows another one. Only the first of a series is slowed down.
+/// Returns whether a Commit phase closely follows another one. Such a phase plays in real time rather than in slow
+/// motion.
 fn is_in_series(commit: &Phase, earlier_phases: &[Phase]) -> bool {
     let mut recent_phases =
         earlier_phases.iter().rev().take_while(|phase| commit.start.since(phase.start) <= MAX_SERIES_GAP);
@@ -65,7 +66,7 @@ fn is_in_series(commit: &Phase, earlier_phases: &[Phase]) -> bool {
 }
 
 impl Phases {
-    /// How long the phase at `index` plays, in microseconds. `None` if it plays in real time.
+    /// Returns how long the phase at `index` stays on screen, in microseconds, or `None` if it plays in real time.
     pub fn screen_us(&self, index: usize) -> Option<u64> {
         let phase = self.all().get(index)?;
         let (default_us, duration) = (phase.kind.screen_us()?, phase.end?.since(phase.start));
@@ -86,7 +87,8 @@ impl Phases {
         }
     }
 
-    /// Whether several rounds have already been played between the last action and the phase at `index`.
+    /// Returns whether the phase at `index` is part of an election storm: at least `MIN_STORM_ROUNDS` earlier rounds
+    /// have run since the last action.
     pub(crate) fn is_storm(&self, index: usize) -> bool {
         let round_start_index = self.round_at(index).start;
         let (start, earlier_phases) = (self.all()[round_start_index].start, &self.all()[..round_start_index]);
@@ -108,7 +110,7 @@ impl Phases {
                 if !player.go_to_event(EventId(event)) {
                     while player.world.last_event() < phase.first_event && player.go_on().is_some() {}
                     if player.now() < phase.start {
-                        // An unanswered question blocks the run, so this stops at the question.
+                        // An unanswered question lies before the phase, so advance only as far as that question.
                         player.advance_to(phase.start);
                     }
                     player.finish_seek();
@@ -138,10 +140,10 @@ pub type PhasedRun<'a> = (&'a mut Player, &'a mut Phases);
 pub struct PhaseClock {
     /// Whether to fast-forward steady phases instead of playing them in real time.
     pub fast_forward: bool,
-    /// The microseconds of screen time left over from the previous call, paired with the `first_event` of the phase in
-    /// which they accrued.
+    /// The screen time in microseconds that the previous call did not use, and the `first_event` of the phase that was
+    /// playing. The time carries over only within the same phase.
     carryover: (u64, u32),
-    /// How long the current frame has been shown, with reduced motion.
+    /// How long the current frame has been shown. Used only for reduced motion.
     frame_elapsed_us: u64,
 }
 
@@ -158,7 +160,8 @@ impl PhaseClock {
         self.play_phases(real_us * u64::from(speed_milli) / 1_000, usize::MAX, first_run, second_run);
     }
 
-    /// Plays for reduced motion: one frame per second, skipping no phase at normal speed.
+    /// Plays without animation, for users who prefer reduced motion. Shows one frame per second, and skips no phase at
+    /// normal speed.
     ///
     /// A `real_us` of zero means that playback has just started, and takes a step immediately. Returns whether there is
     /// a new frame.
@@ -195,7 +198,8 @@ impl PhaseClock {
             if let Some((player, phases)) = &mut second_run {
                 phases.update(player);
                 let index = phases.current(player);
-                // Ignore zero-length phases of the second run: it is advanced by time, which skips them.
+                // Ignore the second run's phase if it has zero duration, because that run advances by time and so skips
+                // such phases.
                 if let second_rate @ PlaybackRate { simulated_us: 1.., .. } = self.playback_rate(phases, index) {
                     rate = if second_rate.is_slower_than(rate) { second_rate } else { rate };
                     phase_end = phase_end.into_iter().chain(phases.all()[index].end).min();
@@ -251,7 +255,7 @@ impl PhaseClock {
 fn play_to(player: &mut Player, until: Time, next_phase: Option<Phase>, step_budget: &mut usize) -> bool {
     while *step_budget > 0 {
         *step_budget -= 1;
-        // Playback pauses at a note only after all events at the note's time, even those of the next phase.
+        // At a note, keep going into the next phase, because playback must pause after all events at the note's time.
         let is_at_note = player.stops.note_at.is_some_and(|note| note <= player.now());
         if !is_at_note && next_phase.is_some_and(|next| player.world.last_event() >= next.first_event) {
             return true;

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+/// A marker that shows a finding on one monitor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FindingMark {
     pub monitor: u8,
@@ -12,6 +13,7 @@ pub struct FindingMark {
     pub is_active: bool,
 }
 
+/// The icon of a finding's marker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum MarkSymbol {
     Clock,

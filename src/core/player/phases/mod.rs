@@ -31,12 +31,15 @@ pub enum PhaseKind {
     Quorum,
     /// No leader is serving, and there is no election.
     Blocked,
+    /// A fault has occurred, but no monitor's timeout has fired yet.
     Detect,
     Probe,
     Propose,
     Vote,
+    /// No election messages are in flight, and the monitors are waiting for a timer.
     Wait,
     Victory,
+    /// The new leader is recovering the Paxos state.
     Recover,
     /// An update is being replicated, outside an election.
     Commit,
@@ -58,17 +61,18 @@ pub struct Phase {
     pub end: Option<Time>,
     /// The event that starts the phase. Distinguishes phases that start at the same time.
     pub first_event: u32,
-    /// The round number. A steady phase is a round of its own.
+    /// The number of the round (one election attempt) that contains this phase. Each Quorum, Blocked or Commit phase
+    /// gets its own number.
     pub round: u32,
     /// The leading candidate or, from the victory on, the winner.
     pub candidate: Option<MonId>,
     /// The epoch of the candidate's proposal or victory.
     pub epoch: u32,
-    /// The timeout that ends a Detect phase.
+    /// For a Detect phase, the monitor and the timer whose expiry ends the phase.
     pub timeout: Option<(MonId, Timer)>,
 }
 
-/// The elements to highlight at one instant. The default highlights nothing.
+/// The phase, candidate and findings that the cluster view highlights at one instant. The default highlights nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Focus {
     pub phase: Option<PhaseKind>,
@@ -89,6 +93,7 @@ pub struct Phases {
     phases: Vec<Phase>,
     /// The earliest event for which the phases are valid. They are rebuilt if the player moves before it.
     first_valid_event: u32,
+    /// The monitor whose side of a partition the phases describe, or `None` for the largest side.
     followed_mon: Option<MonId>,
 }
 
@@ -169,25 +174,25 @@ impl Phases {
         has_advanced
     }
 
-    /// The known phases, in order and without gaps. There is at least one.
+    /// Returns the known phases, in order and without gaps. There is at least one.
     pub fn all(&self) -> &[Phase] {
         &self.phases
     }
 
-    /// The index of the phase that `player` is in.
+    /// Returns the index of the phase that `player` is in.
     pub fn current(&self, player: &Player) -> usize {
         let current_event = player.world.last_event();
         self.phases.partition_point(|phase| phase.first_event <= current_event).saturating_sub(1)
     }
 
-    /// The indices of the round that contains the phase at `index`.
+    /// Returns the indices of all phases in the same round as the phase at `index`.
     pub fn round_at(&self, index: usize) -> Range<usize> {
         let Some(round) = self.phases.get(index).map(|phase| phase.round) else { return index..index };
         self.phases.partition_point(|phase| phase.round < round)
             ..self.phases.partition_point(|phase| phase.round <= round)
     }
 
-    /// The side of a partition that the phases describe. Empty without a partition.
+    /// Returns the monitors on the side of a partition that the phases describe. Empty if there is no partition.
     pub(crate) fn followed_side<'a>(&self, world: &'a World) -> &'a [MonId] {
         followed_side(world, self.followed_mon)
     }
@@ -206,7 +211,8 @@ fn followed_side(world: &World, followed_mon: Option<MonId>) -> &[MonId] {
     let is_on_a_side = |mon| sides.iter().any(|side| side.contains(&mon));
     let running_count = |side: &[MonId]| side.iter().filter(|mon| world.process(**mon).up).count();
     let is_followed = |side: &[MonId]| followed_mon.is_some_and(|mon| side.contains(&mon));
-    // A running monitor that is on no side links the sides' elections, so treat the cluster as unpartitioned.
+    // Treat the cluster as unpartitioned if a running monitor belongs to no side, because that monitor takes part in
+    // every side's elections.
     if world.monitors().iter().any(|monitor| world.process(monitor.id).up && !is_on_a_side(monitor.id)) {
         return &[];
     }

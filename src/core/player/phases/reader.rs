@@ -6,11 +6,12 @@ use crate::mon::{Kind, MonId, Span, State, Timer};
 use crate::sim::network::Flight;
 use crate::sim::{Event, EventKind, World};
 
-/// The maximum duration of a burst. Longer bursts are split so that they cannot grow without limit.
+/// The maximum duration of a burst (a period of continuous message traffic). A longer burst is split, to bound its
+/// size.
 const MAX_BURST_DURATION: Span = Span::from_secs(30);
 
-/// The maximum time between an action and a timeout attributed to it. Applies only to actions that did not block map
-/// updates.
+/// The maximum time after an action, such as adding packet loss, within which a timeout is attributed to that action.
+/// There is no limit for an action that blocked map updates.
 const MAX_DETECTION_DELAY: Span = Span::from_secs(20);
 
 /// The maximum number of phases kept. At this limit, the older half is evicted.
@@ -32,14 +33,14 @@ impl<'a> Side<'a> {
         self.members.is_empty() || self.members.contains(&monitor)
     }
 
-    /// Returns the notable messages that this side has in flight, excluding those held by a cut.
+    /// Returns this side's messages in flight, except for leases, pings, and messages that a cut link is holding back.
     fn notable_flights(self) -> impl Iterator<Item = &'a Flight> {
         let is_relevant =
             move |flight: &&Flight| is_notable(flight.message.body.kind()) && self.contains(flight.message.from);
         self.world.wire().flying().filter(|flight| flight.due.is_some()).filter(is_relevant)
     }
 
-    /// Returns whether notable messages are in flight, or the leader is writing an update to disk.
+    /// Returns whether messages other than leases and pings are in flight, or the leader is writing an update to disk.
     fn is_busy(self) -> bool {
         let leader = self.world.serving().filter(|leader| self.contains(*leader));
         self.notable_flights().next().is_some()
@@ -65,12 +66,13 @@ impl<'a> Side<'a> {
     }
 }
 
+/// Builds the list of phases incrementally from a run's events.
 #[derive(Clone, Debug)]
 pub(super) struct PhaseClassifier {
     /// The phases that precede the burst in progress.
     phases: Vec<Phase>,
     burst: Option<Burst>,
-    /// The latest action since the last burst.
+    /// The step of the latest action since the last burst of messages. A later timeout may be attributed to it.
     last_action: Option<Step>,
     followed_mon: Option<MonId>,
 }
@@ -89,6 +91,7 @@ impl PhaseClassifier {
         phases
     }
 
+    /// Returns whether at least `count` phases start after the event `event_id`.
     pub fn has_phases_after(&self, event: u32, count: usize) -> bool {
         self.phases.len().checked_sub(count).is_some_and(|index| self.phases[index].first_event > event)
     }
@@ -102,7 +105,7 @@ impl PhaseClassifier {
         })
     }
 
-    /// Reads the events of one step. `world` is the state after them.
+    /// Updates the phases with the events of one simulation step. `world` is the state after that step.
     pub fn read(&mut self, events: &[Event], world: &World) {
         let Some(first_event) = events.first() else { return };
         let step = Step { event: first_event.id.get(), at: first_event.at };
@@ -113,7 +116,7 @@ impl PhaseClassifier {
         let is_busy = side.is_busy();
         let side_events = || events.iter().filter(|event| event.mon.is_some_and(|monitor| side.contains(monitor)));
         if self.burst.is_none() {
-            // An isolated monitor retries forever. Its probes reach no other monitor, so they start no round.
+            // Do not start a round for a probe retry that reaches no peer, because an isolated monitor retries forever.
             let is_retry = first_event.timer == Some(Timer::Probe)
                 && self.phases.last().is_some_and(|phase| phase.kind.is_steady());
             if !is_busy
@@ -169,7 +172,7 @@ impl PhaseClassifier {
         }
         self.last_action = None;
         let burst = self.burst.insert(Burst::new(step));
-        // A heal releases queued messages, which have no send event in this step.
+        // Also record the messages already in flight: healing a link releases queued messages without new send events.
         side.notable_flights().for_each(|flight| burst.record_message(flight.message.body.kind(), step));
     }
 
@@ -177,7 +180,7 @@ impl PhaseClassifier {
     fn mark_detection(&mut self, monitor: MonId, timer: Timer, timeout: Step) {
         let fault_step = match self.phases.last() {
             Some(last) if last.kind == PhaseKind::Blocked => Some(Step { event: last.first_event, at: last.start }),
-            // Some faults, such as packet loss, do not block map updates by themselves.
+            // Take the latest action as the fault, because a fault such as packet loss does not start a Blocked phase.
             Some(last) if last.kind == PhaseKind::Quorum => {
                 self.last_action.filter(|action| timeout.at.since(action.at) <= MAX_DETECTION_DELAY)
             }
@@ -196,7 +199,7 @@ impl PhaseClassifier {
         phases.into_iter().flatten().for_each(|phase| append_phase(&mut self.phases, phase));
     }
 
-    /// Handles a step without notable messages.
+    /// Handles a step in which no election or update messages are in flight.
     fn read_idle_step(&mut self, trigger: &Event, step: Step, side: Side<'_>) {
         if trigger.kind == EventKind::User {
             self.last_action = Some(step);

@@ -11,15 +11,18 @@ pub const FORMAT_VERSION: u64 = 1;
 /// The actions that can introduce a monitor that the `monitors` line does not list.
 pub const MON_INTRODUCING_ACTIONS: &[&str] = &["add", "boot"];
 
-/// Words that end a list in an action.
+/// The keywords that end a list of arguments in an action, as `how` does in `kill 0 1 how host`.
 pub const STOP_WORDS: &[&str] = &["by", "how", "then", "after"];
 
+/// The actions that require `edition modern`.
 pub const MODERN_ACTIONS: &[&str] =
     &["set_strategy", "disallow", "allow", "set_new_tiebreaker", "set_location", "disable_stretch_mode"];
 
+/// The actions that target a single message.
 pub const MESSAGE_ACTIONS: &[&str] = &["drop", "delay", "duplicate", "deliver"];
 
-/// Conditions that were added after the first release. Older documents may use these words as monitor names.
+/// The condition keywords that older documents may use as monitor names, because the first release did not reserve
+/// them.
 pub const NEWER_CONDITIONS: &[&str] =
     &["all_up", "clock_warning", "lease", "left_out", "messages", "serving", "unwritable"];
 
@@ -44,10 +47,11 @@ pub const MON_FIELDS: &[&str] = &[
     "state",
 ];
 
-/// The number of leading `MON_FIELDS` that end a `seed_map` or feature list. The remaining fields were added later, so
-/// older documents may use those words as monitor names.
+/// The number of `MON_FIELDS`, from the start, that are reserved words and so end a `seed_map` or feature list. The
+/// rest are not reserved, because older documents may use them as monitor names.
 pub const LEGACY_FIELD_COUNT: usize = 13;
 
+/// The keyword for an empty feature list.
 pub const NO_FEATURES: &str = "none";
 
 /// The commands whose output can be imported as a cluster, as [`crate::scenario::Origin`] names them.
@@ -69,9 +73,11 @@ pub const STORED_MAP_COMMANDS: [&str; 2] = ["monmaptool --print", "rook-ceph-mon
 /// The label recorded as the origin when imported output comes from none of the named commands.
 pub const UNKNOWN_COMMAND_LABEL: &str = "Ceph's tools";
 
-/// Returns the default of `imported.quorum`: whether the output of `command` is known to have included the quorum.
-/// `ceph mon dump` includes it only in JSON output, so there the default is true only if the document lists monitors as
-/// out of quorum.
+/// Returns whether the output of `command` is assumed to have shown the quorum, for a document that omits
+/// `imported.quorum`.
+///
+/// `ceph mon dump` shows the quorum only in JSON output, so for that command this is assumed only if the document lists
+/// monitors as out of quorum.
 pub(super) fn implies_quorum(command: &str, has_out_of_quorum_mons: bool) -> bool {
     match command {
         "ceph mon dump" => has_out_of_quorum_mons,

@@ -19,7 +19,8 @@ use crate::text::Phrase;
 /// Defines the action table. Each row gives the action's name, its text template, its fields in validation order, the
 /// `Action` variant, and its phrases.
 ///
-/// The tokens after `=>` are used both as an expression and as a pattern, to construct and to destructure values.
+/// The tokens after `=>` must be valid both as an expression and as a pattern, because the macro uses them to build an
+/// action when parsing and to destructure it when printing.
 macro_rules! actions {
     ($(
         $row:ident $name:ident $form:literal { $($field:ident = $term:expr => { $($value:tt)+ }),* }
@@ -192,6 +193,7 @@ pub fn text_name(name: &str) -> String {
     name.replace("quorum_", "quorum ")
 }
 
+/// Parses an action in the text format into its JSON fields.
 pub fn parse(line: &mut Line) -> Result<Vec<Field>, DocError> {
     let verb = line.next_word(Phrase::DocActionSuch)?;
     let mut name = verb.text.clone();
@@ -226,7 +228,7 @@ pub fn read(node: &Node<'_>, mons: &Mons<'_>, outer_fields: &[&str]) -> Result<A
     let unknown_action_error = || verb.unknown_word_error(Phrase::DocAction, action_name, &names());
     let matching_rows = || ROWS.iter().filter(|row| row.name == action_name);
     let mut action_fields = matching_rows().next().ok_or_else(unknown_action_error)?.syntax.field_names();
-    // For `latency` and `loss` the link is optional, so move the required value first for error messages.
+    // For `latency` and `loss`, make error messages list the required value before the optional link fields.
     if action_fields.first() == Some(&"from") && matches!(action_fields.last(), Some(&("latency_ms" | "loss"))) {
         action_fields.rotate_right(1);
     }
@@ -246,6 +248,7 @@ pub fn to_fields(action: &Action, names: &Names<'_>) -> Vec<Field> {
     fields
 }
 
+/// Formats an action's JSON fields in the text format.
 pub fn format(fields: &[Field]) -> Option<String> {
     let Data::Text(name) = &find_field(fields, "do")?.data else {
         return None;

@@ -10,13 +10,15 @@ use crate::scenario::syntax::{DocError, Field, Node, Number, Value};
 use crate::scenario::{Change, Scenario, limits};
 use crate::text::{Phrase, Strings};
 
+/// The argument of `compare option`: an option's name and value, nested in the JSON field `option`.
 const NAMED_OPTION: Form = Form::Fields {
     names: &["option"],
     parse: |line| Ok(vec![Field::new("option", OPTION.parse(line)?)]),
     format: |fields| OPTION.format_field("", find_field(fields, "option")?.fields()),
 };
 
-/// The keywords that can follow `compare`, and their syntax. In JSON, the first term's field identifies the change.
+/// The keywords that can follow `compare`, each with its syntax. JSON has no keyword, so there the name of the first
+/// field identifies the kind of change.
 const SYNTAX_BY_KEYWORD: &[(&str, Syntax)] = &[
     ("strategy", Syntax { form: "{strategy}", terms: &[("strategy", WORD)] }),
     ("edition", Syntax { form: "{edition}", terms: &[("edition", WORD)] }),
@@ -86,7 +88,7 @@ pub fn read(node: &Node<'_>, mons: &Mons<'_>) -> Result<Change, DocError> {
     })
 }
 
-/// Checks that the change makes sense for `scenario`, whose `compare` holds the changes before this one.
+/// Checks that `change` is valid for `scenario`. `scenario.compare` must hold only the changes that precede it.
 pub fn check(node: &Node<'_>, change: &Change, scenario: &Scenario) -> Result<(), DocError> {
     let changes = || scenario.compare.iter().chain([change]).filter(|change| !matches!(change, Change::Until(_)));
     match change {

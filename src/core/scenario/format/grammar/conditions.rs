@@ -12,9 +12,11 @@ use crate::scenario::format::text::{Kind, Line, object, push_field};
 use crate::scenario::syntax::{Data, DocError, Field, Node, Value};
 use crate::text::Phrase;
 
-/// Defines the condition table. Each row gives the JSON shape, the condition's name, its text template, and the variant
-/// with its fields in validation order. `0: mon = MON` maps the variant's field 0 to the name `mon` in both formats. A
-/// `Once` condition with one value uses that value's name as its JSON field.
+/// Defines the condition table. Each row gives the JSON shape, the condition's name, its text template, and the
+/// `Condition` variant with its fields in validation order.
+///
+/// For example, `0: mon = MON` means that the variant's field 0 is called `mon` and is parsed as a `MON` term. A `Once`
+/// condition with one argument is stored in a JSON field named after that argument.
 macro_rules! conditions {
     ($($shape:ident $name:ident $form:literal => $variant:ident { $($member:tt: $field:ident = $term:expr),* };)*) => {
         /// The condition keywords of the text format, in table order.
@@ -89,6 +91,7 @@ impl Row<Condition> {
         if let (Shape::Once, [(name, _)]) = (self.shape, self.syntax.terms) { name } else { self.name }
     }
 
+    /// Reads one occurrence of a condition that may be repeated.
     fn read_item(&self, node: &Node<'_>, mons: &Mons<'_>) -> Result<Condition, DocError> {
         match self.shape {
             Shape::Shorthand if node.as_text().is_some() => {}
@@ -128,7 +131,7 @@ pub fn read(node: &Node<'_>, mons: &Mons<'_>) -> Result<Vec<Condition>, DocError
             }
             continue;
         }
-        // A condition without arguments is negated with `never`, not with `false`.
+        // Reject `false` for a condition without arguments, because the way to negate a condition is `never`.
         if row.syntax.terms.is_empty() && !value.bool()? {
             return Err(value.error(Phrase::ExpectNever.with("name", row.name)));
         }

@@ -9,15 +9,16 @@ use crate::text::Phrase;
 #[derive(Clone, Copy)]
 pub enum Form {
     Word(Phrase),
-    /// Any word, printed in quotes.
+    /// A string whose quotes are optional when parsing, but are always printed.
     Text(Phrase),
     /// A string that must be quoted.
     Quoted(Phrase),
     /// A word, a number, `true` or `false`.
     Scalar(Phrase),
     Time(Phrase),
-    /// A time with a sign.
+    /// A signed clock offset, such as `+2s`.
     Offset,
+    /// A duration or a range of durations, such as `1ms..5ms`.
     Latency,
     Mon,
     /// A monitor, or `none`, which is null in JSON.
@@ -29,7 +30,9 @@ pub enum Form {
     Words,
     /// An optional list of monitors. An empty list means all monitors.
     MonsOrAll,
+    /// A list of message types.
     Kinds,
+    /// The sides of a partition, such as `0 1 | 2 3 4`.
     Groups,
     /// An argument with its own parser and formatter, which can map to several JSON fields.
     Fields {

@@ -51,6 +51,7 @@ pub const TWO_WAY_LINK: Term<Option<(MonId, MonId)>> = Term::new(
 
 type ParseFn = fn(&mut Line) -> Result<Vec<Field>, DocError>;
 
+/// Returns the syntax of a link argument that is parsed by `parse`.
 const fn link_form(parse: ParseFn) -> Form {
     Form::Fields {
         names: &["from", "to", "both"],
@@ -88,7 +89,7 @@ fn read_link(node: &Node<'_>, mons: &Mons<'_>) -> Result<Option<HealLink>, DocEr
     Ok(Some(HealLink { from, to, both: node.read_flag("both")? }))
 }
 
-/// A reference to one message, such as `propose 2 -> 4 #3`.
+/// A reference to one message. For example, `propose 2 -> 4 #3` is the third proposal from monitor 2 to monitor 4.
 pub const MESSAGE: Term<Address> = Term::new(
     Form::Fields {
         names: &["message", "from", "to", "ordinal"],

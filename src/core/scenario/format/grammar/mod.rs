@@ -16,14 +16,17 @@ use crate::scenario::syntax::{Data, DocError, Field, Node, Value};
 
 /// The syntax of the arguments of a statement, action or condition.
 pub(super) struct Syntax {
-    /// A template such as `{mon} >= {version}`. Names in braces are JSON fields, and `[mon {mon}]` is optional.
+    /// A template for the arguments, such as `{mon} >= {version}`. Braces name a JSON field. Brackets mark an optional
+    /// argument, as in `[mon {mon}]`.
     pub(super) form: &'static str,
+    /// The syntax of each field that the template names.
     pub(super) terms: &'static [(&'static str, Form)],
 }
 
 enum TemplatePart {
     Literal(&'static str),
-    /// A field's introducing keyword, JSON name and syntax. The field is optional if it has a keyword.
+    /// An argument, as its keyword, JSON field name and syntax. Only an optional argument has a keyword, such as `how`
+    /// in `[how {how}]`.
     Field(Option<&'static str>, &'static str, Form),
 }
 
@@ -89,16 +92,16 @@ impl Syntax {
     }
 }
 
-/// How a row is represented in JSON.
+/// How an action or condition is represented in JSON.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Shape {
-    /// A single plain value.
+    /// A single scalar or list value. The condition cannot be repeated.
     Once,
     /// Any number of plain values.
     Values,
     /// Any number of objects.
     Objects,
-    /// Like `Objects`, but an object with only its first field can be written as a plain value.
+    /// Like `Objects`, but a string can stand for an object that has only its first field.
     Shorthand,
 }
 
@@ -111,6 +114,7 @@ struct Row<M: 'static> {
 }
 
 impl<M> Row<M> {
+    /// Pairs `values` with their JSON field names, and sorts the fields into template order.
     fn named_fields(&self, values: Vec<Value>) -> Vec<Field> {
         let field_order = self.syntax.field_names();
         let mut fields = Vec::new();
@@ -125,8 +129,8 @@ impl<M> Row<M> {
     }
 }
 
-/// Appends the JSON fields for one argument. A null value adds none unless `form` is nullable, and `Form::Fields` can
-/// add several.
+/// Appends the JSON fields for one argument. Skips a null value unless `form` allows null. A `Form::Fields` argument is
+/// flattened into several fields.
 fn push_argument(fields: &mut Vec<Field>, name: &str, form: Form, value: Value) {
     match value.data {
         Data::Null if !form.is_nullable() => {}

@@ -15,6 +15,7 @@ use crate::text::Phrase;
 
 type ReadFn<T> = fn(&Node<'_>, &Mons<'_>) -> Result<T, DocError>;
 
+/// An argument of type `T`: its text syntax, and its conversions from and to JSON.
 pub struct Term<T> {
     pub form: Form,
     read: ReadFn<T>,
@@ -38,15 +39,15 @@ impl<T> Term<T> {
         match (field, self.default_value) {
             (Some(field), _) => (self.read)(&field, mons),
             (None, Some(default_value)) => Ok(default_value()),
-            // A plain value is shorthand for an object with only this field.
+            // `parent` is not an object, so treat it as the argument itself.
             (None, None) if parent.fields().is_err() => (self.read)(parent, mons),
             (None, None) => (self.read)(&parent.require(name)?, mons),
         }
     }
 }
 
-/// Builds the term for an integer in an inclusive range. The two phrases describe it in syntax errors and in range
-/// errors.
+/// Builds the `Term` for an integer in an inclusive range. `$phrase` describes the integer in syntax errors, and
+/// `$description` describes it in range errors.
 macro_rules! integer_term {
     ($phrase:ident, $description:ident, $lowest:expr, $highest:expr) => {
         Term::new(
@@ -57,6 +58,7 @@ macro_rules! integer_term {
     };
 }
 
+/// The largest number of victories, elections or messages that a condition can specify.
 const MAX_COUNT: u64 = 1_000_000;
 pub const EPOCH: Term<u32> = integer_term!(DocEpoch, DocEpoch, 0, limits::EPOCH_MAX);
 pub const VICTORIES: Term<u32> = integer_term!(DocNumber, DocVictories, 0, MAX_COUNT);
@@ -209,6 +211,7 @@ pub const LOSS: Term<Share> = Term::new(
     |share, _| Number::millionths(share.0.into()).into(),
 );
 
+/// The `how` argument of `kill`: true to kill the whole host, and false to kill only the process.
 pub const WITH_HOST: Term<bool> = Term::new(
     Form::Word(Phrase::DocHow),
     |node, _| Ok(node.choice_index(Phrase::DocWay, &["process", "host"])? == 1),

@@ -69,8 +69,8 @@ pub fn named_action_text(scenario: &Scenario, action: &Action) -> String {
     actions::format(&actions::to_fields(action, &Names::by_name(scenario))).unwrap_or_default()
 }
 
-/// Prints references to monitors: by initial rank if all members have default names, and by name otherwise. A monitor
-/// outside the initial monmap is always printed by name.
+/// Decides how a printed scenario refers to monitors. Uses initial ranks if all monmap members have default names, and
+/// otherwise names. A monitor outside the initial monmap has no rank, so it always gets its name.
 pub struct Names<'a> {
     scenario: &'a Scenario,
     mons_by_rank: Vec<MonId>,
@@ -112,7 +112,7 @@ impl<'a> Names<'a> {
                 Number::whole(self.mons_by_rank.iter().position(|other| *other == id).unwrap_or(id.index()) as u64)
                     .into()
             }
-            // A bare `none` would parse as "no monitor".
+            // Add the prefix, because `none` alone would parse as "no monitor".
             "none" => "mon.none".into(),
             name => escape_name(name).into(),
         }
@@ -122,7 +122,8 @@ impl<'a> Names<'a> {
         ids.iter().map(|id| self.mon_value(*id)).collect()
     }
 
-    /// Lists the monitors that are marked down. A location replaces its monitors if all of them are marked.
+    /// Encodes the list of monitors that are marked down. If all monitors at a location are marked, lists the location
+    /// instead.
     fn marked_down(&self) -> Value {
         let monitors = &self.scenario.monitors;
         let is_marked = |index: usize| self.scenario.marked_down.contains(&MonId(index as u8));

@@ -74,6 +74,7 @@ pub fn encode_scenario(names: &Names<'_>) -> Value {
     doc.into()
 }
 
+/// Adds the script, repeated actions, notes, expectations, questions and loops to `doc`.
 fn push_lists(names: &Names<'_>, doc: &mut ObjectBuilder) {
     let scenario = names.scenario;
     let action = |action: &Action| actions::to_fields(action, names);
@@ -151,6 +152,7 @@ fn encode_origin(names: &Names<'_>) -> Option<ObjectBuilder> {
     Some(imported)
 }
 
+/// Encodes the monitors of the initial monmap: as a count if they all have default settings, or else as a list.
 fn encode_members(names: &Names<'_>) -> Value {
     let members = &names.scenario.monitors[..names.scenario.seats()];
     let is_default = |(index, mon): (usize, &MonSpec)| *mon == MonSpec::nth(index);
@@ -162,6 +164,7 @@ fn encode_members(names: &Names<'_>) -> Value {
     members.iter().enumerate().map(encode_member).collect()
 }
 
+/// Encodes the monitors outside the initial monmap, omitting those that have only default settings.
 fn encode_non_members(names: &Names<'_>) -> Value {
     let non_member_specs = names.scenario.monitors.iter().enumerate().filter(|(_, mon)| !mon.seat);
     let entries = non_member_specs.map(|(index, mon)| {

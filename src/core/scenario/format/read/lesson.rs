@@ -7,9 +7,10 @@ use crate::scenario::syntax::{DocError, Node};
 use crate::scenario::{Answer, Ask, By, Note, Scenario, Scripted, limits, read_conditions};
 use crate::text::Phrase;
 
+/// The fields that restrict which actions may be used to solve a task.
 const RULE_FIELDS: [&str; 4] = ["forbid", "only", "limit", "require"];
 
-/// Notes or questions, each paired with its lesson data.
+/// A list of notes or questions, each paired with the extra data that lessons need, such as translations.
 type WithSpec<T, S> = Vec<(T, S)>;
 
 pub(super) fn read_notes(doc: &Node<'_>) -> Result<WithSpec<Note, Translations>, DocError> {
@@ -159,6 +160,7 @@ impl QuestionReader<'_> {
         })
     }
 
+    /// Checks that a multiple-choice question has no task rules, and that a task has exactly one answer: its goal.
     fn check_kind(&self, node: &Node<'_>, ask: &Ask, spec: &QuestionSpec) -> Result<(), DocError> {
         if spec.kind.unwrap_or_else(|| QuestionKind::infer(ask)) == QuestionKind::Choice {
             let rule = RULE_FIELDS.iter().find_map(|name| Some((*name, node.get(name)?)));
@@ -174,8 +176,8 @@ impl QuestionReader<'_> {
         if let Some(script) = answer.get("script") {
             return Err(script.error(Phrase::DocTaskScript));
         }
-        // Validate the goal only if `kind` is explicit, so that older documents without it still load. Goals in
-        // breakpoint syntax are validated by the player instead.
+        // Validate the goal only if `kind` is given, so that older documents, which omit it, still load. Skip goals
+        // such as `outage >= 10s`, which only the player's breakpoint parser accepts.
         let is_breakpoint_syntax =
             ["outage", "unwritable", "branch any"].iter().any(|form| goal.text.starts_with(form));
         if spec.kind.is_some() && !is_breakpoint_syntax {

@@ -92,7 +92,7 @@ pub fn scenario(value: &Value) -> Result<Scenario, DocError> {
     if scenario.edition == Edition::Luminous {
         mons::reject_releases(&doc)?;
     }
-    // The initial boot and the user's actions, which a saved run adds, do not count toward the limit.
+    // Leave the initial boot and the user's actions out of the script length limit, because saving a run adds them.
     let is_authored = |scripted: &&Scripted| {
         let is_boot = scripted.at == Time::ZERO && scripted.action == Action::Boot(Vec::new());
         scripted.by == By::Author && !is_boot
@@ -158,7 +158,8 @@ pub fn read_action(value: &Value, scenario: &Scenario) -> Result<Action, DocErro
     actions::read(&node, &Mons::new(&scenario.monitors, &scenario.by_rank()), &[])
 }
 
-/// Reads the first `expect` line of a parsed text. Returns whether it has `never`, and its conditions.
+/// Reads the first `expect` line of a parsed document. Returns whether the line is negated with `never`, and its
+/// conditions.
 pub fn conditions(value: &Value, scenario: &Scenario) -> Result<(bool, Vec<Condition>), DocError> {
     let mons_by_rank = scenario.by_rank();
     let doc = Node::root(value);
@@ -200,6 +201,7 @@ fn for_each_action(doc: &Node<'_>, visit: &mut dyn FnMut(&Node<'_>) -> Result<()
     Ok(())
 }
 
+/// Checks that the scenario's edition and session type support the action.
 pub(super) fn check_action(action: &Node<'_>, scenario: &Scenario) -> Result<(), DocError> {
     let Some(verb) = action.get("do") else {
         return Ok(());
@@ -212,13 +214,14 @@ pub(super) fn check_action(action: &Node<'_>, scenario: &Scenario) -> Result<(),
     share.map_or(Ok(()), |share| check_loss(&share, scenario.network.session))
 }
 
+/// Rejects a nonzero loss rate if the session type cannot lose messages.
 pub(super) fn check_loss(share: &Node<'_>, session: Session) -> Result<(), DocError> {
     let is_zero = share.as_number().is_none_or(Number::is_zero);
     if is_zero || session.may_lose() { Ok(()) } else { Err(share.error(Phrase::DocLossless)) }
 }
 
-/// Sets whether the monitors that were out of quorum in the imported output start down. Has no effect on a scenario
-/// that was not imported.
+/// Applies the `as_now` field, which sets whether the monitors that were out of quorum in an imported cluster start
+/// down. Has no effect on a scenario that was not imported.
 fn apply_as_now(starts_down: bool, scenario: &mut Scenario) {
     if let Origin::Ceph { down, led, .. } = &mut scenario.origin {
         for id in &*down {
@@ -226,7 +229,7 @@ fn apply_as_now(starts_down: bool, scenario: &mut Scenario) {
         }
         if !starts_down && !down.is_empty() {
             down.clear();
-            // Mark the quorum as unknown. With `down` empty, every monitor would otherwise appear to be in it.
+            // Mark the quorum as unknown, because an empty list would otherwise mean that every monitor was in quorum.
             *led = Led::Unsaid;
         }
     }
@@ -368,7 +371,7 @@ fn read_every(node: &Node<'_>, mons: &Mons<'_>) -> Result<Every, DocError> {
 fn read_origin(node: &Node<'_>, mons: &Mons<'_>) -> Result<Origin, DocError> {
     node.check_fields_of("imported", &["command", "modern", "quorum", "leader", "outside"])?;
     let command_index = node.require("command")?.choice_index(Phrase::DocCommand, IMPORT_COMMANDS)?;
-    // `modern` is accepted for older documents, but `edition` replaces it.
+    // Validate the obsolete `modern` field of older documents, but ignore its value, because `edition` replaces it.
     if let Some(modern) = node.get("modern") {
         modern.bool()?;
     }
@@ -394,7 +397,8 @@ fn read_list<T>(
     let mut items = Vec::new();
     let node = doc.get(name);
     for item in node.as_ref().map(Node::items).transpose()?.into_iter().flatten() {
-        // The script's length is checked later, together with the repeated actions.
+        // Exempt the script here, because its length is checked later, together with the actions that `every` lines
+        // add.
         if items.len() == limits::LINES_MAX && name != "script" {
             return Err(item.error(Phrase::DocLongList.with("name", name).with("most", limits::LINES_MAX as u64)));
         }

@@ -135,6 +135,7 @@ pub fn read_release(node: &Node<'_>) -> Result<Release, DocError> {
     }
 }
 
+/// Fails if any monitor has a `release` field, which only the modern edition supports.
 pub fn reject_releases(doc: &Node<'_>) -> Result<(), DocError> {
     for list in ["monitors", "mon"].into_iter().filter_map(|list| doc.get(list)) {
         for item in list.items_or_self() {
@@ -367,6 +368,7 @@ fn apply_overrides(overrides: &Node<'_>, specs: &mut [MonSpec], order: RankOrder
             }
         }
     }
+    // Reject an entry that identifies a monitor by rank if the new addresses give that monitor another rank.
     let by_rank = rank_order(specs, order);
     for item in overrides.items()? {
         let mon = item.require("mon")?;
