@@ -42,14 +42,15 @@ impl Picture {
     }
 }
 
-/// The minimum width, in pixels, at which the verdict and legend overlay the stage. Must match the style sheet.
+/// The minimum width, in pixels, at which the verdict and legend are drawn on top of the cluster view. Must match the
+/// style sheet.
 pub const OVERLAYS_FROM: f32 = 640.0;
 
 /// The width in pixels below which the cluster view is treated as a thumbnail, with no text over it.
 const MAX_THUMBNAIL_WIDTH: f32 = 200.0;
 
-/// Returns the areas of the stage that text covers: the verdict and legend, or only the tour link on a narrow stage.
-/// `has_notes` reserves space for the scenario's notes.
+/// Returns the areas of the cluster view that are covered by text: the verdict and legend or, in a narrow view, only
+/// the link to the tour. `has_notes` reserves extra space for the scenario's notes.
 pub fn overlays(width: f32, has_notes: bool) -> Vec<Rect> {
     if width < OVERLAYS_FROM {
         let tour_link_area = Rect { right: 142.0, bottom: 46.0, ..Rect::default() };
@@ -65,12 +66,13 @@ pub fn overlays(width: f32, has_notes: bool) -> Vec<Rect> {
     vec![verdict_area, legend_area]
 }
 
-/// Returns the area of the stage that text covers during a story: only the verdict's headline.
+/// Returns the area of the cluster view that is covered by the verdict's headline, the only overlay during a story.
 pub fn overlay_of_story(width: f32) -> Vec<Rect> {
     let headline = Rect { right: f32::min(368.0, width * 0.4), bottom: 76.0, ..Rect::default() };
     if width < OVERLAYS_FROM { Vec::new() } else { vec![headline] }
 }
 
+/// The scale and scroll position of the timeline in an exported image.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Window {
     /// Whether the time axis is linear.
@@ -87,12 +89,13 @@ impl Default for Window {
     }
 }
 
+/// The options for exporting an image.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Still {
     pub width: f32,
-    /// The height of the stage in pixels, excluding the caption and timeline below it.
+    /// The height of the cluster view in pixels, excluding the caption and timeline below it.
     pub height: f32,
-    /// The width of the font, relative to the metrics in [`super::draw::text_width`].
+    /// The factor applied to the estimates of [`super::draw::text_width`] to match the actual font.
     pub text: f32,
     pub window: Window,
     /// Whether messages are drawn halfway along their links, as with reduced motion.
@@ -100,7 +103,7 @@ pub struct Still {
     pub lang: Lang,
 }
 
-/// The height of the caption between the stage and the timeline.
+/// The height in pixels of the caption between the cluster view and the timeline.
 const CAPTION_HEIGHT: f32 = 44.0;
 /// The margin to the right of the timeline.
 const RIGHT_MARGIN: f32 = 16.0;
@@ -116,10 +119,12 @@ pub(in crate::view) const HEADLINE_STYLE: Type = Type::new("ink", 20.0).weight(6
 const BODY_STYLE: Type = Type::new("ink-2", 13.0);
 const SMALL_STYLE: Type = Type::new("ink-2", 12.0);
 
+/// Renders a simulation at the player's current time.
 pub fn picture(player: &Player, still: &Still) -> Picture {
     phased_picture(player, &Phases::new(player), still)
 }
 
+/// Renders a simulated or recorded run at its current time, without a phase bar.
 pub fn picture_of(source: &dyn Source, still: &Still) -> Picture {
     picture_of_scene(source, &source.scene(), None, still)
 }
@@ -256,6 +261,7 @@ fn stage_shapes(scene: &Scene, provenance: &[Provenance], reserved_areas: Vec<Re
     StagePicture::with_provenance(scene, provenance, &layout, still.lang).shapes(&moving)
 }
 
+/// Draws the legend that distinguishes logged, inferred and unknown states.
 fn provenance_legend(still: &Still) -> Vec<Shape> {
     let row = |(index, known): (u8, Known)| {
         let (x, y) = (still.width - 145.0, 30.0 + 20.0 * f32::from(index));

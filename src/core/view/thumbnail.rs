@@ -3,7 +3,7 @@
 use super::still::thumbnail;
 use crate::lesson::outline::LearnEntry;
 
-/// The SVG shapes of an entry's picture. `None` for a lesson that is not loaded.
+/// Returns the SVG elements of a story's or lesson's thumbnail, or `None` for a lesson that is not loaded.
 pub fn entry_thumbnail(entry: &LearnEntry) -> Option<String> {
     let scenario = match entry {
         LearnEntry::Story(story) => story.scenario(),

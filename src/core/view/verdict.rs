@@ -22,7 +22,7 @@ const MAX_QUORUM_CHARS: usize = 60;
 pub struct Verdict {
     /// The main statement, such as `mon.a leads in epoch 4` or `Map updates blocked`.
     pub headline: Line,
-    /// The running duration that follows the headline: `for 0.04 s`.
+    /// The duration of the outage so far, shown after the headline: `for 0.04 s`.
     pub count: Line,
     /// The quorum, or the reason why map updates are blocked.
     pub line: Line,
@@ -63,13 +63,15 @@ pub fn verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
     verdict
 }
 
+/// The progress of a cluster toward its first leader.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Startup {
     NotStarted,
     Electing,
 }
 
-/// Returns the progress of a leaderless cluster's first election, or `None` once something has gone wrong.
+/// Returns the progress of a leaderless cluster's first election, or `None` if startup is over, overdue or disrupted by
+/// a fault.
 pub(super) fn startup_status(scene: &Scene, now: Time) -> Option<Startup> {
     let is_first_election = scene.unwritable_since.is_none_or(|since| since == Time::ZERO) && now <= STARTUP_DEADLINE;
     let has_fault = scene.last_deed.as_ref().is_some_and(|last| !matches!(last.action, Action::Boot(_)));
@@ -120,7 +122,7 @@ impl VerdictBuilder<'_> {
         phrase.with("mon", &mon.name).with("epoch", format_optional(mon.epoch)).toned_line(Tone::Leader, self.lang)
     }
 
-    /// The headline and the line below it, if another monitor has won the leader's epoch too.
+    /// Returns the headline and detail line if `leader` and one other monitor both won the same epoch.
     fn describe_double_victory(&self, leader: &MonScene) -> Option<(Line, Line)> {
         let epoch = leader.epoch?;
         let has_won = |mon: &&MonScene| mon.state == Some(StateName::Leader) && mon.epoch == Some(epoch);
@@ -235,7 +237,7 @@ impl VerdictBuilder<'_> {
         } else {
             Phrase::VerdictWithout
         };
-        // The winner sends no victory message to itself.
+        // Exclude the leader from the count, because it sends no victory message to itself.
         let peon_count = leader.quorum.len().saturating_sub(1);
         phrase
             .with("mon", &leader.name)
@@ -250,6 +252,7 @@ impl VerdictBuilder<'_> {
         self.scene.monitors.iter().find(|mon| mon.rank == Some(rank))
     }
 
+    /// Names the failed leader that the peons are still following.
     fn describe_undetected_failure(&self) -> Line {
         let peon = self.scene.monitors.iter().find(|mon| mon.state == Some(StateName::Peon));
         let leader = peon.and_then(|p| p.leader);

@@ -1,4 +1,4 @@
-//! Draws regions around monitors: a fill for each quorum, and outlines for partition groups that share one ring.
+//! Draws the shaded area behind each quorum, and the dashed outline around each side of a network partition.
 
 use super::layout::{Layout, Spot};
 use super::ring_layout::OUTLINE_PADDING;
@@ -10,13 +10,14 @@ use crate::view::draw::{Form, Pen, Point, Shape};
 const QUORUM_FILL: Pen = Pen::fill("leader").opacity(0.13);
 const GROUP_OUTLINE: Pen = Pen::line("fault", 1.25).dashed(2.0, 4.0);
 
-/// A region for each quorum whose members have all accepted its leader.
+/// Returns a shaded region for each quorum whose members have all accepted its leader.
 pub(super) fn quorum_regions(scene: &Scene, layout: &Layout) -> Vec<Shape> {
     let padding = layout.arc() + if layout.small() { 3.0 } else { 7.0 };
     let quorums: Vec<_> = scene.monitors.iter().filter_map(|leader| accepted_quorum(leader, scene, layout)).collect();
     let mut shapes: Vec<_> =
         quorums.iter().filter_map(|members| hull_shape(members, layout, padding, QUORUM_FILL)).collect();
-    // On a crowded ring, the hull also covers monitors that are out of quorum, so mask it around each of them.
+    // With many monitors, a region can also cover monitors that are out of quorum. Erase it around each of them with a
+    // circle in the background color.
     let outsiders = layout.spots.iter().filter(|spot| !quorums.iter().any(|members| members.contains(&spot.id)));
     let holes: Vec<_> = outsiders.map(|spot| [spot.x, spot.y, layout.arc(), 1.0]).collect();
     if !shapes.is_empty() && !holes.is_empty() && layout.spots.len() > 5 {
@@ -25,6 +26,7 @@ pub(super) fn quorum_regions(scene: &Scene, layout: &Layout) -> Vec<Shape> {
     shapes
 }
 
+/// Returns the members of `leader`'s quorum, or `None` unless it is leading and every other member is following it.
 fn accepted_quorum(leader: &MonScene, scene: &Scene, layout: &Layout) -> Option<Vec<MonId>> {
     if leader.state != Some(State::Leader) {
         return None;
@@ -37,6 +39,7 @@ fn accepted_quorum(leader: &MonScene, scene: &Scene, layout: &Layout) -> Option<
     leader.quorum.iter().map(accepting_member).collect()
 }
 
+/// Outlines each side of a network partition, unless the layout already draws the sides apart.
 pub(super) fn group_outlines(scene: &Scene, layout: &Layout) -> Vec<Shape> {
     let groups = scene.groups.iter().filter(|_| layout.sides.is_empty());
     groups.filter_map(|group| hull_shape(group, layout, layout.disc + OUTLINE_PADDING, GROUP_OUTLINE)).collect()

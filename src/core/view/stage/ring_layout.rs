@@ -43,16 +43,20 @@ const CROWN_HEIGHT: f32 = 27.0;
 /// The distance from the monitors to a partition outline.
 pub(in crate::view) const OUTLINE_PADDING: f32 = 11.5;
 
-/// Returns the space that a monitor needs, measured from its center: to the sides and below, and above.
+/// Returns the (side, top) clearance that a monitor needs, in pixels from its center. The side clearance also applies
+/// below the monitor.
 pub(super) fn node_clearance(node_radius: f32) -> (f32, f32) {
     let halo = if node_radius < SMALL_NODE_RADIUS { 10.0 } else { HALO_WIDTH };
     (node_radius + halo, node_radius + CROWN_HEIGHT * (node_radius / 34.0).clamp(0.6, 1.0))
 }
 
+/// The inputs for laying out one ring of monitors.
 pub(super) struct Ring<'a> {
     pub viewport: &'a Room,
+    /// The monitors in clockwise order.
     pub order: &'a [MonId],
     pub detail: Detail,
+    /// The size of each monitor's label, in the same order as the monitors.
     pub extents: &'a [Extent],
     /// The ratio of the ring's width to its height.
     pub aspect: f32,
@@ -76,7 +80,7 @@ impl Ring<'_> {
     /// Returns the largest ring that fits, or `None` if its links would be too short to show messages.
     pub(super) fn largest_layout(&self, node_radius: f32) -> Option<Layout> {
         let (monitor_count, min_radius) = (self.order.len(), self.min_radius(node_radius));
-        // Enlarged monitors are used only on a very large ring.
+        // Require a much larger ring for monitors that are drawn larger than their normal size.
         let is_enlarged = monitor_count <= 9 && node_radius > if monitor_count <= 5 { 37.0 } else { 27.0 };
         let min_radius = if is_enlarged { f32::max(min_radius, 6.3 * node_radius) } else { min_radius };
         let mut radius = if monitor_count < 2 { 0.0 } else { self.viewport.width.max(self.viewport.height) / 2.0 };
@@ -161,7 +165,7 @@ impl Ring<'_> {
         }
     }
 
-    /// Resets a label to its normal position if moving it outside a partition outline would leave the viewport.
+    /// Moves labels back to their normal positions if the positions used during a partition are outside the viewport.
     fn keep_labels_inside(&self, layout: &mut Layout) {
         let (width, height) = (self.viewport.width, self.viewport.height);
         for (i, spot) in layout.spots.iter_mut().enumerate() {
@@ -200,6 +204,7 @@ impl Ring<'_> {
         position
     }
 
+    /// Whether a label for monitor `i` at `bounds` avoids `placed_labels` and the nearby monitors and links.
     fn is_area_free(&self, layout: &Layout, i: usize, bounds: Rect, is_partitioned: bool, occupied: &[Rect]) -> bool {
         let monitor_count = layout.spots.len();
         if occupied.iter().any(|other| bounds.meets(other.expanded(3.0))) {
@@ -209,7 +214,7 @@ impl Ring<'_> {
         let (previous, next) = ((i + monitor_count - 1) % monitor_count, (i + 1) % monitor_count);
         for neighbor in [i, previous, next, (i + 2) % monitor_count, (previous + monitor_count - 1) % monitor_count] {
             let spot = &layout.spots[neighbor];
-            // A label may be close to its own monitor, but must clear the halos of the others.
+            // A label may be close to its own monitor, but must leave room for other monitors' timer arcs.
             let halo = if neighbor == i { 9.0 } else { HALO_WIDTH - 2.0 };
             if bounds.meets_disc((spot.x, spot.y), layout.disc + halo) {
                 return false;
@@ -223,7 +228,7 @@ impl Ring<'_> {
         })
     }
 
-    /// Returns the bounds of monitor `i`'s largest label.
+    /// Returns the bounds of monitor `i`'s label at its maximum size.
     fn label_bounds(&self, position: Place, i: usize) -> Rect {
         let Extent { width, highest, .. } = self.extents[i];
         if self.detail == Detail::Radial {

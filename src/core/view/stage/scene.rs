@@ -5,17 +5,19 @@ use crate::mon::{Kind, MonId, Rank, RankSet, Span, Time, Timer};
 use crate::player::phases::Focus;
 use crate::scenario::{Action, By, StateName};
 
+/// A snapshot of the cluster and its network, from which the cluster view is drawn.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Scene {
     pub now: Time,
     pub monitors: Vec<MonScene>,
-    /// The messages in flight. A link's held messages are ordered oldest first.
+    /// The messages in flight. Messages that are waiting on the same blocked link are ordered oldest first.
     pub flights: Vec<FlightScene>,
-    /// The number of held messages of each kind that `flights` omits because their queue is too long to show.
+    /// The number of messages of each kind that are omitted from `flights`, because too many are waiting on one link.
     pub more: [u32; Kind::COUNT],
     pub cuts: Vec<(MonId, MonId)>,
-    /// The directions (from, to) in which some kinds of messages are lost, with a bit for each kind.
+    /// The message filters, as (sender, receiver, bit mask of the message kinds that are dropped).
     pub filters: Vec<(MonId, MonId, u32)>,
+    /// The monitors on each side of the network partition, if there is one.
     pub groups: Vec<Vec<MonId>>,
     /// The leader that can update maps: every member of its quorum is running, connected to it and following it.
     pub leader: Option<MonId>,
@@ -25,6 +27,7 @@ pub struct Scene {
     pub because: Option<DeedScene>,
     /// The pairs of monitors that cannot reach each other, as reported by `leader`.
     pub splits: Vec<(MonId, MonId)>,
+    /// The most recent action applied to the cluster or its network.
     pub last_deed: Option<DeedScene>,
     pub overlay: ClusterOverlay,
     /// The current phase and its leading candidate. [`gather`](crate::view::gather) leaves it empty.
@@ -36,7 +39,7 @@ impl Scene {
         self.monitors.iter().find(|m| m.id == id)
     }
 
-    /// The names of the monitors with these ranks: `b c d e`.
+    /// Returns the names of the monitors with these ranks, separated by spaces: `b c d e`.
     pub(in crate::view) fn names_of(&self, ranks: RankSet) -> String {
         let name = |rank| self.monitors.iter().find(|m| m.rank == Some(rank)).map_or("?", |m| m.name.as_str());
         ranks.iter().map(name).collect::<Vec<_>>().join(" ")
@@ -53,6 +56,7 @@ pub struct DeedScene {
     pub unwritable: Span,
 }
 
+/// A snapshot of one monitor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MonScene {
     pub id: MonId,
@@ -94,6 +98,7 @@ impl MonScene {
     }
 }
 
+/// When and why a monitor went down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DownScene {
     pub since: Time,
@@ -101,6 +106,7 @@ pub struct DownScene {
     pub killed: bool,
 }
 
+/// A snapshot of an armed timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TimerScene {
     pub timer: Timer,
@@ -110,6 +116,7 @@ pub struct TimerScene {
     pub length: Span,
 }
 
+/// A snapshot of a message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FlightScene {
     /// The id of the trace event that sent the message, unique within the run.
@@ -119,9 +126,9 @@ pub struct FlightScene {
     pub kind: Kind,
     /// The message's election epoch; `None` for probes, which have none.
     pub epoch: Option<u32>,
-    /// The time at which the message was sent, or released after a heal.
+    /// The time at which the message was sent or, if a cut link delayed it, at which the link was restored.
     pub sent: Time,
-    /// The arrival time; `None` while a cut or a pause is holding the message.
+    /// The arrival time; `None` while the message is blocked by a cut link or a paused monitor.
     pub due: Option<Time>,
     /// How far the message had traveled when it was held, in thousandths of its path.
     pub held_at: u16,

@@ -10,7 +10,7 @@ use crate::scenario::Scripted;
 use crate::sim::EventKind;
 use crate::sim::network::{Flight, Wire};
 
-/// The maximum number of held messages that a scene lists for each direction of a link.
+/// The maximum number of blocked messages that a scene lists for each direction of a link. Older ones are only counted.
 pub(super) const MAX_HELD_PER_LINK: usize = 16;
 
 /// Returns the scene at the player's current time.
@@ -67,6 +67,7 @@ fn messages_in_flight(wire: &Wire, monitor_count: usize) -> (Vec<FlightScene>, [
     (flights, omitted_counts)
 }
 
+/// Returns the pairs of monitors that the current leader reports as unable to reach each other.
 fn reported_splits(player: &Player) -> Vec<(MonId, MonId)> {
     let world = player.world();
     let Some(leader) = world.serving().map(|leader| world.monitor(leader)) else {
@@ -96,7 +97,7 @@ pub(in crate::view) fn mon_scene(player: &Player, monitor: &Monitor) -> MonScene
     MonScene {
         id: monitor.id,
         name: monitor_name(player, monitor.id),
-        // A monitor that is down keeps its rank in the monmap.
+        // For a monitor that is down, use its rank in the monmap, of which it is still a member.
         rank: if process.up { monitor.rank } else { player.world().seat_of(monitor.id) },
         state: Some(monitor.state),
         epoch: Some(monitor.elector.epoch()),
@@ -119,6 +120,7 @@ fn monitor_name(player: &Player, mon: MonId) -> String {
     player.scenario().monitors.get(mon.index()).map_or_else(String::new, |spec| spec.name.clone())
 }
 
+/// Returns the timer that the monitor is waiting on in its current state, if that timer is armed.
 fn deciding_timer(monitor: &Monitor) -> Option<TimerScene> {
     let timer = match monitor.state {
         State::Electing => Timer::Election,

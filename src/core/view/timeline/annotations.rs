@@ -14,6 +14,7 @@ const MIN_TICK_STEP: f32 = 110.0;
 const MIN_NUMBER_GAP: f32 = 6.0;
 const MIN_ELECTION_STEP: f32 = 4.0;
 
+/// The extra timeline data for a run that was reconstructed from logs.
 #[derive(Clone, Debug)]
 pub(in crate::view) struct Annotations {
     pub clock: WallClock,
@@ -21,6 +22,7 @@ pub(in crate::view) struct Annotations {
     pub lanes: Vec<LaneAnnotations>,
 }
 
+/// The starts, stops and unobserved periods of one monitor.
 #[derive(Clone, Debug)]
 pub(in crate::view) struct LaneAnnotations {
     /// The start, end and inferred state of each period that was not observed. The state is `None` if it is unknown.
@@ -72,6 +74,7 @@ impl Strip<'_> {
         })
     }
 
+    /// Hatches the periods whose state is inferred, and draws a question mark on those whose state is unknown.
     fn draw_uncertain_periods(&self, lane: &LaneAnnotations, y: f32, out: &mut Vec<Shape>) {
         let (from, to) = self.visible_range();
         let periods = &lane.uncertain_periods[lane.uncertain_periods.partition_point(|period| period.1 < from)..];
@@ -126,7 +129,7 @@ impl Strip<'_> {
             let min_step_us = (to.since(from).0 as f32 * MIN_TICK_STEP / width) as u64;
             clock.ticks(from, to, min_step_us).map(|at| (self.x(at), at)).collect()
         };
-        // The compressed scale can stretch one second over several ticks.
+        // Drop ticks with repeated labels, which occur when a nonlinear axis stretches one second over several ticks.
         ticks.dedup_by_key(|(_, at)| clock.text(*at));
         let mut lines = vec![[0.0, y, width, y]];
         for (x, at) in ticks {

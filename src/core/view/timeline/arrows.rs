@@ -11,13 +11,15 @@ use crate::view::draw::Point;
 /// pixel is drawn as a bar.
 const COLUMN_WIDTH: i64 = 3;
 const MAX_ARROWS_PER_COLUMN: usize = COLUMN_WIDTH as usize;
-/// The width in pixels of the tiles in which message density is measured. Only dense tiles use bars, because elsewhere
-/// arrows that start together fan out and stay readable. Tiles are aligned to time zero, so scrolling does not change
-/// the result.
+/// The width in pixels of a tile: a section of the timeline in which message density is measured.
+///
+/// Only dense tiles replace arrows with bars. In other tiles, arrows that start together fan out and stay readable.
+/// Tiles are aligned to time zero, so scrolling does not change their density.
 const TILE_WIDTH: i64 = 1_023;
 const MAX_ARROWS_PER_TILE: usize = 1_000;
 
-/// A message's arrow: one line, or two if the message was held, with a cross where it was held or lost.
+/// The arrow for one message. A cross marks where the message was blocked or lost. A message that was blocked and later
+/// delivered has a second line for its arrival.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Arrow {
     departure_line: Option<(Point, Point)>,
@@ -35,7 +37,8 @@ impl Strip<'_> {
     pub(super) fn draw_arrows(&self, picture: &mut Picture, from: f32, to: f32) {
         let left = self.scroll_offset / SUB;
         let (from_px, to_px) = (left + from as i64, left + to as i64);
-        // Dense arrows are short, so a small margin covers those that enter from the left.
+        // Start 30 pixels early, to include arrows that enter from the left. Arrows in dense tiles are short, so that
+        // is enough.
         let first_tile = (from_px - 30).max(0) / TILE_WIDTH;
         let first_tile_time = self.time_at_pixel(first_tile * TILE_WIDTH);
         let (start, end) = (self.time(from - 8.0), self.time(to + 8.0));
@@ -122,7 +125,7 @@ impl Strip<'_> {
         let y_at = |progress: f32| y + (target_y - y) * progress;
         let x = self.x(flight.sent);
         let is_held = self.facts.is_held(flight);
-        // An interrupted arrow spans a third of the typical latency.
+        // Draw an interrupted message as a short stub, as wide as a third of the typical latency.
         let stub_width = (self.x(flight.sent + Span(self.facts.folding().usual().0 / 3)) - x).max(5.0);
         if is_held {
             let stop = (x + stub_width, y_at(0.34));

@@ -1,4 +1,5 @@
-//! Draws the time axis below the lanes: ticks where time is expanded, and a zigzag with a duration where it is folded.
+//! Draws the time axis below the lanes. Active periods get ticks. Compressed idle periods (folds) get a zigzag that is
+//! labeled with their duration.
 
 use super::Strip;
 use super::picture::{Layer, Picture, TextLook};
@@ -12,11 +13,12 @@ use crate::view::wording::template::push_fixed;
 /// The minimum distance between labeled ticks, in pixels.
 const MIN_LABEL_SPACING: f32 = 84.0;
 
-/// The distance between labels on a crowded axis, in pixels.
+/// The distance in pixels between ticks when the axis is too crowded to show each period separately.
 const UNIFORM_TICK_SPACING: i64 = 120;
 
 const ZIGZAG_TOOTH_WIDTH: f32 = 7.0;
 
+/// An active or idle period, and its horizontal range in the viewport.
 struct AxisSegment {
     part: Part,
     start_x: f32,
@@ -119,7 +121,8 @@ impl Strip<'_> {
             }
             picture.add_stroke(Layer::Axis, [x, y, x, y + 3.0]);
         }
-        // If the part contains no multiple of the major step, label a multiple of a smaller step.
+        // Labels normally go on multiples of the major step. If this segment contains none, reduce the step until it
+        // does.
         let part = segment.part;
         let first_multiple = |step: u64| part.from.0.div_ceil(step) * step;
         let mut step = major_step;
@@ -143,7 +146,7 @@ impl Strip<'_> {
             let number = format_seconds(at, Span(step));
             let label = Phrase::Seconds.with("n", &number).text(self.lang);
             let half_width = text_width(&label, 11.0, false, self.viewport.text) / 2.0 + 3.0;
-            // The label at time zero has no room to its left.
+            // Shift the label at time zero to the right, so that the left edge does not cut it off.
             let middle = if at == Time::ZERO { x + half_width } else { x };
             let label_fits = middle - half_width >= left && middle + half_width <= right;
             if label_fits {
@@ -158,7 +161,8 @@ impl Strip<'_> {
         }
     }
 
-    /// Returns how far a tick label may extend into the fold at `at` without overlapping the fold's own label.
+    /// Returns how many pixels a tick label may extend into the idle period at `at` without overlapping that period's
+    /// own label.
     fn label_overhang(&self, at: Time) -> f32 {
         if at > self.facts.until || at == Time::ZERO {
             return 40.0;
@@ -172,7 +176,8 @@ impl Strip<'_> {
         }
     }
 
-    /// Returns a fold's label and the label's width, or `None` if it does not fit in `width`.
+    /// Returns the duration label of a compressed idle period and the label's width, or `None` if it does not fit in
+    /// `width`.
     fn fold_label(&self, part: Part, width: f32) -> Option<(String, f32)> {
         if width < 20.0 {
             return None;
@@ -197,6 +202,7 @@ fn round_up_step(min: u64) -> u64 {
     }
 }
 
+/// Returns the value before `step` in the series 1, 2, 5, 10, 20, 50 and so on.
 fn next_smaller_step(step: u64) -> u64 {
     let mut leading_digit = step;
     while leading_digit >= 10 {

@@ -8,7 +8,7 @@ use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Point};
 use crate::view::wording::Phrase;
 
-/// How far to the left of the requested range lanes are drawn, in pixels.
+/// The extra width in pixels that is drawn to the left of the requested range of a lane.
 const LANE_OVERSCAN: f32 = 30.0;
 
 /// Caches the time at the right edge of each pixel, for use by all lanes.
@@ -77,12 +77,12 @@ impl Strip<'_> {
         picture
     }
 
-    /// Clips a horizontal range to the viewport. Labels must stay inside it, because a truncated label can mislead.
+    /// Clips a horizontal range to the viewport, so that a label placed within the range is not cut off.
     pub(super) fn clip_to_viewport(&self, (x, end): Point) -> Point {
         (x.max(0.0), end.min(self.viewport.width))
     }
 
-    /// Whether the whole range `x..end` is inside the viewport.
+    /// Whether the whole range `start_x..end_x` is inside the viewport.
     pub(super) fn is_visible(&self, x: f32, end: f32) -> bool {
         self.clip_to_viewport((x, end)) == (x, end)
     }
@@ -102,14 +102,14 @@ impl Strip<'_> {
             }
             let until = writable.get(index + 1).map(|(next, _)| *next);
             let end = until.unwrap_or(self.facts.until);
-            // An undisturbed first election does not count as an outage.
+            // Exclude the startup period, because having no leader during the first election is not an outage.
             let start = if index == 0 { self.facts.startup_limit.max(at) } else { at };
             if end <= start && start > at {
                 continue;
             }
             let x_range = (self.x(start), self.x(end));
             self.draw_outage(picture, x_range, (from, to));
-            // If the waits have no row of their own, their labels replace the outage's.
+            // In a short footer, the labels of timeouts share a row with the outage's label and take priority.
             let has_wait_label = self.heights.footer_height <= FOOTER_HEIGHT && self.waits_in(at, end).next().is_some();
             let has_room =
                 !self.viewport.bare && !matches!(self.style, Style::Aligned { .. }) && self.scale.phases.is_none();
@@ -206,14 +206,14 @@ impl Strip<'_> {
                 // Skip the other state changes within the same pixel.
                 let (pixel_end, end_x) = pixels.end_of(self, x);
                 let next_pixel_index = steps.partition_point(|step| step.at <= pixel_end);
-                // Keep the last of them, which may extend beyond the pixel.
+                // Do not skip the pixel's last state change, because that state may extend beyond the pixel.
                 index = index.max(next_pixel_index.saturating_sub(1));
                 right = self.x(steps.get(index).map_or(end, |next| next.at)).min(end_x);
             }
             self.draw_bar(picture, mon, step.state, (x, right), (from, to));
             self.draw_epoch(picture, mon, step, x, right);
         }
-        // The monitor is down until its first boot.
+        // Draw the monitor as down until its first boot.
         let start = steps.first().map_or(end, |step| step.at);
         let exists_from_start = !self.facts.created_later.contains(&mon);
         if exists_from_start && self.x(start) > from && steps.first().is_none_or(|step| step.boots) {
@@ -226,7 +226,7 @@ impl Strip<'_> {
         let (heights, y) = (self.heights, self.heights.lane(mon));
         let mut left = x;
         if x < from {
-            // Skip whole dash periods, so that the pattern does not depend on the painted range.
+            // Advance by a multiple of the dash pattern's length, so that the dashes line up across partial repaints.
             left += ((from - x) / 24.0).floor() * 24.0;
         }
         let right = end.min(to + 24.0);

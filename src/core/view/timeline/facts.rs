@@ -10,8 +10,8 @@ use super::waits::Wait;
 use crate::mon::{Kind, MonId, State, Time};
 use crate::sim::EventId;
 
-/// The number of messages per entry of `latest_end_by_block`. A range query skips each block whose messages all ended
-/// before the range.
+/// The number of consecutive messages in one block of the time index. A range query skips a whole block if all of its
+/// messages ended before the range.
 const FLIGHTS_PER_BLOCK: usize = 256;
 
 /// A change of a monitor's state or epoch.
@@ -20,9 +20,9 @@ pub struct Step {
     pub at: Time,
     /// The event that caused the change.
     pub event: EventId,
-    /// `None` if the state is unknown.
+    /// The new state, or `None` if it is unknown.
     pub state: Option<State>,
-    /// `None` if the epoch is unknown.
+    /// The new epoch, or `None` if it is unknown.
     pub epoch: Option<u32>,
     /// Whether the monitor was down before this change.
     pub boots: bool,
@@ -75,20 +75,21 @@ pub struct Landmark {
     pub mon: Option<MonId>,
 }
 
-/// The states, messages, marks and waits of a run, indexed by time.
+/// The data that the timeline draws: a run's state changes, messages, notable events and timeouts, indexed by time.
 #[derive(Clone, Debug, Default)]
 pub struct Facts {
     /// The names of the monitors, without `mon.`.
     pub names: Vec<String>,
     /// The playback position.
     pub now: Time,
-    /// The end of the known part of the run.
+    /// The latest time that has been simulated or recorded.
     pub until: Time,
-    /// The waits that delayed the election of a leader, in time order.
+    /// The timeouts that delayed the election of a leader, in time order.
     pub(super) waits: Vec<Wait>,
-    /// The number of waits that belong to finished outages, and the end of the last such outage.
+    /// Where to resume updating `waits`: the number of entries from finished outages, and the end of the last such
+    /// outage.
     pub(super) finished_waits: (usize, Time),
-    /// The id of the first event in the retained trace, where message data begins.
+    /// The id of the oldest event that the trace retains. Messages sent before it are unavailable.
     pub(super) first_event_id: u32,
     pub(super) last_read_id: u32,
     /// The id of the last event that was added to the lanes and marks.
@@ -98,7 +99,7 @@ pub struct Facts {
     lanes: Vec<Vec<Step>>,
     flights: Vec<Flight>,
     latest_end_by_block: Vec<Time>,
-    /// The number of leading blocks in which every message has ended or is held.
+    /// The number of blocks at the start of `flights` in which every message has arrived, been lost or been blocked.
     settled_block_count: usize,
     /// The second and later deliveries of duplicated messages.
     duplicates: Vec<Flight>,
@@ -106,19 +107,19 @@ pub struct Facts {
     folding: Folding,
     /// Incremented whenever content that was already drawn changes position.
     layout_revision: u32,
-    /// The limit on `history_len`, above which the facts are cleared and read again.
+    /// The limit on `history_len`. Above it, all data is discarded and reread from the trace, to bound memory use.
     pub(super) max_history_len: usize,
     /// The time until which the first election is treated as startup rather than as an outage.
     pub(super) startup_limit: Time,
     pub(super) annotations: Option<Annotations>,
     /// The monitors that do not exist until they first boot.
     pub(super) created_later: Vec<MonId>,
-    /// How many lanes at the end are not drawn.
+    /// The number of trailing entries of `lanes` that are not drawn.
     unused_lane_count: usize,
 }
 
 impl Facts {
-    /// Creates empty facts for the named monitors. `folding` supplies the typical message latency.
+    /// Creates empty timeline data for the named monitors. `folding` supplies the typical message latency.
     pub fn new(names: Vec<String>, folding: Folding) -> Self {
         Self { lanes: vec![Vec::new(); names.len()], names, folding, max_history_len: usize::MAX, ..Self::default() }
     }
@@ -182,6 +183,7 @@ impl Facts {
         &self.marks
     }
 
+    /// Returns the number of monitors that have a visible lane.
     pub fn monitors(&self) -> usize {
         self.lanes.len() - self.unused_lane_count
     }
@@ -196,8 +198,8 @@ impl Facts {
         &self.flights
     }
 
-    /// Returns the messages in flight at any time from `from` to `to`, in send order. A message that is still held
-    /// counts as in flight only for the duration of [`Folding::held`].
+    /// Returns the messages in flight at any time from `from` to `to`, in send order. A message that is still blocked
+    /// is treated as ending [`Folding::held`] after it was sent.
     pub fn flights_in(&self, from: Time, to: Time) -> impl Iterator<Item = &Flight> {
         let count = self.flights.partition_point(|flight| flight.sent <= to);
         let blocks = self.flights[..count].chunks(FLIGHTS_PER_BLOCK).zip(&self.latest_end_by_block);
@@ -232,7 +234,7 @@ impl Facts {
         self.flights.binary_search_by_key(&send, |flight| flight.send).ok()
     }
 
-    /// Whether a message has taken longer than latency can explain, so that a cut or a pause must have held it.
+    /// Whether a message has taken so long that a cut link or a paused monitor must have blocked it.
     pub fn is_held(&self, flight: &Flight) -> bool {
         let end = match flight.fate {
             Fate::Unknown => return false,
@@ -242,15 +244,14 @@ impl Facts {
         end.since(flight.sent) > self.folding.held()
     }
 
-    /// Returns the number of entries that are kept after old messages are discarded: state changes, marks, stretches
-    /// and waits.
+    /// Returns the number of stored entries other than messages: state changes, marks, active periods and waits.
     pub(super) fn history_len(&self) -> usize {
         let steps: usize = self.lanes.iter().map(Vec::len).sum();
         steps + self.marks.len() + self.stretches().len() + self.waits.len()
     }
 
-    /// Gives a finite end to blocks whose only unfinished messages are held. Held messages may never arrive, and would
-    /// otherwise force every query to scan their block.
+    /// Sets the end time of each full block whose messages have all ended or are stuck, for example on a cut link. A
+    /// stuck message may never arrive, and every query would otherwise have to scan its block.
     pub(super) fn settle_blocks(&mut self) {
         while let Some(last) = self.flights.get((self.settled_block_count + 1) * FLIGHTS_PER_BLOCK - 1) {
             if last.fate == Fate::Flying && !self.is_held(last) {
@@ -272,7 +273,8 @@ impl Facts {
         }
     }
 
-    /// Discards messages sent before `event`, in whole blocks and only once enough have accumulated.
+    /// Discards messages sent before the event `event_id`. To limit copying, this waits until many have accumulated,
+    /// and then removes whole blocks.
     pub(super) fn discard_flights_before(&mut self, event: u32) {
         let stale_count = self.flights.partition_point(|f| f.send.get() < event);
         if stale_count > self.flights.len() / 8 + FLIGHTS_PER_BLOCK {
@@ -316,7 +318,7 @@ impl Facts {
             self.latest_end_by_block.push(Time::ZERO);
         }
         self.flights.push(flight);
-        // The block has no end until this message is delivered or lost.
+        // Make range queries scan this block until the new message is delivered or lost.
         if let Some(latest) = self.latest_end_by_block.last_mut() {
             *latest = Time(u64::MAX);
         }
@@ -353,20 +355,21 @@ impl Facts {
         }
     }
 
-    /// Marks the period from `from` to `to` as active, so that the compressed scale expands it.
+    /// Marks the period from `from` to `to` as active, so that the timeline does not compress it as idle time.
     pub fn open(&mut self, from: Time, to: Time) {
         if self.folding.expand(from, to) {
             self.layout_revision += 1;
         }
     }
 
-    /// Returns the periods that the compressed scale expands.
+    /// Returns the periods of activity, which the timeline does not compress.
     pub fn stretches(&self) -> &[Stretch] {
         self.folding.stretches()
     }
 }
 
-/// Whether messages of this kind expand the compressed scale. Leases and pings do not, because they never stop.
+/// Whether the timeline widens the periods in which messages of this kind are in flight. Leases and pings are excluded,
+/// because an idle cluster sends them too.
 pub(crate) const fn expands_scale(kind: Kind) -> bool {
     !matches!(kind, Kind::Lease | Kind::LeaseAck | Kind::Ping)
 }

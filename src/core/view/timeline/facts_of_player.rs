@@ -14,7 +14,7 @@ use crate::view::narration::lane_count;
 use crate::view::verdict::{STARTUP_DEADLINE, Telling, action};
 use crate::view::wording::{Lang, Phrase};
 
-/// Creates empty facts for a player's run. Call [`Facts::read`] to fill them.
+/// Creates empty timeline data for a player's run. Call [`Facts::read`] to fill it.
 pub fn facts_of(player: &Player) -> Facts {
     let scenario = player.scenario();
     let (min_latency, max_latency) = scenario.network.latency;
@@ -38,8 +38,10 @@ impl Facts {
         self.set_lane_count(lane_count(player));
     }
 
-    /// Reads new events and marks. Without `player`, which the API of release `432a30c` does not supply, outages and
-    /// waits are omitted and the current time is that of the last event.
+    /// Reads new events and marks.
+    ///
+    /// `player` is optional for compatibility with the public API of release `432a30c`. Without it, outages and waits
+    /// are omitted, and the current time is that of the last event.
     pub(crate) fn read_events(&mut self, events: &[Event], marks: &[Event], player: Option<&Player>) {
         if self.history_len() > self.max_history_len {
             // Start over, to drop the history that the trace itself no longer retains.
@@ -59,7 +61,7 @@ impl Facts {
         let previous_id = self.last_read_id;
         let first_id = events.first().map_or(1, |first| first.id.get());
         if first_id < self.first_event_id || first_id > self.last_read_id + 1 {
-            // A seek has moved the retained trace to another part of the run.
+            // Discard all messages, because after a seek the trace covers a different part of the run.
             self.discard_oldest_flights(self.flights().len());
             self.last_read_id = first_id - 1;
         }
@@ -105,7 +107,7 @@ impl Facts {
         }
     }
 
-    /// Records an event's message, if any, and expands the scale around activity.
+    /// Records a message's send, delivery or loss, and marks periods of activity so that they are not compressed.
     fn record_activity(&mut self, event: &Event) {
         match event.kind {
             EventKind::Send => {

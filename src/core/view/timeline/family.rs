@@ -14,8 +14,8 @@ pub struct Family {
 }
 
 impl Family {
-    /// Collects an event's family from the retained trace. Effects are followed through the election timer only,
-    /// because the other timers would connect every event to every other.
+    /// Collects an event's causes and effects from the retained trace. The search for effects stops at periodic
+    /// messages and at all timers except the election timer, because it would otherwise reach nearly every later event.
     pub fn of(player: &Player, id: EventId) -> Self {
         let event_by_id = |id: EventId| player.known_event(id);
         let mut members = Vec::new();
@@ -27,7 +27,8 @@ impl Family {
         }
         members.reverse();
         for event in player.known_between(id.get(), u32::MAX).iter().take(MAX_EFFECT_SEARCH_EVENTS) {
-            // Exclude the other effects of the event's ancestors.
+            // Require `cause >= id`, because `members` also holds the event's causes, whose other effects are
+            // unrelated.
             let is_descendant = |cause: &EventId| *cause >= id && members.binary_search(cause).is_ok();
             if propagates_causality(event) && event.cause.as_ref().is_some_and(is_descendant) {
                 members.push(event.id);
@@ -41,6 +42,7 @@ impl Family {
     }
 }
 
+/// Whether the search for effects includes this event and continues through it.
 fn propagates_causality(event: &Event) -> bool {
     match event.kind {
         EventKind::Timer => event.timer == Some(Timer::Election),

@@ -35,21 +35,21 @@ impl Strip<'_> {
         for mark in self.marks_in(start, end) {
             let (subpixels, x) = (self.scale.x(mark.at), self.x(mark.at));
             let y = self.mark_y(mark);
-            // Marks above the lanes and marks inside them are thinned out separately.
+            // Draw one mark per column above the lanes, and one inside them. Violations are always drawn.
             let last_column = &mut last_columns[usize::from(y > self.heights.top)];
             let column = subpixels / (MARK_COLUMN_WIDTH * SUB);
             if std::mem::replace(last_column, column) == column && mark.kind != MarkKind::Violation {
                 continue;
             }
             match mark.kind {
-                // The phase bar already shows victories.
+                // Skip victories when the phase bar is visible, because it already shows them.
                 MarkKind::Victory if self.scale.phases.is_some() => {}
                 MarkKind::Victory => picture.crowns.push((x + 7.0, self.heights.top - 4.0)),
                 MarkKind::Deed if mark.mon.is_none() => {
                     let bottom = self.heights.bottom;
                     picture.add_stroke(Layer::Deed, [x, self.heights.top - 18.0, x, bottom]);
                 }
-                // Crosses are reserved for actions that stop a monitor.
+                // Draw a tick instead of a cross if the action leaves the monitor running.
                 MarkKind::Deed if !self.ends_process(mark) => picture.add_stroke(Layer::Tick, [x, y - 5.0, x, y + 5.0]),
                 MarkKind::Deed | MarkKind::End => picture.add_cross(Layer::Broken, (x, y), 4.0),
                 MarkKind::Violation => {
@@ -70,14 +70,15 @@ impl Strip<'_> {
         }
     }
 
+    /// Whether the mark's monitor is down immediately after the marked event.
     fn ends_process(&self, mark: &Landmark) -> bool {
         let lane = mark.mon.map_or(&[][..], |mon| self.facts.lane(mon));
         let step_count = lane.partition_point(|step| step.at <= mark.at);
         lane[..step_count].last().is_some_and(|step| step.state == Some(State::Down))
     }
 
-    /// Returns the left edge and the text of a mark's label, which follows the mark, or precedes it near the right
-    /// edge.
+    /// Returns the left edge and the text of a mark's label, or `None` if there is no room. The label goes to the right
+    /// of the mark, or to its left if it would overflow the viewport.
     fn mark_label(&self, mark: &Landmark) -> Option<(f32, String)> {
         let x = self.x(mark.at);
         let row_y = self.label_row_y(mark);
@@ -91,7 +92,7 @@ impl Strip<'_> {
             return self.is_row_free(mark, right + 6.0).then_some((left, label));
         }
         let left = x - 8.0 - (right - left);
-        // The label must clear the previous mark in this row, and that mark's label.
+        // Check that the label does not overlap the previous mark in this row, or that mark's label.
         let marks = self.facts.marks();
         let index = marks.partition_point(|other| other.event < mark.event);
         let nearby = marks[..index].iter().rev();

@@ -37,25 +37,26 @@ pub struct Room {
     /// The width in CSS pixels.
     pub width: f32,
     pub height: f32,
-    /// The width of the page's font relative to the table in [`super::draw::text_width`].
+    /// The factor applied to the estimates of [`super::draw::text_width`] to match the page's font.
     pub text: f32,
     /// Whether to draw only the lanes, without arrows or text.
     pub bare: bool,
 }
 
-/// How much the timeline of a simulation shows.
+/// The layout and level of detail of a simulation's timeline.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Style {
     #[default]
     Full,
-    /// Thin lanes with the waits named below them, for small screens.
+    /// Thin lanes with timeouts labeled below them, for small screens.
     Compact,
-    /// One bar for the whole cluster with the waits named below it, for presenting.
+    /// One bar for the whole cluster with timeouts labeled below it, for presentations.
     Bar,
     /// Lanes on a linear scale, for one of two compared runs. Only the lower timeline needs the axis.
     Aligned { has_axis: bool },
 }
 
+/// The vertical layout of the timeline, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Heights {
     /// The top of the first lane.
@@ -72,13 +73,13 @@ pub struct Heights {
     footer_height: f32,
 }
 
-/// The space above the lanes, for crowns and quorum labels.
+/// The space above the lanes, for victory icons and quorum labels.
 const HEADER_HEIGHT: f32 = 22.0;
 /// The space below the lanes, for outage labels and the axis.
 const FOOTER_HEIGHT: f32 = 50.0;
 /// The distance from the axis line to the bottom of the timeline.
 const AXIS_HEIGHT: f32 = 22.0;
-/// The height of the row of waits, which short timelines omit.
+/// The height of the row that labels timeouts. The row is omitted if the timeline is not tall enough.
 const WAIT_ROW_HEIGHT: f32 = 18.0;
 const MIN_HEIGHT_FOR_WAIT_ROW: f32 = 112.0;
 /// The total space above and below the lanes, in pixels.
@@ -124,10 +125,12 @@ impl Heights {
         }
     }
 
+    /// Returns the y coordinate of the center of a monitor's lane.
     pub fn lane(&self, mon: MonId) -> f32 {
         self.top + self.pitch * (f32::from(mon.0) + 0.5)
     }
 
+    /// Returns the y coordinate of the time axis.
     pub fn axis(&self) -> f32 {
         self.bottom + self.footer_height - AXIS_HEIGHT
     }
@@ -150,16 +153,17 @@ pub struct Strip<'a> {
     heights: Heights,
     lang: Lang,
     style: Style,
-    /// Whether to leave out waits that have not ended yet.
+    /// Whether to hide timeouts that have not fired yet.
     hides_forecast: bool,
 }
 
 /// The result of a hit test on the timeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Found {
-    /// The event under the pointer: a message's delivery or loss (its send while it is in flight), a mark's event, or
-    /// the event that caused a monitor's state.
+    /// The event under the pointer. For a message, this is its latest event: send, delivery or loss. For a monitor's
+    /// state, it is the event that caused the state.
     pub event: EventId,
+    /// Whether the pointer is on a message's arrow.
     pub message: bool,
 }
 
@@ -184,7 +188,8 @@ impl<'a> Strip<'a> {
         Self { style, heights: Heights::new(self.viewport, style, self.facts, &self.scale), ..self }
     }
 
-    /// Sets whether unfinished waits are hidden, because their labels would reveal the answer to an open question.
+    /// Sets whether timeouts that have not fired yet are hidden. Their labels would give away the answer when the user
+    /// is asked to predict what happens next.
     #[must_use]
     pub const fn hiding_forecast(self, hides_forecast: bool) -> Self {
         Self { hides_forecast, ..self }
@@ -213,7 +218,7 @@ impl<'a> Strip<'a> {
     }
 
     /// Returns the leftmost x that may need repainting once the run extends beyond `known_until`: the start of the last
-    /// fold or of the last outage.
+    /// idle period or of the last outage, whichever is earlier.
     pub fn live_from(&self, known_until: Time) -> f32 {
         let last_stretch = self.facts.stretches().iter().rev().find(|s| s.from <= known_until);
         let from = last_stretch.map_or(Time::ZERO, |stretch| stretch.to).min(known_until);

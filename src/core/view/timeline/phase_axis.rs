@@ -1,4 +1,4 @@
-//! The phase bar as the timeline's scale: each phase has a fixed width, and time is linear within it.
+//! Aligns the timeline with the phase bar above it. Each election phase has a fixed width, within which time is linear.
 
 use std::cmp::Ordering;
 
@@ -12,12 +12,13 @@ use crate::view::draw::{Form, Pen, Shape, Type};
 use crate::view::phase_bar::{PhaseBar, PhaseSegment, phase_name};
 use crate::view::wording::{Lang, Line};
 
-/// The height of the bar in an image, in pixels.
+/// The height of the phase bar in an exported image, in pixels.
 pub(in crate::view) const BAR_HEIGHT: f32 = 28.0;
 
 /// The distance in pixels beyond the bar's ends at which out-of-range times are placed, to hide their shapes.
 const OFF_SCREEN_OFFSET: i64 = 1_000;
 
+/// Converts between times and positions along the phase bar.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct PhaseAxis<'a> {
     bar: &'a PhaseBar,
@@ -26,14 +27,15 @@ pub(super) struct PhaseAxis<'a> {
 }
 
 impl PhaseBar {
-    /// The scale for a timeline of `width` pixels below this bar. The run is known up to `end`.
+    /// Returns the scale for a timeline below this bar that is `width` pixels wide and shows a run up to `end`.
     pub fn scale<'a>(&'a self, folding: &'a Folding, width: f32, end: Time) -> Scale<'a> {
         let mut scale = Scale::new(folding, false, ZOOM_ONE, end);
         scale.phases = Some(PhaseAxis { bar: self, width: (width * SUB as f32) as i64 });
         scale
     }
 
-    /// Draws the bar for an image, above lanes that fill `viewport`. The page shows buttons instead.
+    /// Draws the phase bar across the width of `viewport`, for exported images. The web page renders it as buttons
+    /// instead.
     pub(in crate::view) fn shapes(&self, viewport: Room, lang: Lang) -> Vec<Shape> {
         let (mut shapes, mut left) = (Vec::new(), GUTTER);
         for segment in &self.segments {
@@ -57,7 +59,7 @@ impl PhaseBar {
 }
 
 impl<'a> PhaseAxis<'a> {
-    /// Each segment, with its left edge and its width.
+    /// Returns each segment with its left edge and width, in 256ths of a pixel.
     fn segments(self) -> impl Iterator<Item = (&'a PhaseSegment, i64, i64)> {
         self.bar.segments.iter().scan(0, move |left, segment| {
             let width = (segment.share * self.width as f32) as i64;
@@ -85,7 +87,8 @@ impl<'a> PhaseAxis<'a> {
         segment.start + Span((duration * i128::from((x - left).min(width)) / i128::from(width.max(1))) as u64)
     }
 
-    /// Whether a message is drawn. Only victories and the leading candidate's proposals and acks are.
+    /// Whether a message is drawn. This view shows only victories, proposals from the leading candidate, and acks to
+    /// that candidate.
     pub fn shows_message(self, flight: &Flight) -> bool {
         let is_in_view = (0..=self.width).contains(&self.x(flight.sent));
         // Omit messages to another side of a partition, because they do not arrive.

@@ -20,10 +20,12 @@ pub enum Layer {
     Electing,
     ElectingThin,
     Probing,
+    /// Periodic messages: leases, lease acks and pings.
     Quiet,
     Paxos,
     Probe,
     ProbeReply,
+    /// Store synchronization messages.
     Copy,
     Ack,
     Propose,
@@ -35,11 +37,13 @@ pub enum Layer {
     ManyPaxos,
     Bracket,
     Wait,
+    /// The remaining time of a timeout that has not fired yet.
     WaitToCome,
     Axis,
     Enlarged,
     Deed,
     Tick,
+    /// The marks for stopped monitors and invariant violations.
     Broken,
 }
 
@@ -161,6 +165,7 @@ impl TextLook {
     }
 }
 
+/// A label on the timeline.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Text {
     pub at: Point,
@@ -174,7 +179,7 @@ pub struct Text {
 pub struct Picture {
     /// The boxes or lines of each layer.
     pub strokes: [Vec<[f32; 4]>; LAYER_PENS.len()],
-    /// The bottom center of each crown.
+    /// The bottom center of each crown icon, which marks an election victory.
     pub crowns: Vec<Point>,
     pub texts: Vec<Text>,
 }
@@ -226,7 +231,7 @@ impl Picture {
 /// The width of the column of monitor names, in pixels.
 pub const GUTTER: f32 = 80.0;
 
-/// The minimum lane pitch at which monitor names are drawn, in pixels.
+/// The minimum distance between lanes at which monitor names are drawn, in pixels.
 const MIN_PITCH_FOR_NAMES: f32 = 11.0;
 
 impl Strip<'_> {

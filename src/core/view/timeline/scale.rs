@@ -1,8 +1,11 @@
 //! Converts between simulated time, in microseconds, and timeline positions, in 256ths of a pixel.
 //!
-//! The compressed (*squeezed*) scale expands the *stretches* in which messages are in flight. Idle time between them is
-//! *folded* to a width that grows logarithmically. Folds during an outage are wider, so that the wait is visible. The
-//! real-time scale is linear.
+//! The real-time scale is linear. The compressed scale alternates between two kinds of periods:
+//!
+//! - A *stretch* is a period with messages in flight. It is widened so that their arrows are readable.
+//! - A *fold* is the idle time between stretches. Its width grows only logarithmically with its duration.
+//!
+//! A fold during an outage is called a *wait*. It is drawn wider, to show the time spent waiting for a timeout.
 
 use super::phase_axis::PhaseAxis;
 use crate::mon::{Span, Time};
@@ -16,27 +19,29 @@ const PX_PER_FLIGHT: u64 = 36;
 /// The width of a second on the real-time scale at zoom 1, in pixels.
 const PX_PER_SECOND: u64 = 36;
 
-/// The minimum width of a fold, in pixels.
+/// The minimum width of a fold (a compressed idle period), in pixels.
 const MIN_FOLD_PX: u64 = 30;
-/// The width that a fold gains each time its duration doubles beyond a second, in pixels.
+/// The width in pixels that an idle period gains each time its duration doubles beyond a second.
 const FOLD_PX_PER_DOUBLING: u64 = 11;
 
-/// The width of a second of a wait at zoom 1, in pixels. It applies up to `MAX_LINEAR_WAIT`.
+/// The width of one second of idle time during an outage, in pixels at zoom 1.
 const WAIT_PX_PER_SECOND: u64 = 40;
+/// The duration beyond which the width of idle time during an outage grows only logarithmically.
 const MAX_LINEAR_WAIT: Span = Span::from_secs(10);
 
-/// A period of activity that the compressed scale expands.
+/// A period of activity, which the timeline widens so that its messages are readable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stretch {
     pub from: Time,
     pub to: Time,
-    /// The total duration of all earlier stretches.
+    /// The total duration of all earlier active periods.
     expanded_before: Span,
-    /// The total width of all earlier folds at zoom 1, in 256ths of a pixel.
+    /// The total width of all earlier idle periods at zoom 1, in 256ths of a pixel.
     fold_width_before: u64,
 }
 
-/// The division of a run into expanded stretches and folded idle time.
+/// The division of a run into active periods (stretches), which are widened, and idle periods (folds), which are
+/// compressed.
 #[derive(Clone, Debug, Default)]
 pub struct Folding {
     typical_latency: Span,
@@ -47,21 +52,22 @@ pub struct Folding {
 }
 
 impl Folding {
-    /// Creates an empty folding for a network with the given message latencies.
+    /// Creates a `Folding` with no active periods, for a network with the given message latencies.
     pub fn new(typical_latency: Span, max_latency: Span) -> Self {
         Self { typical_latency: Span(typical_latency.0.clamp(500, 2_000_000)), max_latency, ..Self::default() }
     }
 
-    /// Returns an empty folding with the same latencies.
+    /// Returns a copy that keeps only the latencies.
     pub(super) fn cleared(&self) -> Self {
         Self { stretches: Vec::new(), writable: Vec::new(), ..*self }
     }
 
+    /// Returns the typical message latency.
     pub const fn usual(&self) -> Span {
         self.typical_latency
     }
 
-    /// Returns the flight time above which a message is considered held by a cut or a pause.
+    /// Returns the delay above which a message is assumed to be blocked by a cut link or a paused monitor.
     pub const fn held(&self) -> Span {
         Span(self.max_latency.0 * 3 + 20_000)
     }
@@ -74,7 +80,7 @@ impl Folding {
         &self.writable
     }
 
-    /// Replaces the outage boundaries, and returns whether any existing stretch moved.
+    /// Replaces the times at which outages start and end. Returns whether existing content moved as a result.
     pub(super) fn set_writable(&mut self, writable: Vec<(Time, bool)>) -> bool {
         let pairs = self.writable.iter().zip(&writable);
         let common_len = pairs.take_while(|(old, new)| old == new).count();
@@ -83,20 +89,21 @@ impl Folding {
         let Some(changed_at) = changed_at.into_iter().flatten().min() else {
             return false;
         };
-        // Whether a fold is a wait depends only on its start, so earlier folds are unaffected.
+        // Skip idle periods that start before the change, because an outage affects the width of only those periods
+        // that start during it.
         let first_index = self.stretches.partition_point(|stretch| stretch.to < changed_at) + 1;
         let old_last = self.stretches.last().copied();
         self.update_offsets(first_index.min(self.stretches.len()));
         self.stretches.last().copied() != old_last
     }
 
-    /// Whether a fold that starts at `from` is a wait during an outage.
+    /// Whether map updates are blocked at the given time.
     fn is_wait(&self, from: Time) -> bool {
         let next_index = self.writable.partition_point(|(at, _)| *at <= from);
         next_index > 0 && !self.writable[next_index - 1].1
     }
 
-    /// Returns a fold's width at zoom 1, in 256ths of a pixel.
+    /// Returns the width of the idle period `from..to` at zoom 1, in 256ths of a pixel.
     fn fold_width(&self, from: Time, to: Time) -> u64 {
         let duration = to.since(from);
         let idle_width = idle_fold_width(duration);
@@ -108,7 +115,7 @@ impl Folding {
             .max(idle_width)
     }
 
-    /// Expands the scale from `from` to `to`, merging nearby stretches. Returns whether existing content moved.
+    /// Marks `from..to` as an active period, merging it with nearby ones. Returns whether existing content moved.
     pub(super) fn expand(&mut self, from: Time, to: Time) -> bool {
         let pad = Span(self.typical_latency.0 / 3);
         let merge_gap = Span(self.typical_latency.0 * 5);
@@ -137,7 +144,7 @@ impl Folding {
         has_moved
     }
 
-    /// Recomputes the cumulative offsets of the stretches from index `first` on.
+    /// Recomputes the cumulative offsets in `stretches`, starting at `first_index`.
     fn update_offsets(&mut self, first: usize) {
         let previous = first.checked_sub(1).map(|index| self.stretches[index]);
         let (mut expanded, mut fold_width, mut previous_end) = previous
@@ -156,7 +163,7 @@ impl Folding {
     }
 }
 
-/// Returns the width of a fold of idle time at zoom 1, in 256ths of a pixel.
+/// Returns the width of an idle period outside an outage at zoom 1, in 256ths of a pixel.
 fn idle_fold_width(duration: Span) -> u64 {
     // Approximate log2(1 + seconds) in 256ths, interpolating linearly between powers of two.
     let value = 1_000_000 + duration.0;
@@ -170,17 +177,18 @@ fn idle_fold_width(duration: Span) -> u64 {
     MIN_FOLD_PX * 256 + FOLD_PX_PER_DOUBLING * log2_fixed
 }
 
+/// A mapping between times and horizontal positions at one zoom level.
 #[derive(Clone, Copy, Debug)]
 pub struct Scale<'a> {
     folding: &'a Folding,
     stretches: &'a [Stretch],
     is_compressed: bool,
-    /// The width of `unit_us` microseconds of expanded time, in 256ths of a pixel.
+    /// The width of `unit_us` microseconds of uncompressed time, in 256ths of a pixel.
     unit_width: u64,
     unit_us: u64,
-    /// The width of folds relative to zoom 1, in millionths.
+    /// The zoom factor for idle periods, in millionths. It never exceeds `ZOOM_ONE`.
     fold_zoom: u64,
-    /// The end of the known part of the run.
+    /// The latest time that has been simulated or recorded.
     end: Time,
     /// The phase axis, which replaces the time-based scale if it is set.
     pub(super) phases: Option<PhaseAxis<'a>>,
@@ -191,12 +199,14 @@ pub const ZOOM_ONE: u64 = 1_000_000;
 pub const ZOOM_MIN: u64 = 50;
 pub const ZOOM_MAX: u64 = 64 * ZOOM_ONE;
 
+/// A period of the timeline within which the scale is linear.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Part {
     pub from: Time,
     pub to: Time,
+    /// Whether the period is compressed idle time.
     pub folded: bool,
-    /// Whether this fold is a wait during an outage, which is drawn wide enough for ticks.
+    /// Whether the period is idle time during an outage, which is drawn wide enough for ticks.
     pub waits: bool,
 }
 
@@ -218,9 +228,10 @@ impl<'a> Scale<'a> {
         Self::with_second_width(folding, is_compressed, second_width, zoom, end)
     }
 
-    /// Creates a scale on which a second of expanded time is `second_width` subpixels wide at zoom 1.
+    /// Creates a scale on which one uncompressed second is `width_per_second` 256ths of a pixel wide at zoom 1.
     fn with_second_width(folding: &'a Folding, is_compressed: bool, second_width: u64, zoom: u64, end: Time) -> Self {
-        // Days of logs need a finer unit than a 256th of a pixel per second.
+        // If a second is narrower than a pixel, as with days of logs, store the width of 1,000 seconds to limit
+        // rounding errors.
         let seconds = if second_width * zoom < 256 * ZOOM_ONE { 1_000 } else { 1 };
         let (unit_width, unit_us) = ((second_width * zoom * seconds / ZOOM_ONE).max(1), seconds * 1_000_000);
         Self {
@@ -241,10 +252,10 @@ impl<'a> Scale<'a> {
         (width.max(1.0) as u64 * 256 * ZOOM_ONE / total_width).clamp(ZOOM_MIN, ZOOM_ONE)
     }
 
-    /// The highest zoom at which everything fits into `width` pixels.
+    /// Returns the highest zoom at which the whole run fits into `width` pixels.
     pub fn filling(folding: &'a Folding, is_compressed: bool, width: f32, end: Time) -> u64 {
         let fits = |zoom| Self::new(folding, is_compressed, zoom, end).x(end) <= (width * SUB as f32) as i64;
-        // Use binary search: folds stop growing above zoom 1, so the width is not proportional to the zoom.
+        // Use binary search, because the width is not proportional to the zoom: idle periods stop growing above zoom 1.
         let (mut low, mut high) = (1, ZOOM_MAX);
         while high - low > low / 1_000 + 1 {
             let middle = u64::midpoint(low, high);
@@ -253,7 +264,7 @@ impl<'a> Scale<'a> {
         low
     }
 
-    /// Creates a compressed scale that does not enlarge bursts of messages, leaving most of the width to the waits.
+    /// Creates a compressed scale that does not enlarge bursts of messages, so that timeouts take up most of the width.
     pub fn of_waits(folding: &'a Folding, zoom: u64, end: Time) -> Self {
         Self::with_second_width(folding, true, WAIT_PX_PER_SECOND * 256, zoom, end)
     }
@@ -274,7 +285,7 @@ impl<'a> Scale<'a> {
         self.expanded_width(stretch.expanded_before) + self.zoomed_fold_width(stretch.fold_width_before)
     }
 
-    /// Returns the part that contains `at`, with its start and end positions.
+    /// Returns the active or idle period that contains `at`, with its start and end positions.
     pub(super) fn part_at(&self, at: Time) -> (Part, i64, i64) {
         if !self.is_compressed {
             let to = self.end.max(at);
@@ -294,8 +305,8 @@ impl<'a> Scale<'a> {
         (part, x, x + self.expanded_width(stretch.to.since(stretch.from)))
     }
 
-    /// Returns the fold before the stretch at index `next`. The last fold extends to the run's end, or to `at` if that
-    /// is later.
+    /// Returns the idle period before `stretches[next_index]`. The final idle period extends to the end of the run, or
+    /// to `at` if that is later.
     fn folded_part(&self, next: usize, at: Time) -> (Part, i64, i64) {
         let previous = next.checked_sub(1).map(|index| self.expanded_part(&self.stretches[index]));
         let (from, x) = previous.map_or((Time::ZERO, 0), |(part, _, end)| (part.to, end));
@@ -348,7 +359,7 @@ impl<'a> Scale<'a> {
         (part.from + Span(elapsed)).min(part.to).min(self.end)
     }
 
-    /// Returns the parts between two times in order, each with its start and end positions.
+    /// Returns the active and idle periods between two times in order, each with its start and end positions.
     pub fn parts(&self, from: Time, to: Time) -> impl Iterator<Item = (Part, i64, i64)> + use<'a> {
         let scale = *self;
         let mut next = Some(from);
@@ -361,7 +372,7 @@ impl<'a> Scale<'a> {
         })
     }
 
-    /// Returns the duration of one pixel of expanded time.
+    /// Returns the duration that one pixel represents where time is not compressed.
     pub fn per_pixel(&self) -> Span {
         Span(256 * self.unit_us / self.unit_width)
     }

@@ -18,6 +18,7 @@ const MIN_SHOWN_WAIT: Span = Span::from_secs(1);
 /// The maximum number of causes followed for one outage.
 const MAX_CAUSE_DEPTH: usize = 200;
 
+/// A period of an outage that was spent waiting for a timer to fire.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Wait {
     pub from: Time,
@@ -29,7 +30,7 @@ pub struct Wait {
 }
 
 impl Facts {
-    /// Updates the waits. Those of a finished outage are computed only once.
+    /// Updates the list of timeouts that prolonged each outage. Finished outages are not recomputed.
     pub(super) fn find_waits(&mut self, player: &Player) {
         let (finished_count, finished_at) = self.finished_waits;
         self.waits.truncate(finished_count);
@@ -52,7 +53,7 @@ impl Facts {
     }
 }
 
-/// Returns the waits between the start of an outage and the event `end`, in time order.
+/// Returns the timeouts that led to `last_event` since the start of an outage, in time order.
 fn waits_before(player: &Player, outage_start: Time, end: Option<&Event>) -> Vec<Wait> {
     let mut waits = Vec::new();
     let mut next = end;
@@ -116,6 +117,7 @@ fn timer_wait(
     })
 }
 
+/// Returns the peers that were sent a request by `mon` and did not reply while its timer was running.
 fn missing_replies(player: &Player, (mon, timer): (MonId, Timer), (armed_at, to): (Time, Time)) -> Vec<MonId> {
     let (request, reply) = match timer {
         Timer::Election => (Kind::Propose, Kind::Ack),

@@ -1,4 +1,4 @@
-//! Times of a recording as time of day, in UTC.
+//! Converts times in a recording to the time of day, in UTC.
 
 use jiff::Timestamp;
 use jiff::civil::DateTime;
@@ -8,13 +8,13 @@ use crate::mon::Time;
 
 const DAY_US: u64 = 86_400_000_000;
 
-/// Round intervals between ticks, in seconds.
+/// The allowed intervals between axis ticks, in seconds.
 const TICK_SECONDS: [u64; 17] =
     [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 10_800, 21_600, 43_200];
 
 #[derive(Clone, Copy, Debug)]
 pub(in crate::view) struct WallClock {
-    /// Microseconds since 1970 at time zero.
+    /// The start of the recording, in microseconds since the Unix epoch.
     start_us: i64,
     shows_day: bool,
 }
@@ -47,7 +47,8 @@ impl WallClock {
         format!("{}-{:02}-{:02}", at.year(), at.month(), at.day())
     }
 
-    /// The round times of day from `from` to `to`, at least `min_step_us` apart.
+    /// Returns the tick times from `from` to `to`. They are at least `min_step_us` apart, and aligned to the clock, for
+    /// example to whole minutes.
     pub(super) fn ticks(self, from: Time, to: Time, min_step_us: u64) -> impl Iterator<Item = Time> {
         let step = TICK_SECONDS.into_iter().map(|seconds| seconds * 1_000_000).find(|step| *step >= min_step_us);
         let step = step.unwrap_or_else(|| min_step_us.next_multiple_of(DAY_US));

@@ -11,6 +11,7 @@ use crate::view::stage::overlay::{score_text, total_score};
 use crate::view::verdict::{Startup, startup_status};
 use crate::view::wording::{Lang, Phrase, tenths};
 
+/// A brief explanation of the cluster's current state.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct InShort {
     /// The summary, such as `mon.b leads because it has the lowest rank of those alive.`
@@ -44,6 +45,7 @@ pub fn answer(player: &Player, lang: Lang) -> InShort {
     }
 }
 
+/// Builds the sentences that explain a simulated cluster's state.
 pub(super) struct Explainer<'a> {
     pub(super) names: Names<'a>,
     pub(super) world: &'a World,
@@ -92,7 +94,7 @@ impl Explainer<'_> {
         phrase.with("mon", &mon).with("why", &reasons).text(self.names.lang)
     }
 
-    /// Explains the choice of leader by the connection scores that the overlay shows.
+    /// Explains the choice of leader under the connectivity strategy, using the scores shown in the cluster view.
     fn explain_leader_by_score(&self, leader: &Monitor, lower_ranked: &[MonId]) -> String {
         let lang = self.names.lang;
         let eligible = self.resolve_ranks(leader, difference(leader.quorum, leader.monmap.disallowed_leaders()));
@@ -147,7 +149,8 @@ impl Explainer<'_> {
         let current_index = reigns.iter().rposition(|reign| reign.at <= player.now());
         let term_and_previous = current_index
             .and_then(|current_index| Some((&reigns[current_index], &reigns[current_index.checked_sub(1)?])));
-        // Count only an outage that this victory ended: one that began before it and ended shortly after it.
+        // Report the preceding outage only if this victory ended it: the outage began before the victory and ended
+        // shortly after.
         let delay = term_and_previous
             .filter(|(_, outage)| outage.leader.is_none() && outage.at <= victory.at)
             .filter(|(reign, _)| reign.at.since(victory.at) < MIN_NOTABLE_WAIT)
@@ -185,7 +188,7 @@ impl Explainer<'_> {
             .map(|(phrase, event, span)| {
                 let span = self.names.lang.span_whole(*span);
                 let mon = event.mon.map(|mon| self.names.mon(mon));
-                // In an election storm, the wait for votes can belong to an earlier victory.
+                // Look up the victory that ended this wait. With repeated elections, it may not be the final one.
                 let ended_wait = |mark: &&Event| mark.kind == EventKind::Victory && mark.cause == Some(event.id);
                 let victory = player.known_marks().iter().rev().find(ended_wait).unwrap_or(final_victory);
                 let non_voters = match victory.mon.map(|mon| self.world.monitor(mon)) {
@@ -275,7 +278,7 @@ impl Explainer<'_> {
             let peon = monitors().min_by_key(|monitor| monitor.armed(Timer::LeaseTimeout).map(|timer| timer.at.0))?;
             let leader = self.resolve_ranks(peon, peon.leader.map_or(RankSet::EMPTY, RankSet::one));
             if leader.iter().any(|mon| self.is_running(*mon) && self.are_connected(*mon, peon.id)) {
-                // The leader is reachable, so it has left the quorum to start a new election.
+                // Report an election: the old leader is reachable but no longer leading, so it must have started one.
                 let (majority, member_count) = (peon.monmap.majority() as u64, peon.monmap.len() as u64);
                 return Some(
                     Phrase::NoneElecting.with("need", majority).with("all", member_count).text(self.names.lang),
@@ -283,7 +286,7 @@ impl Explainer<'_> {
             }
             let mon = self.format_names(&leader);
             let at = tenths(peon.armed(Timer::LeaseTimeout)?.at.0);
-            // A pending write has revoked the lease, so there is no expiry to name.
+            // Omit the expiry time if the peon has no lease, which happens when a pending write has revoked it.
             let expiry = peon.lease_end().map_or(0, |end| end.0);
             let phrase = if expiry == 0 { Phrase::NoneMissed } else { Phrase::NoneMissedLease };
             return Some(phrase.with("mon", &mon).with("at", at).with("expiry", tenths(expiry)).text(self.names.lang));
@@ -331,7 +334,7 @@ const fn difference(set: RankSet, excluded: RankSet) -> RankSet {
     RankSet(set.0 & !excluded.0)
 }
 
-/// Returns the phrase that describes the wait that an event ended.
+/// Returns the phrase that describes the time spent waiting for `event`.
 fn wait_phrase(event: &Event) -> Phrase {
     match (event.kind, event.timer) {
         (EventKind::User, _) => Phrase::TookDeed,
