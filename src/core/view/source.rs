@@ -14,7 +14,7 @@ use crate::player::{Clock, Player, Target, is_mark};
 use crate::sim::Event;
 use crate::text::Strings;
 
-/// How a fact about a real cluster is known.
+/// Whether a fact about a real cluster was observed, was inferred, or is unknown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Known {
@@ -37,7 +37,7 @@ impl Known {
     }
 }
 
-/// How the state of a real monitor is known.
+/// How certain the displayed state and rank of a real monitor are.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Provenance {
     pub known: Known,
@@ -59,7 +59,7 @@ impl Provenance {
     }
 }
 
-/// A row of the log.
+/// One row of the event log: an event's description, causes and supporting log lines.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Told {
     /// Milliseconds from the start.
@@ -72,7 +72,7 @@ pub struct Told {
     pub lines: Vec<Proof>,
 }
 
-/// A line of a log file.
+/// A line quoted from a log file as evidence for an event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Proof {
     pub file: String,
@@ -95,7 +95,7 @@ pub enum Direction {
     Back,
 }
 
-/// A cluster over time, with a current instant.
+/// A playable history of a cluster, either simulated or recorded, with a current playback position.
 pub trait Source: Notes {
     fn now(&self) -> Time;
 
@@ -134,7 +134,7 @@ pub trait Source: Notes {
 
     fn update_facts(&self, facts: &mut Facts);
 
-    /// Up to `count` notable events around the current instant, and how many of them have happened.
+    /// Returns up to `count` notable events around the current time, and how many of them have already happened.
     fn log_rows(&self, mon: Option<MonId>, count: usize, lang: Lang) -> (Vec<Told>, usize);
 
     /// The title of an exported image, and a line of details.
@@ -144,7 +144,7 @@ pub trait Source: Notes {
     fn file_name(&self, extension: &str, lang: Lang) -> String;
 }
 
-/// Picks up to `count` items around the present, and returns how many come from `past`.
+/// Returns up to `count` items from the end of `past` and the start of `future`, and the number taken from `past`.
 pub(super) fn window_around_now<T>(
     past: impl DoubleEndedIterator<Item = T>,
     future: impl Iterator<Item = T>,

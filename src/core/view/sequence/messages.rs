@@ -16,7 +16,7 @@ const ARROWHEAD: &str = "M0 0L-8-4V4Z";
 const PAUSE_ICON: &str = "M-2-4V4M2-4V4";
 /// The distance from a lifeline to the tip of an arrow.
 const TIP_OFFSET: f32 = 5.0;
-/// The distance from a lifeline to the vertical part of a proposal's arrow, which bends down to the row of its ack.
+/// The gap between a voter's lifeline and the vertical segment that connects a proposal's arrow to the ack below it.
 const BEND_OFFSET: f32 = 19.0;
 /// The maximum number of monitors whose votes get separate boxes. Above this limit, the votes are drawn as one bar.
 const MAX_VOTE_BOXES: usize = 9;
@@ -33,6 +33,7 @@ pub(super) fn fate_mark(fate: DeliveryOutcome, color: &'static str, (x, y): Poin
     }
 }
 
+/// Draws the message arrows of a sequence diagram, row by row.
 pub(super) struct Arrows<'a> {
     labels: Labels<'a>,
     lanes: &'a Lanes,
@@ -42,10 +43,10 @@ pub(super) struct Arrows<'a> {
     is_wide: bool,
     /// The y coordinate of each proposal that has been drawn, by message index.
     proposal_y_by_index: BTreeMap<usize, f32>,
-    /// The points at which an emphasized proposal's arrow bends down to an ack, as
-    /// `(message index, x of the voter's lifeline)`.
+    /// The vertical connectors from a highlighted proposal to its acks that remain to be drawn, as
+    /// `(proposal index, x of the voter's lifeline)`.
     bends: BTreeSet<(usize, i32)>,
-    /// The horizontal positions of the bends that pass the current row.
+    /// The x coordinates of the proposal-to-ack connectors that cross the current row. Labels must avoid them.
     open_bends: Vec<f32>,
     pub shapes: Vec<Shape>,
 }
@@ -74,7 +75,8 @@ impl<'a> Arrows<'a> {
         for &(from, to, fate) in &lane_transfers {
             let (from_x, to_x) = (from as f32, to as f32);
             let direction = (to_x - from_x).signum();
-            // On a shared lifeline, the marks of different outcomes are drawn side by side.
+            // Offset this mark from earlier ones on the same lifeline, because monitors that share a lifeline can have
+            // different outcomes.
             let earlier_marks = previous.filter(|(lane, _)| *lane == to).map_or(0.0, |(_, count)| count + 1.0);
             previous = Some((to, earlier_marks));
             let x =
@@ -107,7 +109,7 @@ impl<'a> Arrows<'a> {
         }
     }
 
-    /// Continues the proposal that caused an ack down to that ack's row.
+    /// Draws the connector from a proposal's arrow down to the row of the ack that answers it.
     fn draw_bend(&mut self, ack: &Message, y: f32) {
         let Some((index, &top)) =
             ack.in_reply_to.and_then(|index| Some((index, self.proposal_y_by_index.get(&index)?)))
@@ -133,7 +135,7 @@ impl<'a> Arrows<'a> {
         ));
     }
 
-    /// Writes the label above the line, in the free column that is nearest to the sender.
+    /// Draws a message's label above its arrow, in the unobstructed position nearest to the sender.
     fn draw_label(&mut self, message: &Message, sender_x: f32, (left, right): (f32, f32), y: f32) {
         let mut text = self.labels.message(message);
         if self.lanes.is_shared(message.sender) && !message.is_merged() {
@@ -144,7 +146,7 @@ impl<'a> Arrows<'a> {
         let width = icon_width + text_width(&text, 12.0, message.is_emphasized, self.text_scale);
         let is_clear = |start: &f32| {
             let mut obstacles = self.lanes.all.iter().map(|lane| lane.x).chain(self.open_bends.iter().copied());
-            // A proposal's own bends start below its label.
+            // Ignore connectors for a highlighted proposal, because they start below its label.
             let has_own_bends = message.is_emphasized && message.kind == Kind::Propose;
             let is_blocked = |x: f32| (*start - 2.0..start + width + 2.0).contains(&x);
             if has_own_bends {
@@ -154,7 +156,7 @@ impl<'a> Arrows<'a> {
             }
         };
         let inset = if self.is_wide { 12.0 } else { 7.0 };
-        // An ack's label leaves room for the proposal that arrives above it.
+        // Move an ack's label away from the sender, to clear the connector from the proposal.
         let sender_gap = if message.in_reply_to.is_some() && message.is_emphasized { BEND_OFFSET + 5.0 } else { inset };
         let preferred_start =
             if right > sender_x || left == sender_x { sender_x + sender_gap } else { sender_x - sender_gap - width };
@@ -185,7 +187,7 @@ impl<'a> Arrows<'a> {
     fn draw_votes(&mut self, votes: &Votes, candidate_x: f32, voter_x: f32, y: f32) {
         let member_count = votes.electorate.len().max(1);
         let is_bar = member_count > MAX_VOTE_BOXES;
-        // The left margin is free in an ack's row, apart from a short phase name.
+        // Let the boxes extend into the left margin, which holds at most a short phase name in this row.
         let margin = if self.is_wide { 48.0 } else { 4.0 };
         let available_width =
             if voter_x >= candidate_x { candidate_x - margin } else { self.bounds.1 - candidate_x } - 14.0;

@@ -1,4 +1,4 @@
-//! Replays the selected rounds, and turns their events into rows.
+//! Builds the rows of a sequence diagram by replaying the selected election rounds.
 
 use std::collections::BTreeMap;
 
@@ -18,7 +18,7 @@ const MIN_GAP: Span = Span::from_ms(500);
 /// How long the replay continues after the last row, to find out which messages arrive.
 const MAX_ARRIVAL_WAIT: Span = Span::from_secs(1);
 
-/// The idle time after which the replay of a round without a known end stops.
+/// If a round has no known end, the replay stops after this much time without activity.
 const MAX_IDLE_TIME: Span = Span::from_secs(120);
 
 const MAX_ROWS: usize = 150;
@@ -57,7 +57,8 @@ impl Sequence {
             let world = replay.world();
             let events = replay.known_between(previous_event, world.last_event());
             let Some(trigger) = events.first() else { continue };
-            // The step that ends the last round belongs to it, unless it starts the next one.
+            // Include the step at `end_event` only if it finishes the last round with a delivery, drop or write. Any
+            // other step starts the next round.
             let starts_next_round = rounds.end_event == Some(trigger.id.get())
                 && !matches!(trigger.kind, EventKind::Deliver | EventKind::Drop | EventKind::Write);
             let is_shown = end_time.is_none()
@@ -74,6 +75,7 @@ impl Sequence {
     }
 }
 
+/// Converts simulation steps into diagram rows. A step is one triggering event and its immediate effects.
 struct Reader<'a> {
     player: &'a Player,
     rounds: &'a SequenceRounds,
@@ -84,16 +86,16 @@ struct Reader<'a> {
     votes: Vec<Votes>,
     /// The index of the first row whose `states` have not been filled in yet.
     first_unfilled_row: usize,
-    /// The states after the latest activity.
+    /// Each monitor's state after the step recorded in `last_activity`.
     last_states: Vec<State>,
     epoch: u32,
     /// The message index and transfer index for each send event.
     transfers_by_send: BTreeMap<EventId, (usize, usize)>,
     /// The family and row index of each group that can still take more messages.
     open_groups: Vec<(MessageFamily, usize)>,
-    /// The latest step that added to the diagram or delivered one of its messages.
+    /// The event ID and time of the latest step that added to the diagram or delivered one of its messages.
     last_activity: (Option<EventId>, Time),
-    /// The epoch and members of a new quorum, until every member has joined it.
+    /// The epoch and members of a newly won quorum. Its row is added once every member has joined.
     pending_quorum: Option<(u32, Monitors)>,
 }
 
@@ -135,7 +137,8 @@ impl<'a> Reader<'a> {
         self.first_unfilled_row = self.sequence.rows.len();
     }
 
-    /// Reads the events of one step. `world` is the state after them, and `side` is the followed side of a partition.
+    /// Processes the events of one step. `world` is the state after them. During a partition, only messages sent by the
+    /// monitors in `shown_side` are drawn.
     fn read_step(&mut self, events: &[Event], world: &World, side: &[MonId], is_shown: bool) {
         let Some(trigger) = events.first() else { return };
         let is_followed = |monitor: MonId| side.is_empty() || side.contains(&monitor);
@@ -314,7 +317,8 @@ impl<'a> Reader<'a> {
         self.add_row(trigger, None, content);
     }
 
-    /// Records activity at `trigger`, and adds a gap row if that ends a pause.
+    /// Records `trigger` as the latest activity, and adds a gap row if at least `MIN_GAP_DURATION` has passed since the
+    /// previous one.
     fn begin_step(&mut self, trigger: &Event) {
         let (previous, since) = std::mem::replace(&mut self.last_activity, (Some(trigger.id), trigger.at));
         let span = trigger.at.since(since);
@@ -347,7 +351,8 @@ impl<'a> Reader<'a> {
 
     fn add_row(&mut self, trigger: &Event, phase: Option<PhaseKind>, content: Content) {
         self.begin_step(trigger);
-        // Arrowheads are drawn on the sending row, so a lifeline shows the state at the start of the next row.
+        // Fill in the states of earlier rows only now. A row shows both the sending and the arrival of a message, so
+        // its states must include the effects of the arrival.
         while let Some(row) = self.sequence.rows.get_mut(self.first_unfilled_row).filter(|row| row.event < trigger.id) {
             row.states.clone_from(&self.states);
             self.first_unfilled_row += 1;

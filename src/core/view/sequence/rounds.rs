@@ -1,4 +1,4 @@
-//! Selects the rounds that a diagram shows.
+//! Selects the election rounds that a sequence diagram shows.
 
 use super::rows::Sequence;
 use crate::mon::{Span, Time};
@@ -13,7 +13,8 @@ pub(super) const MAX_ROUNDS: usize = 6;
 const SEARCH_SPAN: Span = Span::from_secs(600);
 const SEARCH_STEP: Span = Span::from_secs(5);
 
-/// The part of a run that a diagram shows. Within one run, equal selections give equal diagrams.
+/// The part of a run that a diagram shows. Usable as a cache key: within one run, equal values produce the same
+/// diagram.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SequenceRounds {
     pub(super) phases: Vec<Phase>,
@@ -23,7 +24,9 @@ pub struct SequenceRounds {
     pub(super) to: Option<Time>,
     /// The time of an unanswered question, if it falls within these rounds.
     pub(super) question_time: Option<Time>,
+    /// Whether earlier rounds were left out to stay within `MAX_ROUNDS`.
     pub(super) omits_earlier: bool,
+    /// Whether later rounds were left out to stay within `MAX_ROUNDS`.
     pub(super) omits_later: bool,
 }
 
@@ -102,6 +105,7 @@ impl Sequence {
         after_fault.unwrap_or_else(|| Self::simulate_period(scenario, Time::ZERO, to, Time::ZERO))
     }
 
+    /// Simulates `scenario` and builds the diagram for the elections from `start` on, omitting rows before `rows_from`.
     fn simulate_period(scenario: &Scenario, start: Time, to: Option<Time>, rows_from: Time) -> Self {
         let mut player = Player::new(scenario.clone());
         player.advance_to(start);

@@ -44,7 +44,7 @@ pub(super) struct Row {
     pub phase: Option<PhaseKind>,
     /// The highest epoch so far.
     pub epoch: u32,
-    /// Each monitor's state below this row.
+    /// Each monitor's state after this row, which sets the style of its lifeline down to the next row.
     pub states: Vec<State>,
     pub content: Content,
 }
@@ -59,12 +59,15 @@ pub(super) enum Content {
         span: Span,
         end: GapEnd,
     },
+    /// A message with its own arrow, as an index into `Sequence::messages`.
     Message(usize),
+    /// Several messages summarized in one row, as indices into `Sequence::messages`.
     Group(MessageFamily, Vec<usize>),
-    /// Every member has accepted the leader.
+    /// A quorum has formed: all of these monitors have accepted the leader.
     Quorum(Monitors),
 }
 
+/// The event that ends an idle period.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum GapEnd {
     /// A timer fires. For a candidate's election timer, `missing_voters` holds the monitors that have not voted for the
@@ -83,10 +86,12 @@ pub(super) enum GapEnd {
 pub(super) enum MessageFamily {
     Probe,
     Paxos,
+    /// Proposals from, and acks to, candidates other than the leading one.
     OtherCandidates,
 }
 
-/// A broadcast, a single message or, in a large cluster, a series of acks to one candidate.
+/// One arrow in the diagram. It represents a single message, a broadcast or, in a large cluster, consecutive acks to
+/// one candidate.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Message {
     pub event: EventId,
@@ -95,7 +100,7 @@ pub(super) struct Message {
     pub epoch: u32,
     pub sender: MonId,
     pub transfers: Vec<Transfer>,
-    /// Whether the message is highlighted. Victories are, as are the leading candidate's proposals and the acks sent to
+    /// Whether the message is highlighted. True for victories, naks, the leading candidate's proposals and the acks to
     /// that candidate.
     pub is_emphasized: bool,
     /// The candidate's votes after this ack arrived, if the candidate accepted the ack as a vote.
@@ -136,7 +141,7 @@ impl Votes {
     }
 }
 
-/// The position in the run that a diagram row corresponds to.
+/// The position in the run to seek to when a diagram row is selected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SequenceTarget {
     pub at: Time,
@@ -161,13 +166,14 @@ impl Sequence {
         self.rows.is_empty()
     }
 
-    /// The index of the row that the player is at.
+    /// Returns the index of the row that corresponds to the current playback position.
     pub fn current_row(&self, phases: &Phases, player: &Player) -> Option<usize> {
         let phase = phases.all().get(phases.current(player))?.kind;
         let is_reached =
             |row: &Row| row.event.get() <= player.world().last_event() && (!row.is_gap() || row.at < player.now());
         let reached_rows = &self.rows[..=self.rows.iter().rposition(is_reached)?];
-        // A victory and the first Paxos message are sent in the same step, so only the phase tells their rows apart.
+        // Use the phase to choose between the victory row and the first Paxos row, because both belong to the same
+        // simulation step.
         let is_election_decided = matches!(phase, PhaseKind::Victory | PhaseKind::Recover);
         let phase_row = reached_rows.iter().rposition(|row| is_election_decided && row.phase == Some(phase));
         Some(phase_row.unwrap_or(reached_rows.len() - 1))

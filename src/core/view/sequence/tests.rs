@@ -49,7 +49,7 @@ fn failover_rows_describe_each_step() {
     );
 }
 
-/// Compares a diagram with the trace of an independent run.
+/// Asserts that a diagram matches the events of a separate simulation of the same scenario.
 fn check_against_trace(name: &str, scenario: &Scenario, sequence: &Sequence) {
     let mut player = Player::new(scenario.clone());
     let end = sequence.rows.iter().map(|row| row.at).chain(sequence.messages.iter().map(|it| it.at)).max();

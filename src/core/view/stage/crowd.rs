@@ -1,4 +1,4 @@
-//! Draws votes and epochs inside the ring when the labels have no room for them.
+//! Draws votes and epochs inside the ring of monitors, for clusters whose labels are too small to show them.
 
 use super::label::{Around, Detail, leading_votes};
 use super::layout::{Layout, Rect};

@@ -18,6 +18,7 @@ use crate::view::draw::svg::tenths;
 use crate::view::draw::{Anchor, Pen, Point, Shape, Type, glyph};
 use crate::view::wording::{Lang, Line, Phrase};
 
+/// The static shapes of the cluster view, grouped into layers from back to front.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StagePicture {
     /// The background layer: quorum regions, group outlines and, with more than 15 monitors, a circle that replaces the
@@ -172,6 +173,7 @@ pub(super) const MAX_MONITORS_WITH_ALL_LINKS: usize = 15;
 /// The largest cluster in which every link's score is drawn. Larger clusters show only the scores of dead links.
 pub(super) const MAX_MONITORS_WITH_ALL_SCORES: usize = 7;
 
+/// Draws the monitors, links and arrows of one scene.
 pub(super) struct StagePainter<'a> {
     pub(super) scene: &'a Scene,
     pub(super) layout: &'a Layout,
@@ -191,6 +193,7 @@ impl StagePainter<'_> {
         shapes
     }
 
+    /// Draws the arrow from a peon to its leader, or from a voter to the candidate that it acked.
     fn leader_arrow(&self, mon: &MonScene) -> Option<[Shape; 2]> {
         let (rank, is_ack) = match mon.state? {
             StateName::Peon => (mon.leader?, false),
@@ -200,7 +203,8 @@ impl StagePainter<'_> {
             _ => return None,
         };
         let target = self.monitor_by_rank(rank).filter(|other| other.id != mon.id)?;
-        // An arrow would obscure an ack that is still in flight, or point to a candidate that has withdrawn.
+        // Omit the arrow unless the candidate has counted the vote. Otherwise it would cover an ack in flight, or point
+        // to a candidate that has withdrawn.
         let is_vote_counted = target.electing_me && mon.rank.is_some_and(|rank| target.acked_me.contains(&rank));
         if is_ack && !is_vote_counted && Look::of(target) == Look::Electing {
             return None;
@@ -267,7 +271,7 @@ impl StagePainter<'_> {
             phrases.push(Phrase::PageMonitorPaused);
         }
         let context = Around { scene: self.scene, usual_epoch: 0, lang };
-        // Use the short form, which omits the countdown that a screen reader would announce continually.
+        // Use `Detail::Short` to omit countdowns, which a screen reader would announce on every change.
         let overlays = overlay_lines(mon, Detail::Short, context).into_iter();
         let overlays = overlays.map(|(line, _)| Phrase::OverlayInName.with("detail", line.text()).text(lang));
         phrases

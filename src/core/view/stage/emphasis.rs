@@ -27,7 +27,7 @@ impl Emphasis {
             Kind::Victory => return Self::Strong,
             Kind::Propose if is_leading_candidate(flight.from) => return Self::Strong,
             Kind::Ack if is_leading_candidate(flight.to) => return Self::Strong,
-            // A nak shuts its receiver down, so it must not be overlooked.
+            // Never dim a nak, because it makes its receiver shut down.
             Kind::Nak => true,
             // Dim nothing while no election is in progress.
             _ if phase.is_steady() || phase == PhaseKind::Detect => true,
@@ -53,8 +53,8 @@ impl Emphasis {
     }
 }
 
-/// Returns the player's scene, including the focus of the current phase. Computing the phases makes this too slow to
-/// call for every frame.
+/// Returns the player's scene with the highlights of the current phase. Do not call this for every frame, because it
+/// recomputes all phases.
 pub fn focused_scene(player: &Player) -> Scene {
     Scene { focus: Phases::new(player).focus(player), ..gather(player) }
 }

@@ -46,7 +46,8 @@ fn finding_line(mark: &FindingMark, omitted_count: usize, lang: Lang) -> Line {
     line
 }
 
-/// Enlarges `extent` to fit the monitor's finding lines, including those that are not currently active.
+/// Enlarges a label's `extent` to fit all of the monitor's findings, even inactive ones, so that the layout stays fixed
+/// during playback.
 pub(super) fn reserve_space(extent: &mut Extent, id: MonId, detail: Detail, context: Around<'_>, scale: f32) {
     let marks = dedup_by_label(marks_for_monitor(context.scene, id).filter(|_| detail <= Detail::Name));
     let mut label = Label::default();
@@ -80,8 +81,8 @@ pub(super) fn mark_monitor(monitor: &mut Disc, scene: &Scene, layout: &Layout, l
     monitor.shapes.extend(icon(mark, center, (monitor.r * 0.36).clamp(7.5, 14.0)));
 }
 
-/// Redraws a link as dotted, with a question mark, if its finding is unconfirmed. By default, every link named in a
-/// finding is drawn as cut.
+/// Redraws a link as dotted, with a question mark, if it is only suspected to be broken. A confirmed broken link is
+/// already drawn as cut.
 pub(super) fn mark_link(link: &mut Link, scene: &Scene, lang: Lang) {
     let mark =
         marks_for_monitor(scene, link.a).find(|mark| mark.is_active && mark.symbol == MarkSymbol::Link(link.b.0));

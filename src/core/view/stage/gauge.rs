@@ -8,6 +8,7 @@ use crate::view::wording::Line;
 
 /// The width of the lease bar in pixels, chosen to be no wider than the text above it.
 const BAR_WIDTH: f32 = 60.0;
+/// The distance between the left edges of adjacent version blocks, in pixels.
 const BLOCK_PITCH: f32 = 19.0;
 const MAX_BLOCKS: u64 = 4;
 /// The highest version that is printed inside a block, which has room for two digits.
@@ -29,7 +30,7 @@ impl Gauge {
         }
     }
 
-    /// Draws the gauge with its top at `place`.
+    /// Draws the gauge with its top edge at `position`.
     pub(super) fn shapes(self, place: Place, now: Time) -> Vec<Shape> {
         let bar =
             |pen, width| Shape::new(Form::Boxes(2.0), pen, vec![[place.left_edge(BAR_WIDTH), place.y, width, 5.0]]);

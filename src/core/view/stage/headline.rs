@@ -1,4 +1,4 @@
-//! The headline above the cluster, which names an election while one is in progress.
+//! Builds the headline above the cluster view, which announces any election in progress.
 
 use super::scene::Scene;
 use crate::mon::{State, Time};
@@ -18,7 +18,7 @@ pub(in crate::view) fn stage_verdict(scene: &Scene, now: Time, lang: Lang) -> Ve
 }
 
 fn election_headline(scene: &Scene, lang: Lang) -> Option<Line> {
-    // A working leader, the startup and a lost majority each have a more useful headline.
+    // Keep the default headline if there is a working leader, the cluster is starting up, or the majority is lost.
     if scene.leader.is_some() || scene.unwritable_since <= Some(Time::ZERO) || lacks_majority(scene) {
         return None;
     }

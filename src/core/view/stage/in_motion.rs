@@ -27,9 +27,9 @@ pub struct FlyingMessage {
     pub(in crate::view) kind: Kind,
     /// The id of the event that sent the message.
     pub id: u32,
-    /// Whether a cut or a pause is holding the message.
+    /// Whether the message is stuck, because its link is cut or its receiver is paused.
     pub(in crate::view) is_held: bool,
-    /// The size of the queue of held messages that this message represents.
+    /// The number of stuck messages on this link, which are drawn as this single message.
     pub(in crate::view) queue: QueueSize,
 }
 
@@ -71,6 +71,7 @@ impl MessageLabel {
     }
 }
 
+/// The number of messages that are stuck on one link.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::view) struct QueueSize {
     length: u16,
@@ -88,6 +89,7 @@ impl QueueSize {
     }
 }
 
+/// An arc around a monitor that shrinks as its timer runs down.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(in crate::view) struct TimerArc {
     pub center: Point,
@@ -96,6 +98,7 @@ pub(in crate::view) struct TimerArc {
     pub color: &'static str,
 }
 
+/// The positions of all messages and timer arcs in one frame.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Moving {
     /// The messages, in the order of the scene.
@@ -107,12 +110,12 @@ pub struct Moving {
     trail_style: Option<(f32, f32)>,
     /// The scale factor of the message glyphs.
     pub(in crate::view) scale: f32,
-    /// For each link with held messages: its ends, the id of the message that is drawn, and the queue.
+    /// One entry per link with stuck messages, sorted by link: `(endpoints, ID of the oldest message, queue size)`.
     queues: Vec<((MonId, MonId), u32, QueueSize)>,
 }
 
-/// The distance of a queue from the end of its link, as a fraction of the link's length. This keeps the queue clear of
-/// the monitor and of a cut's icon.
+/// Where stuck messages are drawn: their distance from the end of the link, as a fraction of its length. The value
+/// avoids both the monitor and the icon of a cut.
 const QUEUE_POSITION: f32 = 0.26;
 
 /// The largest cluster in which dimmed messages are drawn. In larger ones, they appear only in the legend's totals.
@@ -120,7 +123,8 @@ const MAX_MONITORS_WITH_DIMMED: usize = 15;
 /// The largest cluster in which all emphasized messages are labeled. Larger ones get one label per message kind.
 const MAX_MONITORS_WITH_ALL_LABELS: usize = 5;
 
-/// Returns the messages to draw. Messages held at a partition wall are excluded, because the wall shows their total.
+/// Returns the messages to draw. Messages blocked by a partition are excluded, because the partition's dividing line
+/// shows their count.
 fn visible_flights<'a>(scene: &'a Scene, layout: &'a Layout) -> impl Iterator<Item = (&'a FlightScene, Emphasis)> {
     let flights =
         scene.flights.iter().filter(|flight| flight.due.is_some() || !layout.separates(flight.from, flight.to));
@@ -212,7 +216,7 @@ impl Moving {
         }
     }
 
-    /// Counts the held messages on each link. The oldest one represents the queue.
+    /// Rebuilds `held_queues` by counting the stuck messages on each link. Only the oldest message of a queue is drawn.
     fn count_queues(&mut self, scene: &Scene, layout: &Layout) {
         self.queues.clear();
         let flight_groups = scene.flights.chunk_by(|a, b| (a.from, a.to, a.due) == (b.from, b.to, b.due));
@@ -252,8 +256,8 @@ impl Moving {
         (distance(nearest) <= tolerance).then_some(nearest)
     }
 
-    /// Whether two frames differ only in their timer arcs, and by less than a device pixel. This holds for most frames
-    /// of an idle cluster.
+    /// Returns whether two frames look identical, so that a repaint can be skipped. Timer arcs may differ by less than
+    /// one device pixel.
     pub fn looks_like(&self, other: &Self, pixel_ratio: f32) -> bool {
         let circumference = std::f32::consts::TAU * self.arc_radius * pixel_ratio;
         let is_close = |(a, b): (&TimerArc, &TimerArc)| {
@@ -307,7 +311,7 @@ impl Moving {
                     out.push(Shape::new(Form::Lines, Pen::line(glyph.hue, width).opacity(opacity), instances));
                 }
                 if emphasis == Emphasis::Strong {
-                    // The rest of the path shows who will receive the message.
+                    // Draw the rest of the path faintly, to show which monitor will receive the message.
                     let instances = batch.clone().map(|m| [m.x, m.y, m.target.0, m.target.1]).collect();
                     out.push(Shape::new(Form::Lines, Pen::line(glyph.hue, 1.5).opacity(0.35), instances));
                     let heads = batch.map(|m| arrowhead(glyph.hue, m.tail, m.target));
@@ -333,7 +337,7 @@ fn flight_progress(flight: &FlightScene, now: Time, reduced_motion: bool) -> f32
     if reduced_motion {
         return 0.5;
     }
-    // A message that is released by a heal continues from where it was held.
+    // Start from `held_fraction`, so that a message resumes from where it was stuck once its link is healed.
     let elapsed_fraction = now.since(flight.sent).0 as f32 / due.since(flight.sent).0.max(1) as f32;
     held_fraction + (1.0 - held_fraction) * elapsed_fraction.min(1.0)
 }
@@ -370,7 +374,7 @@ fn place_message(
         let label = MessageLabel { kind: Some(flight.kind), size, ..label };
         let half_width = label.half_width(layout);
         let normal_offset = 12.0 + nx.abs() * half_width + ny.abs() * size / 2.0;
-        // Near either end, the label stays behind or ahead of the message, clear of the monitor.
+        // Near either end of the path, shift the label along the path so that it does not overlap the monitor.
         let margin = (ux.abs() * half_width).min(distance / 2.0);
         let tangent_offset = (distance * progress).max(margin).min(distance - margin) - distance * progress;
         MessageLabel {

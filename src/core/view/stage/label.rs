@@ -10,8 +10,8 @@ use crate::scenario::StateName;
 use crate::view::draw::text_width::text_width;
 use crate::view::wording::{Lang, Line, Phrase, Role, Tone, thousandths};
 
-/// The maximum total length of all monitor names for which the leader's label lists its quorum. Above this, the label
-/// shows the quorum size.
+/// The leader's label lists its quorum by name only if all monitor names total at most this many characters. Otherwise
+/// it shows the quorum size.
 const MAX_QUORUM_CHARS: usize = 20;
 
 /// The gap between a name and its epoch badge, in pixels.
@@ -30,6 +30,7 @@ pub enum Detail {
     Name,
     /// Like `Name`, but rotated along the ring's radius.
     Radial,
+    /// No label.
     Bare,
 }
 
@@ -55,13 +56,17 @@ pub(super) fn badge_width(text: &Line, detail: Detail, scale: f32) -> f32 {
     width(&text.text()).max(width("epoch 88")) + if detail == Detail::Full { 10.0 } else { 6.0 }
 }
 
+/// A row of boxes in a candidate's label, one per monitor, that fill up as votes arrive.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ballot {
     /// The distance from the top of the label to the vote boxes, in pixels.
     pub top: u16,
+    /// The width of one box, in pixels.
     pub cell: u8,
     pub votes: Vec<Rank>,
+    /// The number of monitors in the monmap.
     pub all: u8,
+    /// The number of votes needed for a majority.
     pub need: u8,
 }
 
@@ -84,6 +89,7 @@ impl Ballot {
         cell * (self.cell as u16 + self.gap()) + if cell >= self.need as u16 { 4 } else { 0 }
     }
 
+    /// Returns the x offset of the line that marks the majority threshold.
     pub const fn mark(&self) -> u16 {
         self.need as u16 * (self.cell as u16 + self.gap()) - self.gap() + 3
     }
@@ -125,12 +131,12 @@ impl Label {
         self.lines.iter().skip(1).find(|line| line.name)
     }
 
-    /// The lines other than the badge.
+    /// Returns all lines except the epoch badge.
     pub(super) fn text_lines(&self) -> impl Iterator<Item = &LabelLine> {
         self.lines.iter().take(1).chain(self.lines.iter().skip(1).filter(|line| !line.name))
     }
 
-    /// Returns the width in CSS pixels, for a font `scale` times as wide as
+    /// Returns the width in CSS pixels, for a font `text_scale` times as wide as
     /// [`text_width`](crate::view::draw::text_width) assumes.
     pub fn width(&self, detail: Detail, scale: f32) -> f32 {
         let badge_right = self.badge().zip(self.lines.first()).map(|(badge_right, name)| {
@@ -154,10 +160,12 @@ pub struct Around<'a> {
 }
 
 impl Around<'_> {
+    /// Returns the number of votes needed for a majority.
     pub fn need(&self) -> usize {
         self.all() / 2 + 1
     }
 
+    /// Returns the number of monitors in the monmap, or 1 if there are none.
     pub fn all(&self) -> usize {
         self.scene.monitors.iter().filter(|m| m.rank.is_some()).count().max(1)
     }
@@ -215,9 +223,9 @@ fn base_label(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
     }
     let is_stacked = detail == Detail::Tiny && !is_crowded;
     if is_stacked {
-        // There is no room for state and epoch side by side.
+        // Put the state and the epoch on separate lines, because they do not fit side by side.
         let ack_line = Some(status_line(mon, detail, context)).filter(|line| !line.is_empty() && is_voter(mon));
-        // An overlay takes the place of the word "candidate", which the vote boxes imply.
+        // Omit the word "candidate" if an overlay needs its line. The vote boxes already show that state.
         if candidate_votes(mon).is_none() || has_room_for_overlays(context) || mon.overlay == MonitorOverlay::default()
         {
             label.add(false, ack_line.unwrap_or_else(|| state_only_line(mon, detail, lang)));
@@ -226,7 +234,7 @@ fn base_label(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
             label.add_badge(epoch_badge(mon, lang), detail);
         }
     } else {
-        // A crowded ring has room for only one of state and epoch.
+        // In a crowded ring, show either the state or the epoch, because only one fits.
         let has_badge = shows_epoch(mon) && !(is_crowded && mon.state == Some(StateName::Probing));
         if !(is_crowded && has_badge) {
             label.add(false, state_only_line(mon, detail, lang));
@@ -262,8 +270,8 @@ fn candidate_votes(mon: &MonScene) -> Option<&[Rank]> {
     (mon.state == Some(StateName::Electing) && mon.electing_me && mon.participating).then_some(&mon.acked_me)
 }
 
-/// Returns a candidate's votes, unless it can reach a rival with more votes, or with as many and a lower rank. An
-/// unpaused candidate always beats a paused one.
+/// Returns a candidate's votes if it is ahead of every rival that it can reach. Unpaused candidates come first, then
+/// those with more votes, then those with a lower rank.
 pub(super) fn leading_votes<'a>(mon: &'a MonScene, context: Around<'_>) -> Option<&'a [Rank]> {
     let ranking_key = |mon: &MonScene| Some((!mon.paused, candidate_votes(mon)?.len(), std::cmp::Reverse(mon.rank)));
     let is_ahead =
@@ -385,7 +393,7 @@ fn compact_name_line(mon: &MonScene, context: Around<'_>) -> Line {
     let mut line = Phrase::Mon.with("mon", &mon.name).line(lang);
     let phrase = match mon.state {
         Some(StateName::Synchronizing) => Phrase::NameSync,
-        // The question mark in the circle already shows that the state is unknown.
+        // Add no suffix, because the question mark in the monitor's circle already shows that its state is unknown.
         None => return line,
         Some(StateName::Down | StateName::Probing) => Phrase::NameState,
         Some(StateName::Electing) if !mon.participating => Phrase::NameState,
@@ -418,10 +426,13 @@ pub fn extent(id: MonId, detail: Detail, context: Around<'_>, scale: f32) -> Ext
     extent
 }
 
+/// The space to reserve for a monitor's label, in pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Extent {
     pub width: f32,
+    /// The typical height, which is that of a peon's label.
     pub usual: f32,
+    /// The maximum height in any state.
     pub highest: f32,
 }
 

@@ -7,9 +7,9 @@ use crate::mon::Rank;
 use crate::view::draw::{Anchor, Form, Pen, Shape, Type, unit_vector};
 use crate::view::wording::{Line, Role, Tone};
 
-/// Draws a label at `place`. If the label has an epoch badge, the badge's background is the first shape returned.
+/// Draws a label at `position`. If the label has an epoch badge, the badge's background is the first shape returned.
 pub(super) fn label_shapes(label: &Label, place: Place, layout: &Layout, scene: &Scene) -> Vec<Shape> {
-    // Whole pixels keep the text sharp and exported files small.
+    // Round to whole pixels, to keep the text sharp and exported files small.
     let place = Place { x: place.x.round(), y: place.y.round(), ..place };
     let (mut shapes, mut name_place) = (Vec::new(), place);
     if let (Some(badge), Some(name)) = (label.badge(), label.lines.first()) {
@@ -56,7 +56,7 @@ fn text_shape(line: &LabelLine, place: Place, detail: Detail) -> Shape {
     if place.turn == 0.0 {
         return Shape::text(line.line.clone(), (place.x, place.y + f32::from(line.baseline)), font);
     }
-    // Rotated text is centered vertically on its anchor.
+    // Shift the baseline by 4 px, so that the rotated text is centered on its anchor point.
     let (x, y) = unit_vector(place.turn / 360.0);
     let mut text = Shape::text(line.line.clone(), (place.x - 4.0 * x, place.y - 4.0 * y), font);
     text.at[0][3] = place.turn;

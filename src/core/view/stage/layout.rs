@@ -43,6 +43,7 @@ impl Rect {
         }
     }
 
+    /// Whether two rectangles overlap.
     pub fn meets(self, other: Self) -> bool {
         self.left < other.right && other.left < self.right && self.top < other.bottom && other.top < self.bottom
     }
@@ -140,14 +141,16 @@ impl Spot {
 pub struct Layout {
     pub width: f32,
     pub height: f32,
+    /// The center of the ring.
     pub middle: Point,
     pub radius: f32,
+    /// The radius of each monitor's circle.
     pub disc: f32,
     pub detail: Detail,
     /// The monitors in rank order, followed by those outside the monmap.
     pub spots: Vec<Spot>,
     pub(super) spot_index_by_id: Vec<usize>,
-    /// The sides of a partition, if they are drawn apart.
+    /// The sides of a partition, if each is drawn as its own ring. Otherwise empty.
     pub(super) sides: Vec<Side>,
     /// The font's relative width, from [`Room::text`].
     pub(super) text_scale: f32,
@@ -166,6 +169,7 @@ impl Layout {
         Self { height: viewport.height, ..layout }
     }
 
+    /// Reorders the monitor positions to match `order`, and rebuilds the lookup table by monitor ID.
     pub(super) fn sort_spots(&mut self, order: &[MonId]) {
         self.spots = order.iter().filter_map(|id| self.spots.iter().find(|spot| spot.id == *id).copied()).collect();
         let ids = 0..=order.iter().map(|id| id.index()).max().unwrap_or_default();
@@ -189,7 +193,8 @@ impl Layout {
         if centered_layout.detail <= Detail::Tiny || viewport.clear.is_empty() || centered_layout.spots.len() > 9 {
             return centered_layout;
         }
-        // In a short viewport, the ring may fit better between the text blocks in the corners than below them.
+        // Also try placing the ring between the text blocks in the corners, which may leave more space in a short
+        // viewport.
         let (left_obstacles, right_obstacles): (Vec<Rect>, _) =
             viewport.clear.iter().partition(|rect| rect.left < viewport.width / 2.0);
         let left = left_obstacles.iter().map(|rect| rect.right).fold(0.0, f32::max);
@@ -207,6 +212,7 @@ impl Layout {
         layout
     }
 
+    /// Returns the most detailed layout that fits, with the ring centered horizontally.
     fn fit_centered(viewport: &Room, scene: &Scene, lang: Lang, aspect: f32) -> Self {
         let order = rank_order(scene);
         let context = Around { scene, usual_epoch: 88, lang };
@@ -238,11 +244,13 @@ impl Layout {
         self.disc < SMALL_NODE_RADIUS
     }
 
+    /// Returns the radius of the timer arc around a monitor.
     pub fn arc(&self) -> f32 {
         self.disc + if self.small() { 4.0 } else { 7.0 }
     }
 
-    /// Returns how far messages travel to the right of a link's center line, in pixels.
+    /// Returns the sideways offset of messages from a link's center line, in pixels, which keeps the two directions
+    /// apart.
     pub fn lane(&self) -> f32 {
         match self.spots.len() {
             16.. => 0.0,
@@ -251,8 +259,8 @@ impl Layout {
         }
     }
 
-    /// Returns the ends of the path between two monitors, `pad` pixels outside their circles and `lane` pixels to the
-    /// right of the center line.
+    /// Returns the ends of the path between two monitors, `padding` pixels outside their circles and `side_offset`
+    /// pixels to the right of the center line.
     pub fn way(&self, from: MonId, to: MonId, lane: f32, pad: f32) -> Option<(Point, Point)> {
         let (a, b) = (self.spot(from)?, self.spot(to)?);
         let (dx, dy) = (b.x - a.x, b.y - a.y);

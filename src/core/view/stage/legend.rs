@@ -10,6 +10,7 @@ pub const ROWS: [Kind; 7] =
 
 pub type Counts = [u32; ROWS.len()];
 
+/// Counts the messages in flight for each row of the legend.
 pub fn counts(scene: &Scene) -> Counts {
     let mut counts = Counts::default();
     let mut add_count = |kind: Kind, count: u32| {
@@ -41,6 +42,7 @@ pub fn counts(scene: &Scene) -> Counts {
     counts
 }
 
+/// Returns the label of a legend row.
 pub fn word(row: Kind, lang: Lang) -> &'static str {
     match row {
         Kind::Collect => lang.say(Phrase::KindPaxos),

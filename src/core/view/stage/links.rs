@@ -46,7 +46,7 @@ impl StagePainter<'_> {
             true => (has_cut(a, b), has_cut(b, a)),
             false => (dropped_kinds.0 != 0, dropped_kinds.1 != 0),
         };
-        // Start at the end whose outgoing messages are blocked.
+        // Orient a one-way fault so that `sender` is the monitor whose outgoing messages are blocked.
         let (sender, receiver) = if blocks_backward && !blocks_forward { (b, a) } else { (a, b) };
         let (is_faulty, is_one_way) = (blocks_forward || blocks_backward, blocks_forward != blocks_backward);
         if self.layout.spots.len() > MAX_MONITORS_WITH_ALL_LINKS && !is_faulty {
@@ -54,7 +54,7 @@ impl StagePainter<'_> {
         }
         let (from, to) = self.layout.way(sender, receiver, 0.0, 2.0)?;
         let mut shapes = Vec::new();
-        // A cut between groups needs no icon, because the group outlines show it.
+        // Omit the icon on a link cut by a partition, because the outlines around the sides already show the cut.
         let has_icon = is_faulty && !(is_cut && self.is_partitioned(a, b));
         let icon_position = self.icon_position(a, from, to, has_icon);
         let is_up = |id| {

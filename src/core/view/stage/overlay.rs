@@ -1,4 +1,4 @@
-//! The facts that overlays show, and how they are read from a player.
+//! Collects the data for overlays: optional annotations of leases, Paxos versions, scores, clocks and the monmap.
 
 pub(in crate::view) use super::overlay_drawing::score_text;
 use crate::mon::{ClockOffset, LeaseState, MonId, Monitor, Rank, Time, Timer};
@@ -13,7 +13,7 @@ pub struct ClusterOverlay {
     /// Each link's connection score in ten-thousandths: the lower of the scores that its ends give each other, or 0 if
     /// the link is dead.
     pub link_scores: Vec<(MonId, MonId, u32)>,
-    /// The monitors that `MON_CLOCK_SKEW` names. `Some` if the script sets any clock.
+    /// The monitors listed in the `MON_CLOCK_SKEW` health warning, or `None` if the script never sets a clock.
     pub clock_warning: Option<Vec<MonId>>,
 }
 
@@ -46,7 +46,8 @@ pub struct PaxosVersions {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LeaseStatus {
     None,
-    /// Valid until this instant of the run; `None` for a single monitor, and in pictures without countdowns.
+    /// The lease is valid until this time. The time is `None` in a single-monitor cluster, and in images that show no
+    /// countdown.
     Valid(Option<Time>),
     Expired,
     /// The monitor left the quorum because its lease timeout fired.

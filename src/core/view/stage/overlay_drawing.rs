@@ -19,17 +19,17 @@ const FONT_SIZE: f32 = 12.0;
 /// The horizontal padding and the half-height of a footer box, in pixels.
 const FOOTER_PADDING: Point = (8.0, 11.0);
 
-/// Whether the ring leaves room for full overlay texts even on a phone.
+/// Whether the cluster is small enough for unabbreviated overlay text to fit, even on a phone.
 pub(super) fn has_room_for_overlays(context: Around<'_>) -> bool {
     context.all() <= 3
 }
 
-/// The lines that the overlays add to a monitor's label, each with the gauge below it.
+/// Returns the lines that overlays add to a monitor's label, each with the gauge to draw below it, if any.
 pub(super) fn overlay_lines(mon: &MonScene, detail: Detail, context: Around<'_>) -> Vec<(Line, Option<Gauge>)> {
     let (overlay, lang) = (mon.overlay, context.lang);
     let is_up = mon.state != Some(StateName::Down);
     let is_terse = detail >= Detail::Tiny && !has_room_for_overlays(context);
-    // A small label has room for only one gauge.
+    // In a small label, draw a gauge only if at most one is enabled, because two do not fit.
     let has_at_most_one_gauge = overlay.lease.is_none() || overlay.paxos.is_none();
     let has_gauges = detail <= Detail::Short || detail <= Detail::Name && context.all() <= 5 && has_at_most_one_gauge;
     let choose_phrase = |full: Phrase, terse: Phrase| if is_terse { terse } else { full };
@@ -108,14 +108,14 @@ pub(super) fn footer_shapes(scene: &Scene, layout: &Layout, lang: Lang) -> impl 
     monmap_box(scene, layout, lang).into_iter().chain(clock_warning_box(scene, layout, lang)).flatten()
 }
 
-/// The center of a box below the ring; row 1 is the lowest.
+/// Returns the center of a box below the ring. Rows are numbered from the bottom, starting at 1.
 fn footer_center(layout: &Layout, row: u8) -> Point {
     (layout.width / 2.0, layout.height - (f32::from(row) - 0.5) * FOOTER_ROW_HEIGHT)
 }
 
 fn clock_warning_box(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shape; 2]> {
     let skewed = scene.overlay.clock_warning.as_ref().filter(|skewed| !skewed.is_empty())?;
-    // Ceph reports health only while it has a quorum.
+    // Hide the warning while there is no leader, because Ceph reports health only when it has a quorum.
     scene.leader?;
     let name = |id| Some(Phrase::Mon.with("mon", &scene.mon(id)?.name).text(lang));
     let names: Vec<String> = skewed.iter().copied().filter_map(name).collect();

@@ -1,4 +1,5 @@
-//! Draws a partition as separate rings: the walls between them, each side's caption, and the number of queued messages.
+//! Draws the decorations of a network partition: a hatched divider ("wall") between sides, each side's caption, and the
+//! number of queued messages.
 
 use super::layout::{Layout, Rect, Room};
 use super::partition_layout::{Side, walls};
@@ -12,7 +13,7 @@ use crate::view::wording::{Lang, Line, Phrase, Role, Tone};
 
 const HATCH_SPACING: f32 = 10.0;
 
-/// Where the page puts the buttons of a partition.
+/// The positions of a partition's buttons: Heal, and one button per side.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PartitionControls {
     /// The position of the Heal button: the center of the first wall.
@@ -20,8 +21,10 @@ pub struct PartitionControls {
     pub sides: Vec<SideControl>,
 }
 
+/// A button over a side's caption that makes the phase bar follow that side's election.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SideControl {
+    /// The side's first monitor, which identifies the side.
     pub member: MonId,
     /// The accessible name: the members and the caption.
     pub name: String,
@@ -60,7 +63,8 @@ fn count_line(running: usize, total: usize, lang: Lang) -> Line {
     Strings::SideCount.with("running", running as u64).with("all", total as u64).line(lang)
 }
 
-/// The width and height that any caption fits in. Captions take two lines if they would crowd the stage.
+/// Returns the width and height to reserve for a caption. Captions wrap to two lines if they would together exceed 75%
+/// of the viewport's width.
 pub(super) fn max_caption_size(viewport: &Room, side_count: usize, monitor_count: usize, lang: Lang) -> Point {
     let size = caption_font_size(viewport);
     let width = |text: &str| text_width(text, size, true, viewport.text);
@@ -117,7 +121,7 @@ pub(super) fn partition_shapes(scene: &Scene, layout: &Layout, is_question_open:
 fn wall_shapes(Rect { left, top, right, bottom }: Rect) -> [Shape; 2] {
     let height = bottom - top;
     let stripe_count = ((height - 4.0) / HATCH_SPACING) as u16;
-    // One path, repeated by relative moves, compresses well in exported animations.
+    // Draw all stripes as one path of repeated relative moves, which compresses well in exported animations.
     let hatching = ["M0 0", &"m12 0l-12 10".repeat(stripe_count.into())].concat();
     let inset = (height - f32::from(stripe_count) * HATCH_SPACING) / 2.0;
     [
@@ -134,7 +138,8 @@ pub(in crate::view) fn queue_label(scene: &Scene, layout: &Layout, lang: Lang) -
         if queue[0].due.is_none() && layout.separates(queue[0].from, queue[0].to) {
             count += queue.len() as u64;
         } else if queue[0].due.is_none() && queue.len() >= MAX_HELD_PER_LINK {
-            // Some of the messages that the scene omits may belong to this queue, which is not at the wall.
+            // Report only a lower bound. This full queue is unrelated to the partition, and may account for some of the
+            // omitted messages in `scene.more`.
             is_exact = false;
         }
     }

@@ -9,13 +9,14 @@ use crate::mon::MonId;
 use crate::view::draw::{Anchor, Point};
 use crate::view::wording::Lang;
 
-/// The space for a wall. It is wide enough for the Heal button.
+/// The minimum gap between two sides, in pixels. It holds the dividing wall and the Heal button.
 const WALL_GAP: f32 = 40.0;
 /// The space below the wall, for the count of queued messages.
 const FOOTER_HEIGHT: f32 = 16.0;
 /// The ring radii to try, as multiples of the minimum radius for a side.
 const RADIUS_FACTORS: [f32; 7] = [2.0, 1.8, 1.6, 1.45, 1.3, 1.2, 1.1];
 
+/// The position of one side of a partition, which is drawn as its own ring.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Side {
     pub members: Vec<MonId>,
@@ -40,7 +41,7 @@ pub fn separated_sides(scene: &Scene) -> Vec<Vec<MonId>> {
         sides.resize(sides.len().max(side_index + 1), Vec::new());
         sides[side_index].push(*mon);
     }
-    // The groups of a recording say only which monitors can reach each other, so the cuts must confirm them.
+    // Check that every link between sides is cut. In a recording, monitors in different groups may still be connected.
     let side_of = |mon: &MonId| sides.iter().position(|side| side.contains(mon));
     let cut_count = scene.cuts.iter().filter(|(a, b)| side_of(a).zip(side_of(b)).is_some_and(|(a, b)| a != b)).count();
     let crossing_link_count: usize = sides.iter().map(|side| side.len() * (order.len() - side.len())).sum();
@@ -72,7 +73,8 @@ pub(super) fn layout_sides(viewport: &Room, scene: &Scene, lang: Lang) -> Option
             caption_extent: max_caption_size(viewport, sides.len(), monitor_count, lang),
         };
         let try_spread = |spread| [true, false].into_iter().find_map(|labels_below| row.arrange(spread, labels_below));
-        // Prefer longer links to larger monitors, because messages are easier to follow on them.
+        // Accept large monitor circles only if the ring can be 30% larger than its minimum, because messages are hard
+        // to follow on short links.
         if let Some(tightest) = try_spread(if node_radius > 20.0 { 1.3 } else { 1.0 }) {
             let mut layout = RADIUS_FACTORS.into_iter().find_map(try_spread).unwrap_or(tightest);
             layout.sort_spots(&rank_order(scene));
@@ -82,6 +84,7 @@ pub(super) fn layout_sides(viewport: &Room, scene: &Scene, lang: Lang) -> Option
     None
 }
 
+/// The rings of all sides at one level of detail, to be arranged from left to right.
 struct RingRow<'a> {
     viewport: &'a Room,
     rings: Vec<Ring<'a>>,
@@ -90,7 +93,7 @@ struct RingRow<'a> {
     caption_extent: Point,
 }
 
-/// One side, laid out around the origin.
+/// The layout of one side of a partition, centered on `(0, 0)` before it is moved into the row.
 struct SideLayout {
     layout: Layout,
     boxes: Vec<Rect>,
@@ -113,7 +116,7 @@ impl RingRow<'_> {
                 let y = spot.y + node_clearance(self.node_radius).0;
                 spot.label = Place { x, y, side: Anchor::Middle, turn: 0.0 };
             } else if member_count <= 2 {
-                // The label faces away from the wall.
+                // Put the label on the outer side of the monitor, away from the dividing wall.
                 let (side, sign) = if index == 0 { (Anchor::End, -1.0) } else { (Anchor::Start, 1.0) };
                 spot.label = Place { x: sign * spot.label.x.abs(), y: spot.y - extent.usual / 2.0, side, turn: 0.0 };
             }
@@ -124,6 +127,7 @@ impl RingRow<'_> {
         Some(SideLayout { layout, boxes, bounds })
     }
 
+    /// Places the rings side by side, at `radius_factor` times their minimum radius. Returns `None` if they do not fit.
     fn arrange(&self, spread: f32, labels_below: bool) -> Option<Layout> {
         let side_count = self.rings.len();
         let side_layouts: Vec<SideLayout> =
@@ -169,7 +173,7 @@ impl RingRow<'_> {
     }
 }
 
-/// The walls between neighboring sides.
+/// Returns the rectangles of the dividers ("walls") between neighboring sides of a partition.
 pub(super) fn walls(layout: &Layout) -> impl Iterator<Item = Rect> {
     layout.sides.iter().zip(layout.sides.iter().skip(1)).map(|(side, next)| {
         let (x, Rect { top, bottom, .. }) = (f32::midpoint(side.column.right, next.column.left), side.column);

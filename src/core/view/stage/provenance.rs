@@ -1,4 +1,4 @@
-//! Marks how the state of each real monitor is known: inferred states get a hatched rim.
+//! Shows whether each real monitor's state was observed or inferred. An inferred state gets a hatched outline.
 
 use super::display::{DEAD_LINK, Disc, INTACT_LINK, StagePicture};
 use super::findings::{mark_link, mark_monitor};
@@ -42,6 +42,7 @@ const fn hatching_pen(color: &'static str, width: f32) -> Pen {
     Pen::line(color, width).dashed(2.0, 3.0)
 }
 
+/// Whether the evidence shows that two monitors can reach each other.
 fn is_link_confirmed(scene: &Scene, a: MonId, b: MonId) -> bool {
     let Some((first, second)) = scene.mon(a).zip(scene.mon(b)) else { return false };
     let in_quorum = |mon: &MonScene| mon.state.is_some_and(State::in_quorum);
@@ -52,6 +53,7 @@ fn is_link_confirmed(scene: &Scene, a: MonId, b: MonId) -> bool {
         || scene.groups.iter().any(|group| group.contains(&a) && group.contains(&b))
 }
 
+/// Updates a monitor's circle, label and accessible name to show how certain its state and rank are.
 fn mark_provenance(monitor: &mut Disc, mon: &MonScene, provenance: Provenance, layout: &Layout, lang: Lang) {
     if let Some(rank) = mon.rank.filter(|_| !provenance.is_rank_known) {
         let numeral = rank.0.to_string();
