@@ -1,7 +1,7 @@
 //! Lesson data for the notes and questions of a scenario: ids, kinds, translations, rules and actions.
 //!
-//! Adding fields to [`Note`](super::Note), [`Ask`] or [`Answer`](super::Answer) would break programs that construct
-//! them, so this data is kept in separate maps, keyed by item index. Items without lesson data have no entry.
+//! This data is kept in separate maps, keyed by item index, because adding fields to [`Note`](super::Note), [`Ask`] or
+//! [`Answer`](super::Answer) would break programs that construct those types. Items without lesson data have no entry.
 
 use std::collections::BTreeMap;
 
@@ -9,9 +9,10 @@ use super::{Action, Ask, Scenario, Scripted};
 use crate::mon::{Time, named};
 use crate::text::Lang;
 
-/// A text in other languages, by language tag.
+/// The translations of one text, keyed by language tag, such as `zh`.
 pub type Translations = BTreeMap<String, String>;
 
+/// The lesson data of a whole scenario.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LessonSpec {
     pub title: Translations,
@@ -31,9 +32,10 @@ named! {
     }
 }
 
+/// The lesson data that supplements an [`Ask`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct QuestionSpec {
-    /// A stable key for saved progress, so that the question can be reworded.
+    /// The key under which the learner's progress is saved, so that progress survives a rewording of the question.
     pub id: Option<String>,
     /// The explicit kind. If `None`, the kind is inferred from the answers.
     pub kind: Option<QuestionKind>,
@@ -46,15 +48,17 @@ pub struct QuestionSpec {
     pub answers: BTreeMap<usize, AnswerSpec>,
 }
 
+/// The translations and actions that supplement an answer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct AnswerSpec {
     pub text: Translations,
+    /// The translations of the answer's explanation.
     pub because: Translations,
     /// The actions to apply if this answer is chosen, sorted by time. All are later than the question.
     pub script: Vec<Scripted>,
 }
 
-/// Constraints on the actions that solve a task. Actions are named as by [`Action::name`].
+/// Constraints on the actions with which the learner may solve a task. The strings are [`Action::name`] values.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TaskRules {
     pub forbid: Vec<&'static str>,
@@ -62,7 +66,7 @@ pub struct TaskRules {
     pub only: Vec<&'static str>,
     /// The maximum number of actions.
     pub limit: Option<u32>,
-    /// Actions that must be among those used.
+    /// The actions that a solution must include.
     pub require: Vec<Action>,
 }
 
@@ -132,6 +136,7 @@ impl Scenario {
         find_translation(self.answer_spec(question_index, answer_index).map(|spec| &spec.text), lang)
     }
 
+    /// Returns the explanation of an answer in `lang`, or `None` if the answer has no explanation.
     pub fn because_in(&self, question_index: usize, answer_index: usize, lang: Lang) -> Option<&str> {
         let original = self.asks.get(question_index)?.answers.get(answer_index)?.because.as_deref()?;
         Some(
@@ -157,8 +162,8 @@ impl Scenario {
         self.question_spec(question_index)?.answers.get(&answer_index)
     }
 
-    /// Returns the actions of `answer`. Defaults to the first correct answer, which a run plays unless another is
-    /// chosen.
+    /// Returns the actions of the answer with the given index. `None` selects the first correct answer, whose actions
+    /// run unless the learner chooses another.
     pub(crate) fn answer_script(&self, question: usize, answer: Option<usize>) -> &[Scripted] {
         let answer = answer.or_else(|| self.asks.get(question)?.answers.iter().position(|answer| answer.right));
         answer.and_then(|answer| self.answer_spec(question, answer)).map_or(&[], |spec| &spec.script)

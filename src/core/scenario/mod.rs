@@ -41,10 +41,12 @@ use crate::text::Phrase;
 /// The maximum size of a saved run, in bytes. A saved run is larger than its source, because repeated actions are
 /// expanded and the user's actions are added.
 pub const SAVED_MAX: usize = 32 << 20;
-/// The latest time in a saved run, in microseconds. An interactive run can continue far beyond `limits::TIME_MAX`.
+/// The maximum timestamp in a saved run, in microseconds. It is far above `limits::TIME_MAX`, because an interactive
+/// run can be played past that limit.
 const MAX_SAVED_TIME_US: u64 = 10_000 * limits::TIME_MAX;
 
-/// Checks the size of a document. Returns its text without a byte order mark, or `None` if it is JSON.
+/// Returns the document without its byte order mark if it is in the text format, or `None` if it is JSON. Fails if the
+/// document is empty or too large.
 fn detect_text_format(document: &str) -> Result<Option<&str>, DocError> {
     let is_saved_run = || ["\nengine ", "\"engine\""].iter().any(|word| document.contains(word));
     if document.len() > SAVED_MAX || document.len() > limits::DOCUMENT_MAX && !is_saved_run() {

@@ -71,7 +71,7 @@ pub struct Scenario {
     /// The time ranges that the page plays repeatedly.
     #[doc(hidden)]
     pub loops: Vec<Loop>,
-    /// The overlays that the stage shows.
+    /// The optional layers of detail that the cluster view shows.
     #[doc(hidden)]
     pub overlays: Overlays,
     /// The changes that define a second run to compare with this one. Empty if there is no comparison.
@@ -88,6 +88,7 @@ pub struct Scenario {
 }
 
 named! {
+    /// The rule that assigns the initial ranks.
     #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
     pub enum RankOrder by name {
         #[default]
@@ -98,6 +99,7 @@ named! {
 }
 
 named! {
+    /// The source of an action: the scenario's author or the user.
     #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
     pub enum By by name {
         #[default]
@@ -129,6 +131,7 @@ impl std::fmt::Display for BadAction {
 
 impl std::error::Error for BadAction {}
 
+/// An action in a script, with its time and source.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scripted {
     pub at: Time,
@@ -157,6 +160,7 @@ pub struct Then {
 }
 
 impl Every {
+    /// Returns the total number of actions that this line expands to.
     pub fn count(&self) -> u64 {
         let rounds = self.to.since(self.from).0 / self.period.0.max(1) + 1;
         rounds.saturating_mul(1 + self.then.len() as u64)
@@ -186,6 +190,7 @@ pub struct Note {
     pub text: String,
 }
 
+/// An `expect` line: conditions that must all hold at or by a time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Expect {
     pub when: When,
@@ -218,7 +223,7 @@ pub enum Condition {
     State(MonId, StateName),
     Epoch(u32),
     Victories(u32),
-    /// `branch ID [mon M]`: this branch was taken (by this monitor) since the beginning.
+    /// `branch ID [mon M]`: this decision branch has been taken at some point, by monitor `M` if one is given.
     BranchTaken(Branch, Option<MonId>),
     TwoLeaders,
     Leaders(u32),
@@ -226,7 +231,8 @@ pub enum Condition {
     Outage(Span),
     /// `unwritable <= S`: map updates have never been blocked for longer than this.
     Unwritable(Span),
-    /// `serving`: a leader has its whole quorum running, reachable both ways and following it.
+    /// `serving`: there is a leader, and every member of its quorum is running, is following it, and can exchange
+    /// messages with it.
     Serving,
     Elections {
         count: u32,
@@ -280,6 +286,7 @@ pub struct Loop {
     pub to: Time,
 }
 
+/// Whether a scenario was written directly or imported from Ceph's output.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Origin {
     #[default]
@@ -308,13 +315,14 @@ pub enum Led {
 
 #[doc(hidden)]
 impl Scenario {
-    /// Creates an existing cluster of `n` monitors with default settings and an empty script.
+    /// Creates a scenario with an already formed cluster of `monitor_count` monitors, default settings and an empty
+    /// script.
     pub fn of(n: usize) -> Self {
         Self { monitors: (0..n).map(MonSpec::nth).collect(), monmap_epoch: 1, ..Self::default() }
     }
 
-    /// Returns `min_mon_release`. If unset, it defaults to the edition's release, or to the initial members' oldest
-    /// release if they all specify a newer one.
+    /// Returns `min_mon_release`, or its default if unset. The default is the edition's release. If every initial
+    /// member specifies a newer release, the default is the oldest of those instead.
     pub(crate) fn effective_min_release(&self) -> Release {
         let oldest_release = self.monitors.iter().filter(|mon| mon.seat).map(|mon| mon.release).min().flatten();
         self.min_release.unwrap_or(oldest_release.unwrap_or_default().max(self.edition.release()))
@@ -341,7 +349,7 @@ impl Scenario {
         }
     }
 
-    /// Returns the default end of a run: 30 s after the last time in the scenario.
+    /// Returns the default end of a run: 30 s after the scenario's last action, note, question or expectation.
     pub fn default_end(&self) -> Time {
         let last_action_time = self.timeline().last().map(|action| action.at);
         let change_times = self.compare.iter().filter_map(|change| change.action()).map(|(at, _)| at);
@@ -353,9 +361,11 @@ impl Scenario {
         times.max().unwrap_or_default() + Span::from_secs(30)
     }
 
-    /// Returns all actions sorted by time, with repeated actions expanded. At equal times, `script` comes first. If the
-    /// script boots no initial member, all members boot at 0 s. Each question adds the actions of its first correct
-    /// answer.
+    /// Returns all actions sorted by time. At equal times, those in `script` come first. The result also includes:
+    ///
+    /// * the expanded `every` lines;
+    /// * a boot of all members at 0 s, unless the script boots an initial member itself;
+    /// * the actions of each question's first correct answer.
     pub fn timeline(&self) -> Vec<Scripted> {
         let mut actions = self.script.clone();
         let is_member = |id: &MonId| self.monitors.get(id.index()).is_some_and(|mon| mon.seat);

@@ -1,4 +1,4 @@
-//! Property tests that any scenario survives printing and parsing, in both formats.
+//! Property tests which check that printing a scenario and parsing it back gives the same scenario, in both formats.
 
 use super::keywords;
 use crate::mon::branches::BRANCHES;
@@ -264,7 +264,7 @@ fn arb_time_range() -> impl Strategy<Value = (Time, Time)> {
     (arb_time(), arb_time()).prop_map(|(a, b)| (a.min(b), a.max(b)))
 }
 
-/// Generates conditions in table order, which is the order that the reader returns.
+/// Generates conditions in the order of the grammar's condition table, because the parser returns them in that order.
 fn arb_conditions(count: usize) -> impl Strategy<Value = Vec<Condition>> {
     fn up_to<T: std::fmt::Debug + 'static>(
         max_count: usize,
@@ -426,7 +426,8 @@ pub(in crate::scenario) fn scenario() -> impl Strategy<Value = Scenario> {
                     });
                     script.chain(every).for_each(clear_loss);
                 }
-                // A non-member exists only if the document refers to it, so boot each one.
+                // Add a `boot` action for each monitor outside the initial monmap, because the parser creates such a
+                // monitor only if the document refers to it.
                 let boots = generated.monitors.iter().enumerate().filter(|(_, mon)| !mon.seat).map(|(index, _)| {
                     Scripted { at: Time::ZERO, action: Action::Boot(vec![MonId(index as u8)]), by: By::Author }
                 });

@@ -13,10 +13,11 @@ use crate::text::{Lang, Said};
 const SAMPLES: &str = include_str!("../../../../tests/types/samples.json");
 const MANUAL: &str = include_str!("../../../../docs/scenarios.md");
 
-/// Fields that are written beside an action but belong to the enclosing statement. Each needs only one sample, not one
-/// per action.
+/// Fields that appear in an action's object but belong to the enclosing statement. One sample of each is enough, rather
+/// than one for every action.
 const OUTER_FIELDS: &[&str] = &["at_ms", "by", "every_ms", "from_ms", "to_ms", "then", "after_ms", "without_ms"];
 
+/// The names that the reader accepts in one context, and those that the samples use.
 #[derive(Default)]
 struct NameCoverage {
     known: BTreeSet<String>,

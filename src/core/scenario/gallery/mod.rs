@@ -1,5 +1,5 @@
 //! The built-in scenarios. Each is a text file with notes that explain what happens, and expectations that a test
-//! checks. Playback stops at each note, so a note must be true at its own time.
+//! checks. Playback pauses at each note, so a note must describe the cluster's state at the note's timestamp.
 
 mod search;
 mod translation;
@@ -11,8 +11,10 @@ use super::Scenario;
 use crate::mon::{Time, named};
 use crate::text::Phrase;
 
+/// The slug of the default scenario.
 pub const FIRST: &str = "leader-dies";
 
+/// A built-in scenario and its metadata.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
     pub group: Group,
@@ -24,6 +26,7 @@ pub struct Entry {
     pub moment: Time,
     /// The slugs of two follow-up stories: the next one in the page's Learn mode, and a related one.
     pub next: [&'static str; 2],
+    /// The scenario's source text.
     pub text: &'static str,
 }
 
@@ -38,6 +41,7 @@ impl Entry {
         self.timed_notes().map(|(_, note)| note)
     }
 
+    /// Returns the timestamp and text of each note, as written in the source.
     fn timed_notes(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
         self.text.lines().filter_map(|line| {
             let mut parts = line.strip_prefix("note ")?.split('"');
@@ -82,7 +86,7 @@ impl Group {
 
 macro_rules! gallery {
     ($($group:ident { $($slug:literal at $moment:literal then $one:literal $other:literal: $line:literal,)+ })+) => {
-        /// All stories by group, from the most common situations to the rarest.
+        /// All built-in scenarios by group, from the most common situations to the rarest.
         pub const GALLERY: &[Entry] = &[
             $($(Entry {
                 group: Group::$group,

@@ -1,4 +1,4 @@
-//! Finds built-in scenarios by the words in their texts, and by the terms that operators use.
+//! Searches the built-in scenarios by their text, and by synonyms that Ceph operators are likely to type.
 
 use super::Entry;
 use crate::text::Lang;

@@ -30,8 +30,8 @@ impl Lang {
     }
 }
 
-/// Each released title, and the wording that is displayed in its place. Saved runs and embedding pages identify a
-/// built-in story by its title, so the `title` lines themselves cannot change.
+/// Pairs of a scenario's `title` line and the newer wording that is displayed instead. The `title` lines cannot be
+/// reworded, because saved runs and embedding pages identify a built-in scenario by its title.
 const DISPLAYED_TITLES: &[(&str, &str)] = &[
     ("A lone monitor", "A single monitor"),
     ("Without a majority", "No majority, no leader"),

@@ -4,12 +4,14 @@ use super::page_options::PageOptions;
 use super::snippets::{MON_SCOPE, Snippet};
 use crate::text::xml::escape_markup;
 
+/// The kind of document in which a simulation is embedded.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Host {
     #[default]
     Html,
     Sphinx,
     MdBook,
+    /// An HTML page that uses an `<iframe>`.
     Frame,
 }
 

@@ -11,6 +11,7 @@ use crate::scenario::syntax::{DocError, Number, Place, quoted, shorten};
 use crate::scenario::{Scenario, gallery, limits};
 use crate::text::Phrase;
 
+/// The minimum and maximum playback speed, in thousandths of normal speed.
 const SPEED_RANGE_MILLI: (u64, u64) = (10, 100_000);
 
 const OPTION_NAMES: &[&str] = &[
@@ -18,9 +19,12 @@ const OPTION_NAMES: &[&str] = &[
     "embed", "notes", "present", "src", "mode",
 ];
 
+/// A part of the page that an option can show or select.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Panel {
+    /// The cluster view.
     Stage,
+    /// The playback controls.
     Transport,
     Timeline,
     Why,
@@ -79,7 +83,8 @@ pub struct PageOptions {
     pub text: Option<String>,
     pub seed: Option<u64>,
     pub at: Option<Time>,
-    /// The number of events played so far. Selects a position among several events at the time `at`.
+    /// The number of events played so far. Needed when several events share the time `at`, to select a position between
+    /// them.
     pub events: Option<u32>,
     pub autoplay: Option<bool>,
     pub speed_milli: Option<u32>,
@@ -109,7 +114,8 @@ pub fn read_url(query: &str, fragment: &str) -> (PageOptions, Vec<DocError>) {
                 options.set_document(value, !in_fragment)
             } else {
                 match percent_decode(value, !in_fragment) {
-                    // A share link can point to any time in a run, even beyond the limit for scenarios.
+                    // Use the higher time limit, because a shared run may have been played past the limit that applies
+                    // to scenarios.
                     Ok(value) if in_fragment && name == "t" => {
                         options.set_time(&value, crate::scenario::MAX_SAVED_TIME_US)
                     }
@@ -152,7 +158,7 @@ impl PageOptions {
         match name {
             "scenario" => self.scenario = Some(find_built_in(value)?),
             "s" => self.text = Some(value.to_owned()),
-            // The page's JavaScript fetches `src`.
+            // Accept `src` without storing it, because the page's JavaScript fetches that URL itself.
             "src" => {}
             "seed" => self.seed = Some(parse_number(name, value, 1, (0, u64::MAX), Phrase::DocWholeNumber)?),
             "t" => return self.set_time(value, limits::TIME_MAX),
@@ -264,7 +270,8 @@ fn with_option_name(name: &str, error: DocError) -> DocError {
     error.with_path(shorten(name))
 }
 
-/// Returns whether `value` is base64url. Uncompressed text always has whitespace, which is encoded with `%` or `+`.
+/// Returns whether `value` is a compressed document, judging by whether it has only base64url characters. An
+/// uncompressed document always contains `%` or `+`, which encode its whitespace.
 fn is_compressed(value: &str) -> bool {
     !value.is_empty() && value.bytes().all(|b| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'_' | b'='))
 }

@@ -76,7 +76,8 @@ fn format_monitor(mon: &Named) -> String {
     }
 }
 
-/// Percent-encodes everything but ASCII letters, digits, `-` and `_`, so that link detectors do not cut the URL short.
+/// Percent-encodes everything but ASCII letters, digits, `-` and `_`, because chat and email programs may end a URL at
+/// other punctuation.
 fn percent_encode(text: &str) -> String {
     let mut encoded = String::new();
     for byte in text.bytes() {
@@ -128,6 +129,7 @@ pub(in crate::scenario) fn decompress(encoded: &str) -> Result<String, String> {
     }
 }
 
+/// Returns the text up to the last newline that precedes any invalid UTF-8.
 pub(in crate::scenario) fn keep_complete_lines(mut bytes: Vec<u8>) -> String {
     let valid_len = std::str::from_utf8(&bytes).map_or_else(|error| error.valid_up_to(), str::len);
     let last_newline = bytes[..valid_len].iter().rposition(|byte| *byte == b'\n');

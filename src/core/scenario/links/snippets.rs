@@ -6,6 +6,7 @@ use crate::scenario::gallery;
 use crate::scenario::syntax::Number;
 use crate::text::xml::escape_markup;
 
+/// The names and files needed to embed one of the custom elements.
 pub(super) struct ElementSpec {
     tag: &'static str,
     /// The name of the element's Sphinx directive and Markdown code block.
@@ -35,7 +36,8 @@ pub fn figure_attributes(options: &PageOptions) -> Vec<(&'static str, String)> {
     attributes
 }
 
-/// Returns the embed code for a `<mon-figure>`. `has_images` is whether `folder` has the built-in scenarios' images.
+/// Returns the embed code for a `<mon-figure>`. `folder` is the URL of monscope's files. Set `has_previews` if that
+/// folder contains preview images of the built-in scenarios.
 pub fn figure_snippet(host: Host, folder: &str, options: &PageOptions, has_images: bool) -> String {
     Snippet { element: &MON_FIGURE, attributes: figure_attributes(options), options }.render(host, folder, has_images)
 }
@@ -67,7 +69,8 @@ impl Snippet<'_> {
             // Set the width with an attribute, because a strict Content Security Policy blocks inline styles.
             format!("\n  <img src=\"{folder}stills/{slug}.svg\" alt=\"{title}\" width=\"100%\" loading=\"lazy\">\n")
         });
-        // Without `blocking`, the content below the element would move when the script arrives.
+        // Make the script block rendering, because otherwise the content below the element would shift when the script
+        // loads.
         format!(
             "<link rel=\"preload\" as=\"fetch\" crossorigin href=\"{folder}{wasm}\">\n\
              <script type=\"module\" blocking=\"render\" src=\"{folder}{script}\"></script>\n{}",

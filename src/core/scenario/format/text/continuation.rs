@@ -55,7 +55,8 @@ fn nothing_to_translate_error(position: Place) -> DocError {
     DocError::new(position, Phrase::DocNothingToTranslate)
 }
 
-/// Returns the object that holds a text, and the name of the field for its translations.
+/// Returns the fields of the object that contains the `target` text, and the name of the field that holds its
+/// translations.
 fn find_translation_target(document: &mut Vec<Field>, text: Translatable) -> Option<(&mut Vec<Field>, &'static str)> {
     Some(match text {
         Translatable::Title => (document, "title_in"),

@@ -9,7 +9,7 @@ use crate::text::{Phrase, Said};
 pub enum Kind {
     Bare,
     Quoted,
-    /// `->`, `-`, `|`, `*`, `>=`, `<=`, `==`.
+    /// One of `->`, `-`, `|`, `*`, `>=`, `<=` and `==`.
     Operator,
 }
 
@@ -25,19 +25,20 @@ pub struct Token {
 #[derive(Clone, Copy)]
 pub(super) enum ExpectedToken {
     Literal(&'static str),
-    /// Any word of the kind that the phrase describes.
+    /// Any word of a category, such as a monitor or an action. The phrase is the category's name in error messages.
     Word(Phrase),
 }
 
+/// A tokenized line, and the parser's position in it.
 #[derive(Default)]
 pub struct Line {
     tokens: Vec<Token>,
     next_index: usize,
     end_position: Place,
-    /// Monitor names that do not end a list, even though they are also keywords.
+    /// Monitor names that are also keywords. A list treats these words as items, instead of ending at them.
     monitor_names: Vec<String>,
-    /// The tokens that the parser looked for, each with the token index at which it looked. `None` unless recording is
-    /// enabled.
+    /// The tokens that the parser tried at each token index, for the editor's highlighting and completion. `None`
+    /// unless `with_recording` was called.
     expected_tokens: Option<Vec<(usize, ExpectedToken)>>,
 }
 
@@ -147,6 +148,7 @@ impl Line {
         if self.at_end() { Ok(()) } else { Err(self.expected(Phrase::DocLineEnd)) }
     }
 
+    /// Returns an error saying that `label` was expected at the current position.
     pub fn expected(&self, label: impl Into<Said>) -> DocError {
         match self.peek() {
             Some(token) => token.expected(label),

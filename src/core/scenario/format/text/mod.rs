@@ -32,6 +32,7 @@ struct Statement {
     syntax: Syntax,
 }
 
+/// Where a statement's fields go in the document's JSON form.
 #[derive(Clone, Copy)]
 enum Target {
     /// The fields are added to the top-level object.
@@ -144,12 +145,12 @@ pub fn top_level_field_names() -> Vec<&'static str> {
     fields
 }
 
-/// Whether a statement extends the line above it, as a translation does.
+/// Returns whether `keyword` begins a line that extends an earlier statement, as a translation does.
 pub fn is_continuation(keyword: &str) -> bool {
     STATEMENTS.iter().any(|statement| statement.keyword == keyword && matches!(statement.target, Target::Above))
 }
 
-/// Whether a statement configures the cluster, its network or its display.
+/// Returns whether `keyword` begins a statement that configures the cluster, the network or the display.
 pub fn is_setting(keyword: &str) -> bool {
     let is_setting_target = |target| matches!(target, Target::Document | Target::Object(_) | Target::List("mon"));
     !["title", "engine"].contains(&keyword)
@@ -267,7 +268,8 @@ fn parse_statement(
     let mut fields =
         statement.syntax.parse(line).map_err(|error| suggest::misplaced_keyword_error(line).unwrap_or(error))?;
     line.finish()?;
-    // Report a duplicate field at the statement's keyword. A duplicate option is reported at its name instead.
+    // Give the fields the keyword's position, so that a "duplicate field" error points at the statement. An option
+    // keeps the position of its name.
     if !matches!(statement.target, Target::List(_)) && !["option", "on", "require"].contains(&statement.keyword) {
         fields.iter_mut().for_each(|field| field.at = word.position);
     }
@@ -287,8 +289,10 @@ fn parse_statement(
     })
 }
 
-/// Returns the monitor names that later became condition keywords. The printer writes these as `mon.serving`, so a bare
-/// name indicates an older document, in which the word refers to the monitor.
+/// Returns the words in the `monitors` line that are also condition keywords, such as `serving`.
+///
+/// The printer writes such a name with a prefix, as `mon.serving`. An unprefixed one therefore comes from a document
+/// that predates the keyword, where the word always means the monitor.
 fn names_shadowing_conditions(document: &[Field]) -> Vec<String> {
     let mut fields = document.iter();
     let Some(Data::List(names)) = fields.find(|field| field.name == "monitors").map(|field| &field.value.data) else {

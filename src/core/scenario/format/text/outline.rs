@@ -1,6 +1,6 @@
 //! Syntax highlighting and completion for one line: the role of each word, and the words that can follow.
 //!
-//! Both use the tokens that the parser requests at each position, so this module needs no rules for specific actions.
+//! Both features run the parser and record which tokens it expects, so this module does not duplicate the grammar.
 
 use std::ops::Range;
 
@@ -20,6 +20,7 @@ use crate::text::Phrase;
 /// Statements that monscope itself writes into documents. Completion does not offer them.
 const GENERATED_STATEMENTS: [&str; 4] = ["imported", "engine", "as_now", "monscope"];
 
+/// A token's category for syntax highlighting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TokenRole {
     Keyword,
@@ -73,7 +74,7 @@ pub(crate) fn next_words(line_prefix: &str, scenario: &Scenario) -> Vec<String> 
         (record_expected_tokens(line_prefix), record_expected_tokens(&format!("{line_prefix} x")));
     let index = line.tokens().len();
     if extended_line.tokens().len() == index {
-        // The position is in a comment or between quotes.
+        // The dummy word added no token, so the cursor is inside a comment or a string. Offer nothing.
         return Vec::new();
     }
     let previous_word = line.tokens().last().map_or("", |token| &token.text);
@@ -102,6 +103,7 @@ pub(crate) fn next_words(line_prefix: &str, scenario: &Scenario) -> Vec<String> 
     words
 }
 
+/// Parses a line, and returns it with a record of the tokens that the parser expected.
 fn record_expected_tokens(text: &str) -> Line {
     let tokenize = |text| Line::tokenize(&mut Cursor::new(text));
     let before_quote = text.split('"').next().unwrap_or_default();

@@ -23,7 +23,8 @@ pub const TITLE: Form = Form::Fields {
     },
 };
 
-/// The `modern` flag of `imported`, which takes no value and is never printed.
+/// The obsolete `modern` flag of an `imported` line, which takes no value. It is accepted for older documents, but
+/// never printed.
 pub const MODERN_FLAG: Form = Form::Fields {
     names: &["modern"],
     parse: |line| Ok(vec![Field::new("modern", Value::new(line.position(), Data::Bool(true)))]),
@@ -186,6 +187,7 @@ pub const FORBID: Form = Form::Fields {
     format: |fields| Some(Form::Words.format(find_field(fields, "forbid")?)),
 };
 
+/// The only actions that a task allows.
 pub const ONLY: Form = Form::Fields {
     names: &["only"],
     parse: |line| parse_word_list(line, "only", Phrase::DocAction),

@@ -1,7 +1,7 @@
 //! Distinguishes statements from the prose around them, in a scenario that was copied from an email or a ticket.
 //!
-//! A line resembles a statement if it consists of keywords and values, even if it has an error. The parser then accepts
-//! it or reports the error. The first word alone is not enough, because many keywords also begin sentences.
+//! A line counts as a statement if it consists of keywords and values, even if it has an error, which the parser
+//! reports later. Checking only the first word is not enough, because many keywords can also begin a sentence.
 
 use super::suggest::{has_valid_syntax, is_action, is_time, similar_action};
 use super::{Kind, Line, STATEMENTS, is_continuation, statement_keywords};
@@ -25,7 +25,8 @@ pub(crate) enum LineKind {
     /// A statement or an action, possibly with an error.
     Statement,
     Prose,
-    /// Treated as an invalid statement if it is between statements, and as prose otherwise.
+    /// A line that could be either. It counts as an invalid statement if it is between statements, and otherwise as
+    /// prose.
     Unclear,
 }
 
@@ -40,11 +41,13 @@ enum WordClass {
     Other,
 }
 
+/// Classifies each line of a text as a statement or as prose.
 pub(crate) struct Recognizer {
     keywords: Vec<&'static str>,
     grammar_words: Vec<&'static str>,
     /// The names in the text's `monitors` line.
     monitor_names: Vec<String>,
+    /// Whether the text has an `ask` statement.
     has_question: bool,
 }
 
@@ -66,7 +69,7 @@ impl LineFeatures {
         count_unknown(&self.classes)
     }
 
-    /// Whether a value comes before any unknown word, as in `expect by 35s …`.
+    /// Returns whether the first argument other than a grammar word is a value, as `35s` is in `expect by 35s …`.
     fn begins_with_value(&self) -> bool {
         self.classes.iter().find(|class| **class != WordClass::Term) == Some(&WordClass::Value)
     }
@@ -86,7 +89,8 @@ fn count_unknown(classes: &[WordClass]) -> usize {
 }
 
 impl Recognizer {
-    /// Creates a recognizer from the lines that begin with a keyword, each in its raw and normalized form.
+    /// Creates a classifier for a text. `lines` holds the text's lines that begin with a keyword, each in raw and
+    /// normalized form.
     pub fn new(lines: &[(&str, String)]) -> Self {
         let mut grammar_words = keywords::words();
         grammar_words.extend(OPTIONS.iter().map(|option| option.name));
@@ -149,7 +153,8 @@ impl Recognizer {
         }
     }
 
-    /// Whether `word` is a keyword that extends a question (`on`, `only`, `because`), in a text without questions.
+    /// Returns whether `word` is a keyword that extends a question (`on`, `only`, `because`), although the text has no
+    /// question.
     fn is_orphan_keyword(&self, word: &str) -> bool {
         !self.has_question && is_continuation(word)
     }
@@ -164,7 +169,7 @@ impl Recognizer {
         let has_sentence_form = is_capitalized && has_final_punctuation;
         let mut classes: Vec<WordClass> = words.iter().map(|word| self.classify_word(word)).collect();
         for (index, pair) in words.windows(2).enumerate() {
-            // In "Expect a delay.", `a` is not a monitor.
+            // Treat `a` before a noun as an article rather than a monitor name, as in "Expect a delay."
             let is_noun =
                 classes[index + 1] == WordClass::Other || has_sentence_form && classes[index + 1] != WordClass::Value;
             if pair[0] == "a" && is_noun && (is_capitalized || has_final_punctuation) {
@@ -174,7 +179,7 @@ impl Recognizer {
         let has_prose_word = classes.contains(&WordClass::Prose);
         let first_class = *classes.first()?;
         classes.remove(0);
-        // `Monitors: alpha, beta, gamma.` is a list.
+        // Do not take `Monitors: alpha, beta, gamma.` for a sentence, because its unknown words are monitor names.
         let is_labeled = first_word.contains([':', '：']);
         let has_several_unknown = count_unknown(&classes) >= 2 && !(is_labeled && words[0] == "monitors");
         Some(LineFeatures {
@@ -295,7 +300,7 @@ pub(super) fn is_prose_word(word: &str) -> bool {
         || PROSE_WORDS.split(' ').any(|known| known == stem)
 }
 
-/// Returns the first words of a line, in lowercase. A quoted string becomes `""`, even if it is not closed.
+/// Returns up to `MAX_WORDS` words of a line, in lowercase. A quoted string becomes `""`, even if it is not closed.
 fn split_words(line: &str) -> Vec<String> {
     const MAX_WORDS: usize = 64;
     let before_quote = line.split('"').next().unwrap_or(line);

@@ -14,8 +14,8 @@ fn source_words(line: &Line) -> Vec<String> {
     line.tokens().iter().map(to_source).collect()
 }
 
-/// Builds a "did you mean" message. Its `near` argument is `replacement`, shortened for display. If `replacement` is a
-/// whole line, the `statement` argument holds it in full.
+/// Builds a "did you mean" message that suggests `replacement`. The message's `near` placeholder gets a shortened copy
+/// for display. If `replacement` is a whole line, `statement` also gets the full text.
 fn suggestion_message(phrase: Phrase, replacement: String) -> Said {
     let message = phrase.with("near", shorten(&replacement));
     if replacement.contains(' ') { message.with("statement", replacement) } else { message }
@@ -41,7 +41,7 @@ pub(super) fn misplaced_keyword_error(line: &Line) -> Option<DocError> {
     })
 }
 
-/// Returns the error for a line whose `first` word is not a keyword.
+/// Returns the error for a line whose first token is not a keyword.
 pub(super) fn unknown_statement_error(first: &Token, line: &Line) -> DocError {
     let message = match find_suggestion(&source_words(line)) {
         Some((phrase, replacement)) => suggestion_message(phrase, replacement),
@@ -78,13 +78,14 @@ fn find_suggestion(words: &[String]) -> Option<(Phrase, String)> {
         return replace_with(format_at_statement(words, start));
     }
     let action = similar_action(first_word)?;
-    // The rank may be attached to the action, as in `kill0`.
+    // Split off a rank that was typed without a space, as in `kill0`.
     let attached_rank = first_word.strip_prefix(action).filter(|rest| rest.parse::<u8>().is_ok());
     let words = [action].into_iter().chain(attached_rank).map(str::to_owned).chain(words[1..].iter().cloned());
     replace_with(format_at_statement(&words.collect::<Vec<_>>(), 0))
 }
 
-/// Builds an `at` statement for the action that begins at `start`, using the line's time or else an example time.
+/// Builds an `at` statement for the action that begins at `words[action_index]`. Uses the time in `words` if there is
+/// one, and otherwise `10s`.
 fn format_at_statement(words: &[String], start: usize) -> String {
     let (time, action) = match &words[start..] {
         [action @ .., at, time] if at == "at" && is_time(time) => (extract_time(time), action),
