@@ -1,4 +1,5 @@
-//! The wasm module of `<mon-figure>`. The linker drops the parts of the page that a figure does not use.
+//! The wasm entry point for `<mon-figure>`. It is a separate binary so that the linker can drop the code that only the
+//! full application uses.
 
 use js_sys::Function;
 use monscope_page::internal::MountedFigure;

@@ -16,7 +16,7 @@ pub mod internal {
     pub use crate::page::MountedFigure;
 }
 
-/// The style sheet that defines the themes. The CLI takes the colors of its pictures from it.
+/// The style sheet that defines the themes. The CLI reads it to color exported images.
 #[doc(hidden)]
 pub const THEME_CSS: &str = include_str!("../www/styles/monscope.css");
 

@@ -1,7 +1,7 @@
 //! The wasm module of `<mon-scope>` and of the JavaScript API.
 //!
-//! Every binary includes all of the library's wasm exports, so `mount` and `create_run` are exported here to keep the
-//! application out of the figure's module.
+//! `mount` and `create_run` are exported here instead of from the library. Every binary includes all of the library's
+//! wasm exports, so exporting them there would link the whole application into `<mon-figure>`.
 
 use monscope_page::{Kit, Mounted, Run};
 use wasm_bindgen::prelude::*;

@@ -18,14 +18,15 @@ const FOCUS_SUCCESSORS: [(&str, &str); 5] = [
 #[derive(Clone)]
 struct FocusedControl {
     element: Element,
-    /// The selector of the element to focus if this control disappears. It is resolved in advance, because a removed
-    /// element has no ancestors.
+    /// The selector of the element to focus if this control disappears. It depends on the control's ancestors, so it is
+    /// chosen while the control is still in the DOM.
     successor: Option<&'static str>,
 }
 
 impl FocusedControl {
     fn new(element: Element) -> Self {
-        // After a click, the space bar should play or pause rather than press the successor.
+        // Use a fallback only for keyboard focus. After a mouse click, Space should toggle playback, not press another
+        // button.
         let is_keyboard_focus = element.matches(":focus-visible").unwrap_or_default();
         let part =
             FOCUS_SUCCESSORS.iter().find(|(part, _)| is_keyboard_focus && matches!(element.closest(part), Ok(Some(_))));
@@ -33,8 +34,10 @@ impl FocusedControl {
     }
 }
 
-/// Moves the focus to a successor, or else to `root`, when the focused control is removed, disabled or hidden. Returns
-/// the handlers for `focusin` and `focusout`. `layout` must change whenever a style sheet may hide a control.
+/// Moves the focus to a fallback control, or else to `root`, when the focused control is removed, disabled or hidden.
+/// Returns the handlers for `focusin` and `focusout`.
+///
+/// A change of `layout` triggers the check for a hidden control, so include all state that can hide one through CSS.
 #[hook]
 pub fn use_focus_retention<T: PartialEq + 'static>(
     root: &NodeRef,
@@ -95,7 +98,7 @@ fn is_hidden(element: &Element) -> bool {
         || style.is_some_and(|style| style.get_property_value("visibility").as_deref() == Ok("hidden"))
 }
 
-/// Focuses the successor or the root, unless a component has already passed the focus on.
+/// Focuses the fallback control or the root, unless another usable element already has the focus.
 fn restore_focus(root: &NodeRef, successor: Option<&str>) {
     let Some(root) = root.cast::<HtmlElement>() else { return };
     let active = root.get_root_node().dyn_into::<ShadowRoot>().ok().and_then(|shadow| shadow.active_element());

@@ -1,4 +1,5 @@
-//! The root component of `<mon-scope>`. `www/styles/layout.css` chooses the layout from its data attributes.
+//! The root component of `<mon-scope>`. It sets the data attributes from which `www/styles/layout.css` selects a
+//! layout.
 
 mod focus;
 mod transfer;
@@ -48,7 +49,7 @@ pub struct InitialState {
     pub standalone: bool,
     /// Whether the run comes from storage rather than from the URL.
     pub restored: bool,
-    /// The run to offer to a returning visitor.
+    /// The run saved on a previous visit, which the user can choose to resume.
     pub last_run: Option<Rc<SavedRun>>,
     /// Dispatches UI changes from outside yew. Set on the first render.
     pub dispatch: OnceCell<UseReducerDispatcher<UiState>>,
@@ -68,15 +69,17 @@ pub struct AppProps {
 /// The content of the text column, which determines the layout.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum ColumnContent {
-    /// The panels alone.
+    /// Only the panels (Why, Inspect, Log and so on).
     Sandbox,
     /// A story or lesson above the panels.
     Story,
-    /// The label of a simulated fix above the panels.
+    /// A banner that names the fix being simulated, above the panels.
     Simulation,
+    /// The list of stories and lessons.
     Learn,
-    /// Troubleshoot, before there is a cluster to draw.
+    /// The Troubleshoot view, before any cluster data has been loaded.
     Symptoms,
+    /// The Troubleshoot view, with the diagnosis of a loaded cluster.
     Report,
 }
 
@@ -154,7 +157,8 @@ pub fn App(props: &AppProps) -> Html {
     use_scroll_on_open(&root, ".tools", page.shows_all_tools);
     use_scroll_on_open(&root, ".transport", page.shows_time_controls);
     use_scroll_on_open(&root, ".stops", page.shows_breakpoints);
-    // An embedded element that starts with one of these panels open must not scroll its host page.
+    // Scroll only on the standalone page. An embedded element that starts with one of these panels open would otherwise
+    // scroll its host page.
     use_scroll_on_open(&root, ".body", standalone && (panels::shows_sequence(&page) || shows_editor));
     let initial_load_count = *use_memo((), |()| load_count);
     let last_run = initial.last_run.clone().filter(|_| load_count == initial_load_count && in_story);
@@ -268,7 +272,7 @@ pub fn App(props: &AppProps) -> Html {
     with_page(&page, content)
 }
 
-/// Makes the components in `content` show the run of `page`.
+/// Provides `page` as the yew context for `content`, which determines the run that its components show.
 fn with_page(page: &PageHandle, content: Html) -> Html {
     html! { <ContextProvider<PageHandle> context={page.clone()}>{ content }</ContextProvider<PageHandle>> }
 }
@@ -305,7 +309,8 @@ fn on_link(page: &PageHandle, (a, b, x, y): (MonId, MonId, f32, f32)) {
     }
 }
 
-/// Renders the Start button, without which a run that has not started would look like an outage.
+/// Renders the Start button. It shows that the monitors are down because the run has not started, not because of an
+/// outage.
 fn start_button(page: &PageHandle) -> Html {
     html! {
         <button type="button" class="solid start-run" onclick={page.callback(|page, _| page.run.set_playing(true))}>

@@ -15,7 +15,7 @@ pub fn on_drag_over(page: &PageHandle, event: DragEvent) {
 }
 
 pub fn on_drag_leave(page: &PageHandle, event: DragEvent) {
-    // `dragleave` also fires when the pointer moves between two elements of the page.
+    // Ignore moves between two elements of the page, for which `dragleave` also fires.
     if event.related_target().is_none() {
         page.dispatch(Change::Dragging(false));
     }

@@ -59,8 +59,8 @@ impl Drop for VisibilityObserver {
     }
 }
 
-/// Adds listeners directly to `element`, until the result is dropped. This bypasses yew, for events that fire many
-/// times per frame or need `prevent_default`.
+/// Adds listeners directly to `element`, and removes them when the result is dropped. Use this instead of yew's
+/// handlers for events that fire many times per frame or need `prevent_default`.
 pub fn listen(
     element: &Element,
     event_types: &[&'static str],
@@ -74,8 +74,8 @@ pub fn listen(
     event_types.iter().map(add_listener).collect()
 }
 
-/// Runs `effect` once the element is mounted, and again when `deps` change. Its result is kept alive until the next
-/// run.
+/// Runs `effect` once the element is mounted, and again when `deps` change. The value that `effect` returns, such as a
+/// listener, is dropped before the next call or on unmount.
 #[hook]
 pub fn use_element<T, D, A, K>(node: &NodeRef, deps: D, effect: A)
 where
@@ -121,7 +121,7 @@ pub fn scroll_into_view(element: &Element) {
     element.scroll_into_view_with_scroll_into_view_options(&options);
 }
 
-/// Copies `text`. Returns `false` if the Clipboard API is unavailable.
+/// Copies `text` to the clipboard. Returns `false` if the Clipboard API is unavailable.
 pub fn write_to_clipboard(text: &str) -> bool {
     let navigator = window().map(|window| window.navigator());
     let has_clipboard = |navigator: &Navigator| Reflect::has(navigator, &"clipboard".into()) == Ok(true);
@@ -134,12 +134,13 @@ pub fn write_to_clipboard(text: &str) -> bool {
 /// security policy may forbid `style` attributes.
 pub fn set_position(element: &HtmlElement, x: f32, y: f32) {
     let px = |length: f32| [&tenths(length), "px"].concat();
-    // Setting a known property to a length cannot fail.
+    // Ignore the results, because setting a known property to a length cannot fail.
     let _ = element.style().set_property("left", &px(x));
     let _ = element.style().set_property("top", &px(y));
 }
 
-/// Returns the element's CSS zoom. Falls back to 1 without browser support, which leaves canvases slightly blurry.
+/// Returns the element's CSS zoom, or 1 if the browser lacks `currentCSSZoom`. In that case, zoomed canvases are
+/// slightly blurry.
 pub fn css_zoom(element: &Element) -> f32 {
     let zoom = Reflect::get(element, &"currentCSSZoom".into()).ok();
     zoom.and_then(|zoom| zoom.as_f64()).unwrap_or(1.0) as f32

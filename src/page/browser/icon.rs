@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-/// An outline path and a filled path. Either may be empty.
+/// An icon, as two SVG paths: the first is stroked and the second is filled. Either may be empty.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct Icon(&'static str, &'static str);
 

@@ -10,17 +10,18 @@ use wasm_bindgen::prelude::*;
 
 /// Serializes to a JSON-compatible value: maps become plain objects, and `None` becomes `null`.
 pub fn to_js(value: &impl Serialize) -> JsValue {
-    // Serialization fails only for maps with non-string keys, which these values do not have.
+    // The `null` fallback is never used: serialization fails only for maps with non-string keys, and callers pass none.
     let result = value.serialize(&Serializer::json_compatible());
     result.unwrap_or(JsValue::NULL)
 }
 
-/// Converts a JavaScript value to a document value. Serde is not used because it treats `undefined` (an omitted field)
-/// as `null` (an explicit "none").
+/// Converts a JavaScript value to the scenario parser's `Value`. Serde is not used because it cannot distinguish
+/// `undefined` (an omitted field) from `null` (an explicit "none").
 pub fn from_js(value: &JsValue) -> Result<Value, DocError> {
     convert(value, "", 0)
 }
 
+/// Converts a value recursively. `path`, such as `monitors[0].name`, identifies it in errors.
 fn convert(value: &JsValue, path: &str, depth: usize) -> Result<Value, DocError> {
     let error = |message| DocError::new(Place::NOWHERE, message).with_path(path.to_owned());
     if depth > DEPTH_MAX {
@@ -33,7 +34,7 @@ fn convert(value: &JsValue, path: &str, depth: usize) -> Result<Value, DocError>
         return Ok(Data::Bool(flag).into());
     }
     if let Some(number) = value.as_f64() {
-        // Round to the six decimal places that documents support.
+        // Round to the six decimal places that the scenario format supports.
         let number = js_sys::Number::from((number * 1e6).round() / 1e6);
         // Format in JavaScript, because Rust's float formatting adds 5 kB to the wasm.
         let number = number.to_string_with_radix(10).map(String::from).unwrap_or_default();

@@ -1,4 +1,5 @@
-//! Wrappers for browser APIs that yew does not cover, icons, and bindings to the element's script.
+//! Browser support code: wrappers for APIs that yew does not cover, icons, and bindings to the custom element's
+//! JavaScript.
 
 mod dom;
 mod fetch;

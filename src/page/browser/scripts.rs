@@ -1,4 +1,4 @@
-//! The services of the element's script: file URLs, translations, the painter and the worker.
+//! Calls into the custom element's JavaScript for asset URLs, translations, canvas painting and background jobs.
 
 use std::cell::RefCell;
 
@@ -10,7 +10,8 @@ use web_sys::{AbortController, AbortSignal, File, HtmlCanvasElement, HtmlElement
 
 #[wasm_bindgen]
 extern "C" {
-    /// The services that `www/element/monscope-element.js` provides. A figure's kit has only `catalog` and `painter`.
+    /// The JavaScript services that `www/element/monscope-element.js` provides. For `<mon-figure>`, only `catalog` and
+    /// `painter` are available.
     #[derive(Clone)]
     pub type Kit;
 
@@ -48,13 +49,13 @@ pub fn asset_url(file: &str) -> String {
     KIT.with_borrow(|kit| kit.as_ref().map(|kit| kit.address(file))).unwrap_or_default()
 }
 
-/// The URL of the folder with the page's own files. `None` if a bundler has renamed them.
+/// Returns the URL of the directory that contains the page's assets, or `None` if a bundler has renamed them.
 pub fn site_folder() -> Option<String> {
     const FILE: &str = "monscope.sheet.txt";
     asset_url(FILE).strip_suffix(FILE).map(str::to_owned)
 }
 
-/// The catalog for the language of an element, if the script has fetched it.
+/// Returns the translation catalog for `host`'s language, if it has been fetched.
 pub fn catalog(host: &HtmlElement) -> Option<String> {
     KIT.with_borrow(|kit| kit.as_ref()?.catalog(host))
 }
@@ -64,8 +65,8 @@ pub fn painter<T: JsCast>(canvas: &HtmlCanvasElement, on_main_thread: bool) -> O
     KIT.with_borrow(|kit| Some(kit.as_ref()?.painter(canvas, on_main_thread)?.unchecked_into()))
 }
 
-/// Runs a job in the worker. Aborting `controller` asks it to finish early. `None` if the worker cannot be loaded or
-/// crashes.
+/// Runs a job in the web worker. Aborting `controller` asks the job to finish early. Returns `None` if the worker
+/// cannot be loaded or crashes.
 pub async fn run_job(
     job: Job,
     files: Vec<File>,

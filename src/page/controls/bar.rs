@@ -1,4 +1,5 @@
-//! The top bar: the three modes, the current run, sharing, language, theme and help.
+//! The top bar, with the navigation links, the run's title and settings, and the share, language, theme and help
+//! buttons.
 
 use std::rc::Rc;
 
@@ -33,9 +34,9 @@ fn settings_button(page: &PageHandle) -> Html {
 #[derive(PartialEq, Properties)]
 pub struct TopBarProps {
     pub standalone: bool,
-    /// Whether a story or lesson is shown, which has its own title.
+    /// Whether a story or lesson is shown. If so, the bar omits the run's title, because the story has its own.
     pub in_story: bool,
-    /// The run to offer to a returning visitor.
+    /// The run saved on a previous visit, which the user can choose to resume.
     pub last_run: Option<Rc<SavedRun>>,
 }
 

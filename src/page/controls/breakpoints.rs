@@ -17,7 +17,8 @@ const PRESETS: [(Phrase, &str); 3] = [
     (Phrase::StopTwo, "leaders >= 2"),
 ];
 
-/// The prefix of the condition that matches any decision by one monitor. Append the monitor's starting rank.
+/// The prefix of the breakpoint condition that matches any decision by one monitor. The monitor's initial rank follows,
+/// as in `branch any mon 2`.
 const ANY_BRANCH_PREFIX: &str = "branch any mon ";
 
 const EXAMPLES: [&str; 6] = [
@@ -29,6 +30,7 @@ const EXAMPLES: [&str; 6] = [
     "never violation none",
 ];
 
+/// Renders the button that shows or hides the breakpoint form.
 pub fn button(page: &PageHandle) -> Html {
     let count = page.run.with_player(|player| player.stops().len());
     html! {
@@ -58,7 +60,7 @@ pub fn breakpoint_label(run: &RunHandle, lang: Lang, condition: &str) -> String 
     }
 }
 
-/// Returns the conditions that have their own button.
+/// Returns the conditions of the preset breakpoints, including one for the selected monitor.
 fn preset_conditions(page: &PageHandle) -> Vec<String> {
     let selected = page.selected_monitor().unwrap_or_default();
     let rank = page.run.with_player(|player| player.starting_rank(selected));
@@ -97,7 +99,7 @@ pub fn view(page: &PageHandle) -> Html {
         let form = event.target_dyn_into::<Element>();
         let field = form.and_then(|form| form.query_selector("input").ok()?);
         if let Some(field) = field {
-            // The selector matches only `input` elements.
+            // The cast is safe, because the selector matches only `input` elements.
             let field = field.unchecked_into::<HtmlInputElement>();
             if add_breakpoint(page, &field.value()) {
                 field.set_value("");

@@ -1,5 +1,5 @@
 //! The context menus of monitors, links and messages, and the list of messages in flight. Playback is suspended while a
-//! menu is open, so that its message does not move away.
+//! menu is open, so that a selected message stays in place.
 
 use monscope_core::mon::MonId;
 use monscope_core::scenario::Action;
@@ -17,10 +17,10 @@ use crate::page::stage::svg::{glyph, line};
 use crate::page::state::{Change, Menu, PageHandle, use_page};
 use crate::page::widgets::{close_on_blur, focus, keep_focus, sibling_buttons, use_popup_focus};
 
-/// The distance from the left edge of the message list to the right edge of the stage.
+/// The width reserved for the message list at the right edge of the cluster view.
 pub(super) const MESSAGE_LIST_WIDTH_PX: f32 = 216.0;
 
-/// The maximum length of the message list, which shows the messages that arrive soonest.
+/// The maximum number of messages in the list. Those that arrive soonest are shown.
 const MAX_LISTED_MESSAGES: usize = 100;
 
 #[derive(PartialEq, Properties)]
@@ -42,7 +42,8 @@ fn build_menu(page: &PageHandle, target: Menu) -> Option<menu::Menu> {
     let monitor_count = page.run.scene().monitors.len();
     let any_missing = |mons: &[MonId]| mons.iter().any(|mon| mon.index() >= monitor_count);
     page.run.with_player(|player| match target {
-        // The monitors may no longer exist if a comparison ended while a menu of its second run was open.
+        // Show no menu for monitors that no longer exist. This can happen if a comparison ends while a menu of its
+        // second run is open.
         Menu::Link(a, b, _) if any_missing(&[a, b]) => None,
         Menu::Selection(..) if any_missing(&page.picked) => None,
         Menu::Monitor(id) | Menu::MonitorMore(id) => {
@@ -85,7 +86,7 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
             let link = link_element(&ring, target);
             let set_open = move |is_open| {
                 if let Some(link) = &link {
-                    // Fails only for an invalid attribute name.
+                    // Ignore the result, because the call fails only for an invalid attribute name.
                     let _ = link.toggle_attribute_with_force("data-open", is_open);
                 }
             };
@@ -111,7 +112,7 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
                 }
             };
             reposition();
-            // The menu's target moves when the stage is resized.
+            // Reposition the menu when the cluster view is resized, because its target moves.
             let observer = SizeObserver::new(&element, reposition);
             move || drop(observer)
         });
@@ -177,7 +178,7 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
 /// Renders the menu items. Each reason for disabling an item is shown once, in the first group that it applies to.
 fn groups<'a>(page: &PageHandle, groups: &'a [Group]) -> Html {
     let mut reasons: Vec<&str> = Vec::new();
-    // The What if panel exists only when all parts of the page are shown.
+    // Hide the "What if" items unless the full interface is shown, because they open a panel that exists only then.
     let is_what_if = |group: &Group| {
         let mut items = group.items.iter();
         items.any(|item| matches!(item.does, Does::WhatIf(_)))
@@ -236,14 +237,15 @@ fn item_button(page: &PageHandle, group: &Group, item: &Item, reason_id: Option<
     }
 }
 
-/// Switches to another menu. The card takes the focus first, because the focused item is about to be removed.
+/// Switches to another menu. The menu's container takes the focus first, because the focused item is about to be
+/// removed.
 fn switch_menu(page: &PageHandle, event: &MouseEvent, to: Menu) {
     let item = event.target_dyn_into::<Element>();
     focus(item.and_then(|item| item.closest(".card").ok()?));
     page.dispatch(Change::OpenMenu(to));
 }
 
-/// Renders the messages in flight. The hovered or focused one is highlighted on the stage.
+/// Renders the list of messages in flight. The hovered or focused message is highlighted in the cluster view.
 fn message_list(
     page: &PageHandle,
     messages: &[Coming],
@@ -282,16 +284,17 @@ fn on_key(page: &PageHandle, event: KeyboardEvent) {
         event.prevent_default();
     }
     if should_close {
-        // Closing the menu restores the previous focus.
+        // There is no need to move the focus here, because closing the menu restores it.
         page.dispatch(Change::CloseMenu);
     }
     focus(next_item);
 }
 
+/// Returns the menu item to focus after an arrow, Home or End key press.
 fn item_for_key(from: &Element, key: &str) -> Option<Element> {
     let (items, current_index) = sibling_buttons(from)?;
     let count = items.len();
-    // Items in the same row have the same top coordinate.
+    // Detect rows from the rendered positions: items in the same row have the same top coordinate.
     let position = |i: usize| {
         let bounds = items[i].get_bounding_client_rect();
         (bounds.top() as i32, bounds.left() as i32)

@@ -18,7 +18,7 @@ use crate::page::story;
 
 pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
     let key = match event.key().as_str() {
-        // Some presentation remotes send arrow keys.
+        // Treat arrows as Page Down and Page Up while presenting, because some presentation remotes send arrow keys.
         "ArrowRight" if page.is_presenting => "PageDown".to_owned(),
         "ArrowLeft" if page.is_presenting => "PageUp".to_owned(),
         key => key.to_owned(),
@@ -41,7 +41,7 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
         return;
     }
     let has_steps = page.view == View::Run && page.run.story().pauses_at_notes();
-    // Views without a cluster leave the other keys to the browser, for scrolling.
+    // In views without a cluster, handle only `?` and Escape, so that the browser can scroll with the other keys.
     if page.view == View::Lessons || page.view == View::Troubleshoot && !page.case.has_cluster() {
         match key.as_str() {
             "?" => page.dispatch(Change::Dialog(Dialog::Help)),
@@ -50,14 +50,14 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
         }
         return;
     }
-    // While a question is open, ignore the keys that could reveal its answer.
+    // While a lesson's question is unanswered, ignore the keys that could reveal the answer.
     if page.run.story().is_question_open()
         && !matches!(key.as_str(), "PageDown" | "PageUp" | "Escape" | "?" | "v" | "V" | "o" | "O")
     {
         return;
     }
     match key.as_str() {
-        // A button that has the focus takes the space bar itself.
+        // Let Space activate the focused control instead of toggling playback.
         " " if matches!(tag.as_str(), "BUTTON" | "INPUT" | "SUMMARY") => return,
         " " => toggle_playback(&page.run),
         "Home" if tag != "INPUT" => page.run.restart(),
@@ -92,6 +92,7 @@ fn is_timeline_key(target: &Element, key: &str) -> bool {
     target.matches(".lanes").unwrap_or_default() && (TIMELINE_KEYS.contains(&key) || key.starts_with("Arrow"))
 }
 
+/// Runs the shortcut for an uppercase `letter`. Returns whether the key was handled.
 fn handle_letter_key(page: &PageHandle, target: &Element, letter: &str, shift: bool) -> bool {
     match letter {
         "N" if shift && !page.run.is_recorded() => page.run.skip_phase(Direction::Forward),

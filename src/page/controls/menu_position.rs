@@ -9,12 +9,13 @@ use crate::page::stage::ring::Ring;
 use crate::page::state::Menu;
 use crate::page::widgets::position_beside;
 
-/// Returns the menu's anchor in ring coordinates, as `(x, y, gap)`.
+/// Returns `(x, y, gap)`: the point beside which the menu opens, relative to the cluster view, and the distance to keep
+/// from it.
 fn menu_anchor(ring: &Ring, target: Menu) -> (f32, f32, f32) {
     let position = match target {
         Menu::Monitor(id) | Menu::MonitorMore(id) => ring.monitor_circle(id).map(|(x, y, r)| (x, y, r + 8.0)),
         Menu::Link(_, _, Some((x, y))) | Menu::Selection(x, y) => Some((x, y, 10.0)),
-        // Without a click position, open beside the rightmost end so that both ends stay visible.
+        // Without a click position, open beside the link's rightmost monitor, so that both monitors stay visible.
         Menu::Link(a, b, None) => ring.monitor_circle(a).zip(ring.monitor_circle(b)).map(|(a, b)| {
             let (x, y, r) = if a.0 > b.0 { a } else { b };
             (x, y, r + 8.0)
@@ -22,7 +23,7 @@ fn menu_anchor(ring: &Ring, target: Menu) -> (f32, f32, f32) {
         Menu::Message(id) => ring.message(id).map(|mark| (mark.x, mark.y, 18.0)),
         Menu::MessageList | Menu::Share | Menu::Overlays | Menu::More => None,
     };
-    // The message list opens over the legend.
+    // Default to the top right corner, where the message list opens over the legend.
     position.unwrap_or((ring.element().client_width() as f32 - MESSAGE_LIST_WIDTH_PX, 0.0, 0.0))
 }
 
@@ -35,7 +36,7 @@ pub(super) fn link_element(ring: &Ring, target: Menu) -> Option<Element> {
     ring.element().query_selector(&selector).ok()?
 }
 
-/// Returns the ring's top left corner relative to the offset parent of `element`.
+/// Returns the cluster view's top left corner, relative to the offset parent of `element`.
 fn ring_origin(element: &HtmlElement, ring: &Ring) -> Option<(f32, f32)> {
     let parent_bounds = element.offset_parent()?.get_bounding_client_rect();
     let ring_bounds = ring.element().get_bounding_client_rect();
@@ -43,7 +44,7 @@ fn ring_origin(element: &HtmlElement, ring: &Ring) -> Option<(f32, f32)> {
     Some((left as f32, top as f32))
 }
 
-/// Moves the highlight onto `message`, or hides it if there is no such message.
+/// Moves the highlight onto the given message, or hides it if there is no such message.
 pub(super) fn highlight_message(highlight: &HtmlElement, ring: &Ring, message: Option<u32>) {
     let mark = message.and_then(|id| ring.message(id));
     highlight.set_hidden(mark.is_none());

@@ -1,4 +1,4 @@
-//! The menu items that turn the stage's overlays on and off.
+//! The menu items that toggle the cluster view's overlays: monmap, Paxos, leases and connection scores.
 
 use monscope_core::scenario::{Edition, Overlay};
 use monscope_core::view::wording::Phrase;

@@ -34,7 +34,8 @@ pub fn view(page: &PageHandle) -> Html {
     }
 }
 
-/// The buttons over the timeline's corner. They end the loop, and return to the run that the user left.
+/// Renders the buttons in the timeline's corner: one stops looping, and the other returns to the run that the user
+/// abandoned.
 pub fn overlay(page: &PageHandle) -> Html {
     let (lang, recording) = (page.lang, page.run.recording());
     let end_loop_button = page.run.loop_range().map(|(from, to)| {

@@ -51,7 +51,8 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     use_run(&page.run, |run| run.revision().commands);
     let lang = page.lang;
     let undo = undo_description(page);
-    // The visible Undo label describes only actions. A previous run's title may not fit in the row.
+    // Extend the visible Undo label only when undoing an action. Undo can also restore the previous run, but that run's
+    // title may not fit in the row.
     let action_text = undo.as_ref().filter(|_| page.last_action().is_some());
     let undo_label = |undo: Option<&String>| match undo {
         Some(description) => Phrase::ToolUndoWhat.with("what", description).text(lang),
@@ -64,7 +65,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
         tooltip_text(lang, Phrase::ToolUndo, UNDO_KEY, Phrase::HintUndo)
     };
     let (common_tools, extra_tools) = TOOLS.split_at(COMMON_TOOL_COUNT);
-    // The toolbar is one tab stop.
+    // Make only one button reachable with Tab. The arrow keys move between the buttons.
     let tab_stop = if common_tools.iter().any(|(tool, ..)| *tool == page.tool) { page.tool } else { Tool::Kill };
     let on_key = |event: KeyboardEvent| focus(arrow_key_target(&event));
     let tool = |&(tool, name, key): &(Tool, Phrase, &'static str)| {

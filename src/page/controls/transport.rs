@@ -25,11 +25,12 @@ const REAL_TIME_SPEED_MILLI: u32 = 1_000;
 pub struct TransportProps {
     /// The element that [`use_clock`] writes the time to.
     pub clock: NodeRef,
+    /// The playback status to show beside the clock, such as "paused".
     pub state: Option<String>,
 }
 
-/// The playback controls. A simulation has a row that steps by phase and an optional row that steps by event. A
-/// recording has only the second row.
+/// The playback controls. A simulation has a row of buttons that step by election phase, and an optional row that steps
+/// by event. A recording has only the event row.
 #[component]
 pub fn Transport(props: &TransportProps) -> Html {
     let page = &use_page();
@@ -105,7 +106,7 @@ fn phase_row(page: &PageHandle, play_button: Html, clock: Html) -> Html {
                 { play_button }
                 { button(page, "icon-only", Strings::PhasesNext, "Shift+N", icon::STEP, next) }
             </div>
-            // Hide the phase sentence in a comparison, because it can describe only one run.
+            // Hide the description of the current phase in a comparison, because it applies to only one of the runs.
             if page.second().is_none() {
                 <PhaseSentence run={page.run.clone()} {lang} />
             }
@@ -123,7 +124,7 @@ fn phase_row(page: &PageHandle, play_button: Html, clock: Html) -> Html {
     }
 }
 
-/// The buttons that step by event, on both sides of `play`.
+/// Renders the buttons that restart the run or step through it, with `play_button` in the middle.
 fn event_buttons(page: &PageHandle, play_button: Option<Html>) -> Html {
     let step = |name, key, icon, action| button(page, "icon-only", name, key, icon, action);
     html! {
@@ -157,6 +158,7 @@ fn speed_text(speed_milli: u32) -> String {
     Number::thousandths(speed_milli.into()).to_string()
 }
 
+/// Renders the legend that distinguishes logged, inferred and unknown states.
 fn provenance_legend(lang: Lang) -> Html {
     let item =
         |provenance: Known| html! { <li>{ provenance_mark(provenance, None) }{ lang.say(provenance.phrase()) }</li> };
@@ -173,12 +175,12 @@ pub fn clock_state(run: &RunHandle, lang: Lang) -> Option<String> {
         return Some(lang.owned(Phrase::RecordedChip));
     }
     let breakpoint = run.with_player(|player| Some(breakpoint_label(run, lang, &player.stopped()?.words)));
-    // Hide the breakpoint during a lesson task: the task reports its own result, and its raw condition uses ranks
-    // instead of names.
+    // Do not name the breakpoint during a lesson task, because the task reports its own result. The breakpoint's
+    // condition would also be confusing, because it uses ranks instead of names.
     let breakpoint = breakpoint.filter(|_| !run.story().is_task_open());
     let (slowdown, speedup) = (run.clock().stretch(), run.clock().haste());
     Some(match () {
-        // A player that is waiting at a question has not reached the end.
+        // Do not report the end in a story with questions, where the player may just be waiting for an answer.
         () if !run.story().has_questions() && run.with_player(|player| player.next_at().is_none()) => {
             lang.owned(Phrase::TimeEnd)
         }
@@ -196,7 +198,8 @@ pub fn clock_state(run: &RunHandle, lang: Lang) -> Option<String> {
     })
 }
 
-/// Keeps the time in `clock` up to date without a yew render. `is_mounted` is whether that element exists.
+/// Updates the text of the `clock` element directly, without a yew render. `is_mounted` says whether that element
+/// exists.
 #[hook]
 pub fn use_clock(run: &RunHandle, lang: Lang, clock: &NodeRef, is_mounted: bool) {
     let (run, clock) = (run.clone(), clock.clone());
@@ -206,7 +209,7 @@ pub fn use_clock(run: &RunHandle, lang: Lang, clock: &NodeRef, is_mounted: bool)
         let update_clock_text = move || {
             if let Some(element) = clock.cast::<Element>() {
                 let text = handle.with_source(|source| source.clock_text(lang));
-                // Changing the text node is cheaper than replacing it.
+                // Reuse the existing text node, which is cheaper than replacing it.
                 match element.first_child() {
                     Some(node) => node.set_node_value(Some(&text)),
                     None => element.set_text_content(Some(&text)),

@@ -18,19 +18,21 @@ const MAX_CAUSES: usize = 200;
 const MAX_SCANNED_EVENTS: u32 = 20_000;
 const MAX_EFFECTS: usize = 6;
 
+/// An entry in the Why panel's list of causes or effects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cause {
     pub event: EventId,
     /// The time in seconds, with three decimals.
     pub at: String,
     pub icon: Option<Glyph>,
+    /// The description of the event.
     pub words: String,
     pub branch: Option<Branch>,
     /// Whether this event caused a timeout by preventing an expected message.
     pub missing: bool,
     /// Whether the event is an action by the user or the script.
     pub by_hand: bool,
-    /// The number of similar events that this entry stands for, including this one.
+    /// The number of similar events that were merged into this entry, including this one.
     pub times: u32,
 }
 
@@ -49,8 +51,8 @@ pub(super) fn trace_causes(names: Names<'_>, event: &Event) -> Vec<Cause> {
         }
         (previous, effect) = (Some(cause), cause);
     }
-    // For a victory by timeout, the chain of causes explains only the wait, so also list the acks that formed the
-    // majority.
+    // If the candidate won when its election timer fired, also list the acks that formed its majority. The chain of
+    // causes follows only the timer, so it omits them.
     for ack in counted_acks(names.player, event) {
         let index = causes.partition_point(|cause| cause.event > ack.id);
         if causes.get(index).is_none_or(|cause| cause.event != ack.id) {
@@ -65,7 +67,8 @@ pub(super) fn is_timeout_victory(event: &Event) -> bool {
     event.kind == EventKind::Timer && matches!(event.branch(), Some(Branch::Expire1 | Branch::AEnd1))
 }
 
-/// The acks that a candidate counted between setting its election timer and winning when that fired.
+/// Returns the acks that a candidate received while its election timer ran. Empty unless `event` is a victory by
+/// timeout.
 fn counted_acks<'p>(player: &'p Player, event: &'p Event) -> impl Iterator<Item = &'p Event> {
     let arm_event = event.cause.filter(|_| is_timeout_victory(event));
     let events = arm_event.map(|arm_event| player.known_between(arm_event.get(), event.id.get())).unwrap_or_default();
@@ -81,7 +84,7 @@ pub fn effects(player: &Player, id: EventId, lang: Lang) -> Vec<Cause> {
     };
     let names = Names { player, lang };
     let later_events = player.known_between(id.get(), id.get().saturating_add(MAX_SCANNED_EVENTS));
-    // Routine traffic is listed only as an effect of other routine traffic.
+    // List routine traffic, such as lease renewals, only if the selected event is itself routine.
     let is_relevant = |candidate: &Event| log::is_essential(candidate) || !log::is_essential(event);
     let mut effects: Vec<(&Event, Cause)> = Vec::new();
     let mut is_descendant = vec![true];
@@ -117,6 +120,7 @@ pub fn effects(player: &Player, id: EventId, lang: Lang) -> Vec<Cause> {
     effects.into_iter().map(|(_, entry)| entry).collect()
 }
 
+/// Returns an event's immediate cause, and whether that cause led to a timeout by preventing an expected message.
 fn direct_cause<'p>(names: Names<'p>, event: &Event) -> Option<(&'p Event, bool)> {
     let player = names.player;
     let missing_event = event.missing.filter(|_| event.kind != EventKind::User);
@@ -127,7 +131,7 @@ fn direct_cause<'p>(names: Names<'p>, event: &Event) -> Option<(&'p Event, bool)
         EventKind::Drop => origin,
         _ => subject(player, origin),
     };
-    // A cause must precede its effect.
+    // Reject a cause that is not earlier than its effect, so that the chain cannot loop.
     (cause.id < event.id).then_some((cause, missing_event.is_some() && event.kind == EventKind::Timer))
 }
 

@@ -1,8 +1,10 @@
 //! Builds a handler's decision list: its branches in order, each marked as tested, taken or not reached.
 //!
-//! The trace records only the branches that were taken; the rest is inferred. A branch before the last taken one was
-//! tested and did not match, unless it is an `else` ([`Shape::Else`]) that was skipped, or is nested under a condition
-//! that was false. Branches after the last taken one were not reached.
+//! The trace records only the branches that were taken, so the status of the others is inferred:
+//!
+//! - Branches after the last taken one were not reached.
+//! - A skipped `else` ([`Shape::Else`]), or a branch under a false condition, was not reached either.
+//! - All remaining branches were tested and did not match.
 
 use super::BranchTexts;
 use super::values::Values;
@@ -33,6 +35,7 @@ pub enum Answer {
     None,
 }
 
+/// One condition or action in a handler's decision list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
     /// The row's branch, or `None` for a condition that several branches share.
@@ -47,9 +50,11 @@ pub struct Row {
     pub text: Line,
     /// The effect of the branch, if it was taken.
     pub effect: Line,
+    /// Whether this is the last branch that the handler took.
     pub end: bool,
 }
 
+/// The conditions and actions of one procedure call, in order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct List {
     pub procedure: Procedure,
@@ -66,7 +71,7 @@ struct Call<'a> {
 }
 
 impl Call<'_> {
-    /// Whether `branch` can be part of this call, because it does not precede the last branch taken.
+    /// Whether `branch` can belong to this call. A branch that precedes the last one taken must belong to a new call.
     fn can_continue_with(&self, branch: Branch) -> bool {
         let index_of = |branch: Branch| self.branches.iter().position(|id| *id == branch);
         let last = self.steps.last();
@@ -74,7 +79,7 @@ impl Call<'_> {
     }
 }
 
-/// Returns a list for each procedure call that made a decision, or for the first call if none did.
+/// Returns a decision list for each procedure call that made a decision, or for the first call if none did.
 pub(super) fn build_lists(values: &Values<'_>, branch_texts: BranchTexts<'_>) -> Vec<List> {
     let calls = group_into_calls(&values.transition.steps);
     let makes_decision = |call: &&Call<'_>| {
@@ -100,7 +105,7 @@ fn group_into_calls(steps: &[Step]) -> Vec<Call<'_>> {
         let procedure = step.branch.procedure();
         let latest_call = calls.iter_mut().rev().find(|call| call.procedure == procedure);
         match latest_call {
-            // A repeated step is a loop iteration, not a new call.
+            // Stay in the same call even if the step repeats the last branch, because that is a loop iteration.
             Some(call) if call.can_continue_with(step.branch) => call.steps.push(step),
             _ => calls.push(Call { procedure, branches: ids_of(procedure), steps: vec![step] }),
         }
@@ -181,6 +186,7 @@ enum PreviousRow {
     MatchedOrSkipped,
 }
 
+/// A condition under which several branches are nested.
 #[derive(Debug)]
 struct Heading {
     label: String,
@@ -240,7 +246,8 @@ impl<'a> ListBuilder<'a> {
             return;
         }
         let depth = self.headings.len().min(2);
-        // If a branch has a heading, its `else` applies to the heading instead.
+        // If this branch opens a shared condition (a heading), its `Else` shape describes that condition, not the
+        // branch.
         let is_else = branch.shape() == Shape::Else && entry.heading.is_empty();
         let step = self.last_step_for(branch);
         let is_reached = self.is_reached(index, depth, is_else);

@@ -18,11 +18,12 @@ const MAX_ACTION_AGE: Span = Span::from_ms(500);
 /// How long to show a forecast that predicts no new leader.
 const NO_CHANGE_DISPLAY_TIME: Span = Span::from_secs(8);
 
+/// A forecast of how the cluster will react to the user's latest action.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ahead {
     /// The time at which the fault is detected, and the phrase to show until then.
     detection: Option<(Time, Phrase)>,
-    /// The time at which the forecast expires. `phrase` is shown until then.
+    /// The time at which the forecast is no longer shown.
     expires_at: Time,
     phrase: Phrase,
     old_leader: String,
@@ -52,7 +53,8 @@ impl Ahead {
         let is_reelected = takeover.is_some_and(|(_, winner)| old_leader == Some(winner));
         let (expires_at, phrase) = match takeover {
             Some((serves_at, winner)) => {
-                // The cluster view shows the winner as the leader from its victory on, before the peons follow it.
+                // Use the time of the victory, because the cluster view shows the winner as leader from then on, even
+                // before the peons follow it.
                 let mut victories = future.known_marks().iter().filter(|event| event.kind == EventKind::Victory);
                 let won_at = victories.find(|event| event.mon == Some(winner) && event.at <= serves_at)?.at;
                 let has_led = is_reelected || player.world().monitor(winner).state == State::Leader;
@@ -69,7 +71,8 @@ impl Ahead {
         };
         let detects_fault = |timer| match timer {
             Timer::LeaseTimeout => true,
-            // A leader that times out on its peons is reelected without them.
+            // These timers fire when a leader detects a failed peon, so they apply only if the same leader is
+            // reelected.
             Timer::LeaseAck | Timer::Accept | Timer::Collect => is_reelected,
             _ => false,
         };
@@ -95,8 +98,8 @@ impl Ahead {
         })
     }
 
-    /// Describes the part of the forecast after `now`. The text gives clock times rather than durations, because
-    /// playback skips waits and slows down elections.
+    /// Describes the part of the forecast after `now`. The text gives simulated timestamps, because playback speed
+    /// varies and a duration would not match how long the user waits.
     pub fn say(&self, now: Time, lang: Lang) -> Option<String> {
         let detection = self.detection.filter(|(at, _)| *at > now);
         let (at, phrase) = detection.unwrap_or((self.expires_at, self.phrase));

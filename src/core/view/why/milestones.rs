@@ -1,4 +1,4 @@
-//! The main events of the current round, for the Why panel during playback.
+//! Lists the main events of the current election, which the Why panel shows during playback.
 
 use super::causes::{Cause, cause_entry};
 use crate::mon::Kind;
@@ -11,8 +11,8 @@ use crate::view::inspect::fields::Names;
 use crate::view::log;
 use crate::view::phase_bar::PhaseBar;
 
-/// Returns the main events so far of the round in the phase bar, in order: the action, the first timeout, and the
-/// leading candidate's proposal, acks and victory.
+/// Returns the main events so far of the election that the phase bar shows, in time order. These are the triggering
+/// action, the first timeout, and the leading candidate's proposal, acks and victory.
 pub fn milestones(player: &Player, phases: &Phases, lang: Lang) -> Vec<Cause> {
     let bar = PhaseBar::new(player, phases);
     let Some(first) = bar.segments.iter().find(|segment| !segment.kind.is_steady()) else { return Vec::new() };

@@ -1,4 +1,4 @@
-//! The Why panel: explains an event by its handler's decision list, the state that it changed, and its causes.
+//! The Why panel, which explains an event: the conditions that its handler tested, the state changes, and its causes.
 //!
 //! * `values` fills template placeholders. `{epoch}` is a value, `{@leader_acked}` the monitor with that rank, and
 //!   `{#acked_me}` the size of a set. `{me}` and `{peer}` are the two monitors. `{leader_acked?}` counts as missing if
@@ -40,11 +40,12 @@ use crate::sim::{Event, EventId, EventKind};
 use crate::text::Strings;
 use values::Values;
 
+/// The explanation of one event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Why {
-    /// The event that is explained: the requested one, or the event that it is a side effect of.
+    /// The event that is explained. If the requested event is a side effect, such as a send, this is its cause.
     pub event: EventId,
-    /// The headline.
+    /// A one-line summary of the event.
     pub head: Head,
     /// The event's time, and the delay since the message was sent or the timer was armed.
     pub when: String,
@@ -68,6 +69,7 @@ pub struct Head {
     pub after: String,
 }
 
+/// One branch that a handler took, with its description and the values involved.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StepLine {
     pub branch: Branch,
@@ -114,6 +116,7 @@ pub fn explain(player: &Player, id: EventId, lang: Lang) -> Option<Why> {
     explain_with(player, id, &|branch| lang.branch(branch), lang)
 }
 
+/// A function that returns the explanatory texts for a branch.
 type BranchTexts<'a> = &'a dyn Fn(Branch) -> Entry<'a>;
 
 pub(crate) fn explain_with(player: &Player, id: EventId, branch_texts: BranchTexts<'_>, lang: Lang) -> Option<Why> {
@@ -204,7 +207,7 @@ fn describe_event(names: Names<'_>, event: &Event, values: Option<&Values<'_>>, 
         }
         seen_branches.push(branch);
         let entry = branch_texts(branch);
-        // Chinese sentences are not separated by spaces.
+        // Add a space only before an ASCII sentence, because Chinese does not separate sentences with spaces.
         if !line.is_empty() && entry.sentence.is_ascii() {
             line.push(Role::Plain, " ");
         }

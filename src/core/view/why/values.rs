@@ -11,9 +11,10 @@ use crate::view::inspect::fields::Names;
 use crate::view::wording::template::{decimal, push_decimal, push_fixed};
 use crate::view::wording::{Line, Phrase, Role, template};
 
-/// The sentinel score of -1, in billionths, for a disallowed leader or no monitor.
+/// The special connection score (-1, in billionths) that stands for a disallowed leader or for no monitor.
 const DISALLOWED_SCORE: i64 = -1_000_000_000;
 
+/// Resolves template placeholders to their values for one event.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::view) struct Values<'a> {
     pub(in crate::view) names: Names<'a>,
@@ -165,7 +166,7 @@ impl Values<'_> {
                     return lang.owned(Phrase::WhyNobody);
                 }
                 if name == "outside_quorum" {
-                    // Ceph keeps this set by name, not by rank.
+                    // Treat the bits as monitor ids instead of ranks, because Ceph tracks `outside_quorum` by name.
                     return self.names.join_short_names(set.iter().map(|bit| Some(MonId(bit.0))));
                 }
                 self.names.ranks(&self.transition.before.monmap, set)

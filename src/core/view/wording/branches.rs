@@ -1,8 +1,8 @@
-//! The texts that explain each branch, from the catalog `branches.txt`.
+//! The texts that explain each branch of the monitor's logic, from the catalog `branches.txt`.
 //!
-//! `ID` is a sentence about the monitor that takes the branch. `ID.test`, `ID.effect`, `ID.story` and `ID.heading` are
-//! optional; see [`Entry`]. Tests and effects are in the first person (`mine`, `my rank`). Placeholders are named as in
-//! the table of branches, and `view::why` formats their values.
+//! The catalog maps each branch ID to a sentence about the monitor that takes the branch. The keys `ID.test`,
+//! `ID.effect`, `ID.story` and `ID.heading` are optional; see [`Entry`]. Tests and effects are in the first person
+//! (`mine`, `my rank`). Placeholders use the value names from `mon::branches`, and `view::why` fills them in.
 
 #[doc(hidden)]
 #[allow(deprecated, reason = "released paths")]
@@ -17,11 +17,13 @@ pub(crate) const ENGLISH_CATALOG: &str = include_str!("../../text/locales/en/bra
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Entry<'a> {
     pub sentence: &'a str,
+    /// A first-person template for the branch's condition.
     pub test: &'a str,
     /// A first-person template for what the monitor does if the condition holds.
     pub effect: &'a str,
+    /// A template that replaces `sentence` in the description of a specific event.
     pub story: &'a str,
-    /// The condition that the branch shares with its siblings. Set only on the first sibling.
+    /// The condition that encloses a group of branches. Set only on the group's first branch.
     pub heading: &'a str,
 }
 
@@ -34,7 +36,7 @@ impl<'a> Entry<'a> {
 }
 
 impl Lang {
-    /// The texts that explain `branch`.
+    /// Returns the texts that explain `branch`, falling back to English.
     pub fn branch(self, branch: Branch) -> Entry<'static> {
         Entry::from_catalog(branch, |id| self.lookup(id).or_else(|| Self::En.lookup(id)))
     }

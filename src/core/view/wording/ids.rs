@@ -16,7 +16,7 @@ pub(super) fn outcome_id(branch: Branch) -> String {
     format!("{}.outcome", branch.id())
 }
 
-/// The name of each catalog, with its ids and their English texts. Translations are checked against this list.
+/// Returns the name of each catalog, with its text ids and English texts. Translations are checked against this list.
 pub fn english_catalogs() -> Vec<(&'static str, Vec<(String, &'static str)>)> {
     let entry = |phrase: &Phrase| (phrase.id.to_owned(), phrase.english);
     let phrases = PHRASES.iter().map(|(name, table)| (*name, table.iter().map(entry).collect()));

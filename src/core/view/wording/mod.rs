@@ -46,7 +46,7 @@ impl Lang {
         self.translate(&ids::state_id(state), state.name())
     }
 
-    /// The template of [`Branch::outcome`].
+    /// Returns the translation of [`Branch::outcome`], with its placeholders unfilled.
     pub(crate) fn outcome(self, branch: Branch) -> &'static str {
         self.translate(&ids::outcome_id(branch), branch.outcome())
     }
@@ -66,6 +66,7 @@ impl Lang {
         }
     }
 
+    /// Describes a violation of the given invariant.
     pub fn broken(self, property: Property) -> &'static str {
         self.say(match property {
             Property::EpochMonotone => Phrase::BrokenEpochMonotone,
@@ -131,7 +132,7 @@ impl Lang {
         Phrase::Seconds.with("n", hundredths(span.0)).text(self)
     }
 
-    /// A clock's offset: `8 s ahead`, `200 ms behind`, `correct`.
+    /// Formats a clock's offset in words: `8 s ahead`, `200 ms behind`, `correct`.
     pub fn clock_offset(self, offset: ClockOffset) -> String {
         let phrase = match offset.as_ms() {
             0 => Phrase::ClockCorrect,

@@ -13,6 +13,7 @@ impl Lang {
         }
     }
 
+    /// Returns a description of what a setting does.
     pub fn setting_does(self, setting: Setting) -> &'static str {
         self.say(match setting.option() {
             Some(info) => option_description(info.name),
@@ -36,6 +37,7 @@ impl Lang {
         self.say(group_heading(group))
     }
 
+    /// Returns the error message for an invalid setting.
     pub fn setting_wrong(self, error: &Wrong) -> String {
         let with_name = |phrase: Phrase, name: &str| phrase.with("name", name).text(self);
         match error {

@@ -1,7 +1,7 @@
 //! Renders templates as styled text.
 //!
-//! `{=strong}`, `{=dim}`, `{=fault}` and `{=tone}` begin a styled run, and `{/}` ends it. A placeholder without a value
-//! is left out, so a mistake shows as a gap instead of a panic.
+//! The markers `{=strong}`, `{=dim}`, `{=fault}` and `{=tone}` begin a styled span, and `{/}` ends it. A placeholder
+//! without a value is omitted, so an error in a template does not cause a panic.
 
 #[doc(hidden)]
 #[allow(deprecated, reason = "released paths")]
@@ -39,6 +39,7 @@ impl Tone {
     }
 }
 
+/// The style of a span of text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Role {
     #[default]
@@ -48,12 +49,14 @@ pub enum Role {
     Tone(Tone),
 }
 
+/// A span of text in one style.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Run {
     pub role: Role,
     pub text: String,
 }
 
+/// A line of text, made of styled spans.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Line(pub Vec<Run>);
 
@@ -84,7 +87,7 @@ impl Line {
         }
     }
 
-    /// Adds another line's runs.
+    /// Appends another line, keeping its styles.
     pub fn append(&mut self, other: &Self) {
         for run in &other.0 {
             self.push(run.role, &run.text);
@@ -137,7 +140,7 @@ impl Said {
     }
 }
 
-/// Collects rendered pieces into runs, starting a new run at each style mark.
+/// Builds a line from the pieces that `render` emits, switching style at each marker such as `{=strong}`.
 pub(crate) fn collect_styled_line(tone: Option<Tone>, render: impl FnOnce(&mut dyn FnMut(Piece<'_>))) -> Line {
     let (mut line, mut role) = (Line::default(), Role::Plain);
     render(&mut |piece| match piece {

@@ -11,7 +11,7 @@ use crate::page::browser::scripts;
 use crate::page::stage::canvas::{measure_text_scale, read_palette};
 use crate::page::state::{RunHandle, UiHandle};
 
-/// Saves an animated SVG, or one PNG for each step. `None` if that fails.
+/// Downloads the run as an animated SVG, or as a ZIP archive with one PNG per step. Returns `None` on failure.
 pub(super) async fn save(run: &RunHandle, ui: &UiHandle, is_animated: bool, page: &Element) -> Option<()> {
     let name = run.with_player(|player| run_name(player, ui.lang));
     let palette = read_palette(page)?;

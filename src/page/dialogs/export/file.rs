@@ -35,7 +35,7 @@ pub(super) fn save_blob(blob: &Blob, name: &str) -> Option<()> {
     link.click();
     spawn_local(async move {
         sleep(URL_LIFETIME_MS).await;
-        // Fails only for an invalid URL.
+        // Ignore the result, because the call fails only for an invalid URL.
         let _ = Url::revoke_object_url(&url);
     });
     Some(())

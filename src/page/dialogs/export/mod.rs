@@ -97,7 +97,7 @@ async fn export(run: RunHandle, ui: UiHandle, action: ExportAction, page: Elemen
         }
         ExportAction::CopyScenario => to_result(write_to_clipboard(&scenario_text(&PageHandle::new(&run, &ui))))
             .map(|_| Some(Phrase::ExportCopied)),
-        // Only one trace export runs at a time.
+        // Ignore the request if a trace export is already running.
         ExportAction::Trace | ExportAction::CopyTrace if run.export_progress().is_some() => Ok(None),
         ExportAction::Trace | ExportAction::CopyTrace => {
             let (outcome, success_message) = if action == ExportAction::Trace {
@@ -121,7 +121,8 @@ async fn export(run: RunHandle, ui: UiHandle, action: ExportAction, page: Elemen
 
 const SEQUENCE_WIDTH: f32 = 700.0;
 
-/// Saves the diagram of the current election. `Ok(false)` if the browser refuses.
+/// Downloads the sequence diagram of the current election. Returns whether the download was started, or an error if the
+/// diagram is empty.
 fn save_sequence(run: &RunHandle, ui: &UiHandle, page: &Element) -> Result<bool, Phrase> {
     let sequence = current_sequence(run);
     if sequence.is_empty() {
@@ -150,7 +151,7 @@ fn scenario_text(page: &PageHandle) -> String {
     page.with_draft(Draft::valid_text).unwrap_or_else(|| page.run.with_player(|player| player.document().to_text()))
 }
 
-/// The image width when the timeline does not determine one.
+/// The width of an exported image if the on-screen timeline's width is unavailable.
 const DEFAULT_WIDTH_PX: f32 = 1280.0;
 
 /// Image pixels per CSS pixel, so that a PNG is sharp on high-density screens and in print.
